@@ -174,12 +174,15 @@ public final class Sweep {
   }
 
   /** Prints the counts of a single run, the problems, and how to see them again. */
-  private void explain(boolean counting, PrintWriter out) {
+  private void explain(boolean onePart, PrintWriter out) {
     List<String> remarks = new ArrayList<>(overLimit(worst));
-    if (counting && runs == 1 && first != null && !first.figures().isEmpty()) {
+    if (onePart && runs == 1 && first != null && !first.figures().isEmpty()) {
       remarks.add(first.counted());
     }
-    unchecked.forEach(words -> remarks.add("not checked: " + words));
+    // A node without state has no invariants to check, which is no news in a table of all parts
+    unchecked.stream()
+        .filter(words -> onePart || !words.startsWith("invariants"))
+        .forEach(words -> remarks.add("not checked: " + words));
     situations.entrySet().stream()
         .filter(each -> !each.getValue())
         .forEach(each -> remarks.add("never reached: " + each.getKey()));
