@@ -2,10 +2,9 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.part.OfficialTest;
+import dev.glomers.cli.sweep.TestText;
 import dev.glomers.part.Part;
 import dev.glomers.report.Story;
-import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.cause.Transcript;
@@ -88,8 +87,9 @@ final class FailureOptions {
     long end = System.nanoTime() + shrink.toNanos();
     Shrinker.Failure small = Shrinker.shrink(simulation, failed, () -> System.nanoTime() - end < 0);
     out.printf("%n%s, seed %d, shrunk%n", sweep.testCase().name(), seed);
-    out.println(
-        "  from " + size(simulation.test(), failed) + ", to " + size(small.test(), small.run()));
+    out.printf(
+        "  from %s, to %s%n",
+        TestText.size(simulation.test(), failed), TestText.size(small.test(), small.run()));
     out.println("  " + small.run().anomalies().get(0));
     Story told = new Story();
     simulation.testing(small.test()).run(seed, told);
@@ -100,21 +100,9 @@ final class FailureOptions {
     Part part = sweep.testCase().part();
     Path file = save == null ? Files.createTempFile("glomers-" + part + "-", ".json") : save;
     Files.writeString(file, SavedFailure.of(part, small) + "\n");
-    String quoted = TestOptions.quoted(file.toString());
+    String quoted = TestText.quoted(file.toString());
     out.println("  again: glomers simulate --replay " + quoted);
     out.println("  to see it: glomers watch --replay " + quoted);
     out.flush();
-  }
-
-  static String size(OfficialTest test, Run run) {
-    Plan plan = run.plan().orElseThrow();
-    return "%s for %d s: nodes %d, clients %d, faults %d, operations %d"
-        .formatted(
-            test.workload(),
-            test.timeLimit(),
-            test.nodeCount(),
-            test.clients(),
-            plan.faults().size(),
-            plan.operations().size());
   }
 }

@@ -1,12 +1,12 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.CauseText;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepLine;
 import dev.glomers.cli.sweep.TestCase;
+import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
-import dev.glomers.cli.test.ProcessShrinker;
+import dev.glomers.cli.test.FailedTest;
 import dev.glomers.cli.test.Program;
 import dev.glomers.cli.test.Repertoire;
 import dev.glomers.cli.test.Stages;
@@ -14,7 +14,6 @@ import dev.glomers.page.LiveRun;
 import dev.glomers.page.Page;
 import dev.glomers.page.Recording;
 import dev.glomers.page.WatchServer;
-import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
@@ -174,8 +173,6 @@ final class TestCommand implements Callable<Integer> {
   /** The first failure of which a smaller test would show more. */
   private @Nullable FailedTest failed;
 
-  private record FailedTest(TestCase testCase, Program program, Run run, Cause cause) {}
-
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     requireFit();
@@ -209,8 +206,9 @@ final class TestCommand implements Callable<Integer> {
         Stages.tell(stages, sweeps, out);
       }
     }
-    if (failed != null) {
-      shrink(failed, out);
+    Duration budget = shrink != null ? shrink : Duration.ofSeconds(json || watch ? 0 : 60);
+    if (failed != null && !budget.isZero() && !options.has(TestOption.FAULTS)) {
+      failed.shrink(budget, this::again, out);
     }
     out.flush();
     boolean done = ran && !files.failed;
@@ -302,51 +300,6 @@ final class TestCommand implements Callable<Integer> {
     }
   }
 
-  private void shrink(FailedTest big, PrintWriter out)
-      throws InterruptedException, ExecutionException {
-    Duration budget = shrink != null ? shrink : Duration.ofSeconds(json || watch ? 0 : 60);
-    if (budget.isZero() || options.has(TestOption.FAULTS)) {
-      return;
-    }
-    out.printf(
-        "%nLooking for a smaller test, for about %d s at most (--shrink 0s skips this)%n",
-        budget.toSeconds());
-    out.flush();
-    OfficialTest test = big.testCase.test();
-    List<ProcessShrinker.Witness> runs =
-        ProcessShrinker.shrink(big.program, test, big.run.seed(), big.cause, budget);
-    if (runs.isEmpty()) {
-      out.println("  none that was tried fails in the same way in most runs");
-      return;
-    }
-    ProcessShrinker.Witness small = runs.get(0);
-    out.println("  from " + FailureOptions.size(test, big.run));
-    out.println("  to " + FailureOptions.size(small.test(), small.run()));
-    out.printf("  which fails in %d of %d runs:%n", runs.size(), ProcessShrinker.LAST_RUNS);
-    CauseText.paragraph("  ", small.cause().what(), out);
-    CauseText.evidence(small.cause(), out);
-    Part part = big.testCase.part();
-    out.println(
-        "  again: "
-            + again(part, changes(part, small.test()) + " --shrink 0s", small.run().seed()));
-  }
-
-  /** The options that make this test of a part's, each after a space. */
-  private static String changes(Part part, OfficialTest test) {
-    StringBuilder changes = new StringBuilder();
-    test.options()
-        .forEach(
-            (name, text) -> {
-              if (!part.tests().stream().allMatch(its -> text.equals(its.options().get(name)))) {
-                changes
-                    .append(' ')
-                    .append(name)
-                    .append(text.isEmpty() ? "" : " " + TestOptions.quoted(text));
-              }
-            });
-    return changes.toString();
-  }
-
   /** Prints on stderr how far a run is, and the messages if they are asked for. */
   private Trace telling(Progress progress) {
     Trace lines = new JsonLinesTrace(line -> System.err.println(NodeLine.printable(line)));
@@ -377,11 +330,11 @@ final class TestCommand implements Callable<Integer> {
     StringBuilder again = new StringBuilder("glomers test ");
     again.append(workload == null ? part.name() : "-w " + workload);
     if (bin != null) {
-      again.append(" --bin ").append(TestOptions.quoted(bin.toString()));
+      again.append(" --bin ").append(TestText.quoted(bin.toString()));
     }
     again.append(changes).append(" --seed ").append(seed);
     again.append(arguments().isEmpty() ? "" : " --");
-    arguments().forEach(argument -> again.append(' ').append(TestOptions.quoted(argument)));
+    arguments().forEach(argument -> again.append(' ').append(TestText.quoted(argument)));
     return again.toString();
   }
 }

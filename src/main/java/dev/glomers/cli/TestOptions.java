@@ -86,9 +86,4 @@ final class TestOptions implements IModelTransformer {
     }
     return given.toString();
   }
-
-  /** A word of a command, as a shell takes it. */
-  static String quoted(String word) {
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
-  }
 }
