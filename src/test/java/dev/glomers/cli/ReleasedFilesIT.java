@@ -63,22 +63,33 @@ class ReleasedFilesIT {
 
   @ParameterizedTest
   @CsvSource({
-    "simulate --replay, failure.json, 1",
-    "simulate --replay, failure-properties.json, 1",
-    "merge, sweep.jsonl, 0",
-    "merge, sweep-failed.jsonl, 1",
+    "simulate --replay, bb1b943/failure.json, 1",
+    "simulate --replay, bb1b943/failure-properties.json, 1",
+    "merge, bb1b943/sweep.jsonl, 0",
+    "merge, bb1b943/sweep-failed.jsonl, 1",
+    "simulate --replay, e6fdca0/failure.json, 1",
+    "merge, e6fdca0/sweep.jsonl, 0",
   })
   void aResult(String command, String file, int status) throws Exception {
-    Files.copy(FIRST.resolve(file), directory.resolve(file));
-    Process process = start(Map.of(), command + " " + file);
+    Files.copy(RELEASED.resolve(file), directory.resolve("sample"));
+    Process process = start(Map.of(), command + " sample");
     assertThat(process.inputReader(UTF_8).lines().toList())
-        .isEqualTo(Files.readAllLines(FIRST.resolve(file.replaceAll("\\..*", "-expected.txt"))));
+        .isEqualTo(Files.readAllLines(RELEASED.resolve(file.replaceAll("\\..*", "-expected.txt"))));
     assertThat(process.waitFor()).isEqualTo(status);
   }
 
   @Test
-  void anAddress() throws IOException {
-    String address = Files.readString(FIRST.resolve("watch-address.txt")).strip();
+  void aSweepLineNamesItsShardAndTheNumberOfSeeds() throws Exception {
+    String glomers = Path.of("target/glomers").toAbsolutePath().toString();
+    String sample = RELEASED.resolve("e6fdca0/sweep.jsonl").toString();
+    assertThat(new Shell(directory, Map.of()).pipe("", glomers, "merge", sample).err())
+        .contains("2 of 4 seeds are missing", "--shard 0/2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bb1b943", "e6fdca0"})
+  void anAddress(String version) throws IOException {
+    String address = Files.readString(RELEASED.resolve(version + "/watch-address.txt")).strip();
     BufferedReader out = start(Map.of(), "watch " + address).inputReader(UTF_8);
     assertThat(out.lines().filter(line -> line.contains("#")).findFirst().orElseThrow())
         .contains(address.substring(address.indexOf('#')));
