@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A separate project, made of the files that the manual prints. */
+/** A separate project, made of the files that the manual and the README print. */
 class OwnProjectIT {
   private static final String VERSION = System.getProperty("build.version");
   private static final Pattern FILE = Pattern.compile("(?s)\n`(\\S+)`:\n\n```\\w+\n(.*?)```");
@@ -30,6 +30,13 @@ class OwnProjectIT {
       Files.createDirectories(file.getParent());
       Files.writeString(file, printed.group(2));
     }
+    String example = Files.readString(Path.of("README.md")).split("```java", -1)[1];
+    Files.writeString(
+        project.resolve("src/main/java/org/example/Rumor.java"),
+        example.substring(0, example.indexOf("```")));
+    Files.writeString(
+        project.resolve("config/application-8-rumor.properties"),
+        "glomers.challenge=rumor\nglomers.part.workload=broadcast\n");
 
     Shell shell =
         new Shell(project, Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
@@ -42,7 +49,12 @@ class OwnProjectIT {
         "-Dmaven.repo.local.tail=" + System.getProperty("build.repository"),
         "package");
 
-    assertThat(shell.output("target/glomers", "simulate", "all")).contains("7-tickets");
+    assertThat(project.resolve("target/surefire-reports/org.example.TicketsTest.txt"))
+        .content()
+        .contains("Tests run: 1, Failures: 0, Errors: 0");
+    assertThat(shell.output("target/glomers", "simulate", "all"))
+        .contains("7-tickets", "8-rumor")
+        .doesNotContain("not checked");
     assertThat(shell.output("target/glomers", "test", "7", "--time-limit", "1"))
         .contains("7-tickets");
   }

@@ -12,7 +12,7 @@ class ReadmeTest {
   void itsExampleIsTheOneThatIsTested() throws IOException {
     String example = Files.readString(Path.of("src/test/java/dev/glomers/example/Rumor.java"));
     assertThat(Files.readString(Path.of("README.md")))
-        .containsIgnoringWhitespaces("```java" + example + "```");
+        .containsIgnoringWhitespaces(example.substring(example.indexOf("public record")) + "```");
   }
 
   @Test

@@ -1,12 +1,10 @@
 package dev.glomers.example;
 
 import dev.glomers.runtime.*;
-import jakarta.inject.*;
 import java.time.Duration;
 import java.util.*;
 
-@Singleton
-@Named("rumor")
+/** The README's example. It is no bean here, so that a reader's copy can have its name. */
 public record Rumor(MessageBus bus, Scheduler scheduler) implements Challenge {
   record Topology() {}
 
