@@ -59,6 +59,12 @@ class LauncherIT {
   }
 
   @Test
+  void itTellsItsVersion() throws Exception {
+    assertThat(run(Map.of(), "", glomers("--version")).out())
+        .startsWith("glomers " + System.getProperty("build.version"));
+  }
+
+  @Test
   void everyPartHasALauncher() throws IOException {
     try (var nodes = Files.list(TARGET.resolve("nodes"))) {
       assertThat(nodes.map(node -> node.getFileName().toString()))

@@ -5,18 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.processes.EchoProgram;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;
-import io.quarkus.test.junit.main.QuarkusMainTest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Maelstrom's command line, as somebody pastes it. */
-@QuarkusMainTest
+@ExtendWith(InProcess.class)
 class TestCommandTest {
   private static LaunchResult test(QuarkusMainLauncher launcher, String options) {
     List<String> words = new ArrayList<>(List.of("test", "-w", "echo", "--node-count", "1"));
