@@ -10,7 +10,6 @@ import dev.glomers.simulation.workload.set.BroadcastBugs;
 import dev.glomers.simulation.workload.set.SetBugs;
 import dev.glomers.simulation.workload.txn.TxnBugs;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +37,7 @@ class PlantedBugsTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void everyBugIsCaught(PlantedBug bug) {
-    List<Set<String>> missed = bug.found().stream().filter(found -> !bug.isCaught(found)).toList();
-    assertThat(missed)
+    assertThat(bug.missed())
         .as("what was found instead of %s", bug.finding().words())
         .hasSizeLessThanOrEqualTo(PlantedBug.SEEDS - bug.least());
   }
