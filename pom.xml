@@ -17,8 +17,10 @@
     <google-java-format.version>1.28.0</google-java-format.version>
     <jmh.version>1.37</jmh.version>
 
-    <!-- For tests. They expect messages in English, whatever the environment's language is. -->
-    <argLine>-Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
+    <!-- For tests. They expect messages in English, whatever the environment's language is. The
+         best compiler would cost them more than it saves. -->
+    <forkCount>2</forkCount>
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
 
     <!-- Annotations of fields that a framework sets, so that no constructor must -->
     <injected>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,jakarta.inject.Inject,org.junit.jupiter.api.io.TempDir</injected>
@@ -26,6 +28,8 @@
     <!-- Error Prone checks that we turn off: we compare identity on purpose, handle some futures'
          failures elsewhere, use short names, and write Javadoc that is only a @param -->
     <deviations>-Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaLangClash:OFF -Xep:MissingSummary:OFF -Xep:NonCanonicalType:OFF -Xep:NullablePrimitiveArray:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</deviations>
+    <errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} ${deviations} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</errorprone>
+    <checked>true</checked>
   </properties>
 
   <dependencies>
@@ -125,7 +129,7 @@
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} ${deviations} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</arg>
+            <arg>${errorprone}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <!-- The last versions of these two that run on JDK 17 -->
@@ -173,6 +177,16 @@
           <executable>sh</executable>
         </configuration>
         <executions>
+          <execution>
+            <id>unchecked</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <commandlineArgs>src/build/unchecked.sh ${checked}</commandlineArgs>
+            </configuration>
+          </execution>
           <execution>
             <id>version</id>
             <phase>process-classes</phase>
@@ -251,6 +265,9 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
+          <!-- These tests often wait for a process -->
+          <forkCount>3</forkCount>
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <build.version>${project.version}</build.version>
             <build.maven>${maven.home}/bin/mvn</build.maven>
@@ -317,6 +334,7 @@
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
         <spotless.check.skip>true</spotless.check.skip>
+        <checked>false</checked>
       </properties>
       <build>
         <plugins>
@@ -330,6 +348,22 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- -DskipTests compiles no tests either, and leaves Error Prone to the next build with tests -->
+    <profile>
+      <id>skip-tests</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <errorprone>-Xlint:none</errorprone>
+        <checked>false</checked>
+      </properties>
     </profile>
 
     <!-- -Dpage also builds target/glomers.html, the page with the simulator inside. verify then tests
@@ -482,7 +516,7 @@
               <targetTests>${kill}</targetTests>
               <timestampedReports>false</timestampedReports>
               <outputFormats>HTML,XML</outputFormats>
-              <argLine>${argLine} -XX:+UseSerialGC -Dplanted-seeds=1</argLine>
+              <argLine>${argLine} -XX:TieredStopAtLevel=4 -Dplanted-seeds=1</argLine>
               <verbosity>QUIET</verbosity>
             </configuration>
           </plugin>

@@ -58,15 +58,14 @@ class ProcessesIT {
     List<ProcessHandle> started = List.of();
     // The node and its child
     while (started.size() < 2) {
-      assertThat(process.isAlive()).isTrue();
-      Thread.onSpinWait();
+      assertThat(process.waitFor(50, TimeUnit.MILLISECONDS)).isFalse();
       started = process.descendants().toList();
     }
     // Not SIGINT: what a script starts in the background ignores it, and so do its children
     process.destroy();
-    assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     for (ProcessHandle each : started) {
-      each.onExit().get(5, TimeUnit.SECONDS);
+      each.onExit().get(60, TimeUnit.SECONDS);
     }
   }
 }
