@@ -18,9 +18,13 @@
     <jmh.version>1.37</jmh.version>
 
     <!-- For tests. They expect messages in English, whatever the environment's language is. The
-         best compiler would cost them more than it saves. -->
+         C2 compiler inlines little: otherwise it would cost them more than it saves. -->
+    <argLine>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
+
+    <!-- These orders begin with the longest classes, so that the JVMs end together -->
     <forkCount>2</forkCount>
-    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
+    <surefire.runOrder>reversealphabetical</surefire.runOrder>
+    <failsafe.runOrder>alphabetical</failsafe.runOrder>
 
     <!-- Annotations of fields that a framework sets, so that no constructor must -->
     <injected>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,jakarta.inject.Inject,org.junit.jupiter.api.io.TempDir</injected>
@@ -265,9 +269,9 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <!-- These tests often wait for a process -->
+          <!-- These tests mostly wait for a process -->
           <forkCount>3</forkCount>
-          <runOrder>alphabetical</runOrder>
+          <argLine>${argLine} -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <build.version>${project.version}</build.version>
             <build.maven>${maven.home}/bin/mvn</build.maven>
@@ -516,7 +520,7 @@
               <targetTests>${kill}</targetTests>
               <timestampedReports>false</timestampedReports>
               <outputFormats>HTML,XML</outputFormats>
-              <argLine>${argLine} -XX:TieredStopAtLevel=4 -Dplanted-seeds=1</argLine>
+              <argLine>${argLine} -Dplanted-seeds=1</argLine>
               <verbosity>QUIET</verbosity>
             </configuration>
           </plugin>

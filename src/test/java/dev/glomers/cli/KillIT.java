@@ -187,7 +187,10 @@ class KillIT {
       Map<String, List<Entry>> polled = answer.body(PollOk.class).msgs();
       for (int key = 0; key < KEYS; key++) {
         List<Entry> entries = polled.getOrDefault(String.valueOf(key), List.of());
-        assertThat(entries).extracting(Entry::offset).containsAll(acknowledged.get(key));
+        // Not containsAll, which searches the list for each offset
+        Set<Long> lost = new HashSet<>(acknowledged.get(key));
+        entries.forEach(entry -> lost.remove(entry.offset()));
+        assertThat(lost).as("lost offsets of key %d", key).isEmpty();
         assertThat(entries).extracting(Entry::msg).doesNotHaveDuplicates();
         for (Entry entry : entries) {
           isAt(key, entry.offset(), entry.msg());
