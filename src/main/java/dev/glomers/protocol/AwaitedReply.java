@@ -23,7 +23,7 @@ public final class AwaitedReply {
     this.inReplyTo = inReplyTo;
     JsonWriter line = new JsonWriter();
     bodyOffset = Codec.encode(line, src, dest, type, null, inReplyTo, new Nothing());
-    head = Arrays.copyOf(line.bytes(), line.length() - Codec.END.length());
+    head = Arrays.copyOf(line.bytes(), line.length() - Codec.END.length);
   }
 
   public String type() {

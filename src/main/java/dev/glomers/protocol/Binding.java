@@ -10,6 +10,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,12 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** Which values of JSON are which values of Java. Null is {@link Json} alone. */
 final class Binding {
   private static final ClassValue<Value<?>> CLASSES = Shape.perClass(type -> of((Type) type));
-  private static final ClassValue<Value<?>[]> COMPONENTS =
-      Shape.perClass(
-          type ->
-              Arrays.stream(type.getRecordComponents())
-                  .map(each -> of(each.getGenericType()))
-                  .toArray(Value<?>[]::new));
+  private static final ClassValue<OfRecord> RECORDS = Shape.perClass(OfRecord::new);
 
   private Binding() {}
 
@@ -35,60 +31,69 @@ final class Binding {
 
   private static Value<?> of(Type type) {
     if (type == Json.class) {
-      return in -> Json.ofTrustedText(in.copy());
+      return Json::read;
     }
     if (type instanceof ParameterizedType optional && optional.getRawType() == Optional.class) {
       Value<?> value = of(optional.getActualTypeArguments()[0]);
       return in -> Optional.of(value.read(in));
     }
-    Value<?> value =
-        type instanceof ParameterizedType generic
-            ? ofGeneric(generic.getRawType(), generic.getActualTypeArguments())
-            : ofClass((Class<?>) type);
-    return in -> {
-      if (in.isNull()) {
-        throw new Misfit("null");
-      }
-      return value.read(in);
-    };
+    return type instanceof ParameterizedType generic
+        ? ofGeneric(generic.getRawType(), generic.getActualTypeArguments())
+        : ofClass((Class<?>) type);
+  }
+
+  private static JsonReader present(JsonReader in) throws Misfit {
+    if (in.isNull()) {
+      throw new Misfit("null");
+    }
+    return in;
   }
 
   private static Value<?> ofGeneric(Type type, Type[] arguments) {
     if (type == List.class) {
       Value<?> element = of(arguments[0]);
-      return in -> {
-        List<Object> list = new ArrayList<>();
-        in.elements(i -> list.add(element.read(in)));
-        return Collections.unmodifiableList(list);
-      };
+      return in -> list(present(in), element);
     } else if (type == Map.class && arguments[0] == String.class) {
       Value<?> value = of(arguments[1]);
       return in -> {
         Map<String, Object> map = new LinkedHashMap<>();
-        in.fields(key -> map.put(key, value.read(in)));
+        present(in).fields(key -> map.put(key, value.read(in)));
         return Collections.unmodifiableMap(map);
       };
     }
     throw new IllegalArgumentException("no JSON for " + type);
   }
 
+  private static List<Object> list(JsonReader in, Value<?> element) throws IOException {
+    List<Object> list = new ArrayList<>(4);
+    in.startArray();
+    try {
+      while (in.nextElement()) {
+        list.add(element.read(in));
+      }
+    } catch (Misfit misfit) {
+      throw misfit.in("[" + list.size() + "]");
+    }
+    return Collections.unmodifiableList(list);
+  }
+
   private static Value<?> ofClass(Class<?> type) {
     if (type == String.class) {
-      return JsonReader::string;
+      return in -> present(in).string();
     } else if (type == long.class || type == Long.class) {
-      return JsonReader::int64;
+      return in -> present(in).int64();
     } else if (type == int.class || type == Integer.class) {
-      return JsonReader::int32;
+      return in -> present(in).int32();
     } else if (type == BigInteger.class) {
-      return JsonReader::integer;
+      return in -> present(in).integer();
     } else if (type == boolean.class || type == Boolean.class) {
-      return JsonReader::bool;
+      return in -> present(in).bool();
     }
     Optional<Method> creator = Shape.annotated(type, JsonCreator.class);
     if (creator.isPresent()) {
       Value<?> value = of(creator.get().getGenericParameterTypes()[0]);
       return in -> {
-        Object read = value.read(in);
+        Object read = value.read(present(in));
         try {
           return creator.get().invoke(null, read);
         } catch (ReflectiveOperationException e) {
@@ -96,16 +101,45 @@ final class Binding {
         }
       };
     }
-    Shape shape = Shape.of(type);
-    return in -> {
-      Components components = new Components(type);
+    return RECORDS.get(type);
+  }
+
+  private static final class OfRecord implements Value<Object> {
+    final Class<?> type;
+    final Shape shape;
+    final Map<String, Integer> places = new HashMap<>();
+
+    /** Null until the first is read, for a record may hold others of its kind. */
+    private volatile Value<?> @Nullable [] readers;
+
+    OfRecord(Class<?> type) {
+      this.type = type;
+      shape = Shape.of(type);
+      shape.names.forEach(name -> places.put(name, places.size()));
+    }
+
+    Value<?>[] readers() {
+      Value<?>[] known = readers;
+      if (known == null) {
+        known =
+            Arrays.stream(type.getRecordComponents())
+                .map(each -> of(each.getGenericType()))
+                .toArray(Value<?>[]::new);
+        readers = known;
+      }
+      return known;
+    }
+
+    @Override
+    public Object read(JsonReader in) throws IOException {
+      Components components = new Components(this);
       if (shape.array) {
-        in.elements(i -> components.read(i, in));
+        components.readInOrder(present(in));
       } else {
-        in.fields(name -> components.read(name, in));
+        present(in).fields(name -> components.read(name, in));
       }
       return components.toRecord();
-    };
+    }
   }
 
   /** A class that refuses a value says in its exception what is wrong. */
@@ -116,35 +150,53 @@ final class Binding {
   /** A record's components as they are read. */
   static final class Components {
     private final Shape shape;
+    private final Map<String, Integer> places;
     private final Value<?>[] readers;
     private final @Nullable Object[] values;
 
     Components(Class<?> record) {
-      shape = Shape.of(record);
-      readers = COMPONENTS.get(record);
-      values = shape.absent.clone();
+      this(RECORDS.get(record));
+    }
+
+    private Components(OfRecord record) {
+      shape = record.shape;
+      places = record.places;
+      readers = record.readers();
+      values = new Object[readers.length];
     }
 
     /** Reads a field; false, and reads nothing, if no component has this name. */
     boolean read(String name, JsonReader in) throws IOException {
-      int i = shape.names.indexOf(name);
+      int i = places.getOrDefault(name, -1);
       if (i >= 0) {
         values[i] = readers[i].read(in);
       }
       return i >= 0;
     }
 
-    private void read(int i, JsonReader in) throws IOException {
-      if (i == values.length) {
-        throw new Misfit("more than " + values.length + " elements");
+    private void readInOrder(JsonReader in) throws IOException {
+      in.startArray();
+      int i = 0;
+      try {
+        for (; in.nextElement(); i++) {
+          if (i == values.length) {
+            throw new Misfit("more than " + values.length + " elements");
+          }
+          values[i] = readers[i].read(in);
+        }
+      } catch (Misfit misfit) {
+        throw misfit.in("[" + i + "]");
       }
-      values[i] = readers[i].read(in);
     }
 
     Object toRecord() throws Misfit {
-      int missing = Arrays.asList(values).indexOf(null);
-      if (missing >= 0) {
-        throw new Misfit("missing").in(shape.names.get(missing));
+      for (int i = 0; i < values.length; i++) {
+        if (values[i] == null) {
+          if (shape.absent[i] == null) {
+            throw new Misfit("missing").in(shape.names.get(i));
+          }
+          values[i] = shape.absent[i];
+        }
       }
       try {
         return shape.constructor.newInstance(values);

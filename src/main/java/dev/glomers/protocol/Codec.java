@@ -1,15 +1,20 @@
 package dev.glomers.protocol;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.glomers.protocol.Binding.Components;
-import dev.glomers.protocol.JsonReader.Value;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes messages as lines, and decodes them. */
 public final class Codec {
-  static final String END = "}}\n";
+  static final byte[] END = "}}\n".getBytes(UTF_8);
+  private static final byte[] SRC = "{\"src\":".getBytes(UTF_8);
+  private static final byte[] TYPE = "{\"type\":".getBytes(UTF_8);
+  private static final byte[] DEST = Shape.label("dest");
+  private static final byte[] BODY = Shape.label("body");
+  private static final byte[] MSG_ID = Shape.label("msg_id");
+  private static final byte[] IN_REPLY_TO = Shape.label("in_reply_to");
 
   private Codec() {}
 
@@ -29,14 +34,11 @@ public final class Codec {
   public static Message decode(byte[] line, int offset, int length, Bodies bodies) {
     Envelope envelope = new Envelope(bodies);
     try {
-      JsonReader.read(line, offset, length, envelope::read);
+      envelope.read(new JsonReader(line, offset, length));
     } catch (Misfit e) {
       // Read the envelope alone; a request for the body will fail with this misfit.
       return decode(line, offset, length);
-    } catch (JsonProcessingException e) {
-      envelope.problem = "not JSON: " + e.getOriginalMessage();
     } catch (IOException e) {
-      // Reading from memory fails only for invalid UTF-8.
       envelope.problem = "not JSON: " + e.getMessage();
     }
     return envelope.message(line);
@@ -56,16 +58,16 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    out.text("{\"src\":").string(src).text(",\"dest\":").string(dest).text(",\"body\":");
+    out.write(SRC).string(src).write(DEST).string(dest).write(BODY);
     int start = out.length();
-    out.text("{\"type\":").string(type);
+    out.write(TYPE).string(type);
     if (msgId != null) {
-      out.text(",\"msg_id\":").value(msgId);
+      out.write(MSG_ID).value(msgId);
     }
     if (inReplyTo != null) {
-      out.text(",\"in_reply_to\":").value(inReplyTo);
+      out.write(IN_REPLY_TO).value(inReplyTo);
     }
-    out.components(body, true).text(END);
+    out.components(Shape.of(body.getClass()), body, true).write(END);
     return start;
   }
 
@@ -89,30 +91,31 @@ public final class Codec {
       this.bodies = bodies;
     }
 
-    Envelope read(JsonReader in) throws IOException {
-      if (in.token() != JsonToken.START_OBJECT) {
-        problem = in.token() == null ? "an empty line" : "not a JSON object";
-        return this;
+    void read(JsonReader in) throws IOException {
+      if (in.first() != '{') {
+        problem = in.first() == JsonScanner.END ? "an empty line" : "not a JSON object";
+        in.finish();
+        return;
       }
-      in.fields(
-          field -> {
-            switch (field) {
-              case "src" -> src = read("src", in, JsonReader::string);
-              case "dest" -> dest = read("dest", in, JsonReader::string);
-              case "body" -> {
-                bodyOffset = in.tokenStart();
-                readBody(in);
-                bodyLength = in.valueEnd() - bodyOffset;
-              }
-              default -> {}
-            }
-          });
+      in.startObject();
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        switch (field) {
+          case "src" -> src = string("src", in);
+          case "dest" -> dest = string("dest", in);
+          case "body" -> {
+            int start = in.at;
+            readBody(in);
+            bodyLength = in.finish() - start;
+            bodyOffset = start;
+          }
+          default -> {}
+        }
+      }
       require(in.atEnd(), "more than one JSON value on a line");
       require(src != null, "src: missing");
       require(dest != null, "dest: missing");
       require(bodyLength > 0, "body: missing");
       require(type != null, "body.type: missing");
-      return this;
     }
 
     private void readBody(JsonReader in) throws IOException {
@@ -122,8 +125,11 @@ public final class Codec {
       inReplyTo = null;
       own = null;
       skippedOwn = false;
-      if (in.token() == JsonToken.START_OBJECT) {
-        in.fields(field -> readBody(field, in));
+      if (in.first() == '{') {
+        in.startObject();
+        for (String field = in.nextField(); field != null; field = in.nextField()) {
+          readBody(field, in);
+        }
       } else {
         require(false, "body: not an object");
       }
@@ -133,12 +139,12 @@ public final class Codec {
     private void readBody(String field, JsonReader in) throws IOException {
       switch (field) {
         case "type" -> {
-          type = read("body.type", in, JsonReader::string);
+          type = string("body.type", in);
           Class<?> record = type == null || skippedOwn ? null : bodies.of(type);
           own = record == null ? null : new Components(record);
         }
-        case "msg_id" -> msgId = read("body.msg_id", in, JsonReader::int64);
-        case "in_reply_to" -> inReplyTo = read("body.in_reply_to", in, JsonReader::int64);
+        case "msg_id" -> msgId = number("body.msg_id", in);
+        case "in_reply_to" -> inReplyTo = number("body.in_reply_to", in);
         default -> {
           if (own == null) {
             skippedOwn = true;
@@ -149,9 +155,18 @@ public final class Codec {
       }
     }
 
-    private <T> @Nullable T read(String field, JsonReader in, Value<T> value) throws IOException {
+    private @Nullable String string(String field, JsonReader in) throws IOException {
       try {
-        return value.read(in);
+        return in.string();
+      } catch (Misfit misfit) {
+        require(false, misfit.in(field).getMessage());
+        return null;
+      }
+    }
+
+    private @Nullable Long number(String field, JsonReader in) throws IOException {
+      try {
+        return in.int64();
       } catch (Misfit misfit) {
         require(false, misfit.in(field).getMessage());
         return null;

@@ -1,6 +1,5 @@
 package dev.glomers.protocol;
 
-import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class Json extends JsonWriter.Writable {
   public static final Json NULL = ofTrustedText("null");
 
+  private static final Recent<Json> SCALARS = new Recent<>(Json::new);
+
   private final byte[] text;
+
+  /** 0 until it is asked for. */
+  private int hash;
 
   /** The one of all equal values that is in canonical spelling; null until the first comparison. */
   private @Nullable Json canonical;
@@ -55,6 +59,12 @@ public final class Json extends JsonWriter.Writable {
     return new Json(text.getBytes(StandardCharsets.UTF_8));
   }
 
+  static Json read(JsonReader in) throws IOException {
+    return in.isNumber() || in.isNull()
+        ? SCALARS.get(in.text, in.skipText(), in.at)
+        : new Json(in.copy());
+  }
+
   /** This value as a Java type; {@link ErrorCode#MALFORMED_REQUEST} if it does not fit. */
   public <T> T as(Class<T> type) {
     return JsonReader.parse(text, 0, text.length, Binding.of(type));
@@ -65,14 +75,9 @@ public final class Json extends JsonWriter.Writable {
     byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
     Map<String, Json> fields = new LinkedHashMap<>();
     try {
-      return JsonReader.read(
-          utf8,
-          0,
-          utf8.length,
-          in -> {
-            in.fields(name -> fields.put(name, new Json(in.copy())));
-            return in.atEnd() ? Optional.of(fields) : Optional.empty();
-          });
+      JsonReader in = new JsonReader(utf8, 0, utf8.length);
+      in.fields(name -> fields.put(name, read(in)));
+      return in.atEnd() ? Optional.of(fields) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
     }
@@ -105,7 +110,12 @@ public final class Json extends JsonWriter.Writable {
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(canonical().text);
+    int known = hash;
+    if (known == 0) {
+      known = Arrays.hashCode(canonical().text);
+      hash = known;
+    }
+    return known;
   }
 
   // Threads may race here: they get equal results, whose text is final.
@@ -130,7 +140,7 @@ public final class Json extends JsonWriter.Writable {
 
   private Json spelt() {
     try {
-      return of(JsonReader.read(text, 0, text.length, in -> read(in, 500)));
+      return of(read(new JsonReader(text, 0, text.length), 500));
     } catch (IOException e) {
       return this;
     }
@@ -138,21 +148,23 @@ public final class Json extends JsonWriter.Writable {
 
   /** Reads a value as an object that {@link JsonWriter#value} always writes the same way. */
   private static Object read(JsonReader in, int depth) throws IOException {
-    JsonToken token = in.token();
-    if (token == JsonToken.VALUE_STRING) {
+    if (in.first() == '"') {
       return in.characters();
-    } else if (token == JsonToken.START_OBJECT && depth > 0) {
+    } else if (in.first() == '{' && depth > 0) {
       Map<String, Object> fields = new TreeMap<>();
       in.fields(name -> fields.put(name, read(in, depth - 1)));
       return fields;
-    } else if (token == JsonToken.START_ARRAY && depth > 0) {
+    } else if (in.first() == '[' && depth > 0) {
       List<Object> elements = new ArrayList<>();
       in.elements(i -> elements.add(read(in, depth - 1)));
       return elements;
     }
-    Json json = new Json(in.copy());
+    boolean number = in.isNumber();
+    Json json = read(in);
     // Longer decimals take too long to compare: nobody should be able to make a node do that.
-    if (token == JsonToken.VALUE_NUMBER_FLOAT && json.length() <= 1000) {
+    if (number
+        && json.length() <= 1000
+        && json.toString().chars().anyMatch(c -> ".eE".indexOf(c) >= 0)) {
       return decimal(json);
     }
     return json.toString().equals("-0") ? of(0) : json;

@@ -2,11 +2,6 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonParser.NumberType;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -14,27 +9,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The strict reader of JSON, for what nodes, clients and services say to each other. It converts
- * nothing, says which field does not fit, and goes from token to token, because a run reads
+ * nothing, says which field does not fit, and goes from value to value, because a run reads
  * millions of messages and a node must start fast. {@link AnyJson} reads everything else.
  */
-public final class JsonReader {
-  private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNestingDepth(10_000)
-                  .maxNumberLength(Integer.MAX_VALUE)
-                  .maxStringLength(Integer.MAX_VALUE)
-                  .maxNameLength(Integer.MAX_VALUE)
-                  .build())
-          .build();
+public final class JsonReader extends JsonScanner {
+  private static final Recent<String> STRINGS = new Recent<>(ascii -> new String(ascii, UTF_8));
 
-  private final byte[] text;
-  private final int offset;
-  private final JsonParser parser;
+  /** A number of so many digits is certain to fit 64 bits. */
+  private static final int SAFE_DIGITS = 18;
 
-  /** Reads a value: from its first token, at which the reader is, to its last. */
+  /** The first byte of the value at which the reader is; {@link #END} once that is read. */
+  private int first;
+
+  /** Whether an array or an object has just been started, so that no comma comes. */
+  private boolean started;
+
+  /** Reads the value at which the reader is. */
   public interface Value<T> {
     T read(JsonReader in) throws IOException;
   }
@@ -48,58 +38,64 @@ public final class JsonReader {
     void read(int index) throws IOException;
   }
 
-  private JsonReader(byte[] text, int offset, JsonParser parser) {
-    this.text = text;
-    this.offset = offset;
-    this.parser = parser;
+  /** A reader at the value with which a text begins. */
+  JsonReader(byte[] text, int offset, int length) {
+    super(text, offset, length);
+    first = peek();
   }
 
-  /** Reads the value with which a text begins. */
-  static <T> T read(byte[] text, int offset, int length, Value<T> value) throws IOException {
-    try (JsonParser parser = FACTORY.createParser(text, offset, length)) {
-      parser.nextToken();
-      return value.read(new JsonReader(text, offset, parser));
-    }
-  }
-
-  /** The same, but what does not fit is an {@link ErrorCode#MALFORMED_REQUEST}. */
+  /** Reads that value; what does not fit is an {@link ErrorCode#MALFORMED_REQUEST}. */
   static <T> T parse(byte[] text, int offset, int length, Value<T> value) {
     try {
-      return read(text, offset, length, value);
+      return value.read(new JsonReader(text, offset, length));
     } catch (IOException e) {
       throw new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
-  boolean atEnd() throws IOException {
-    return parser.nextToken() == null;
+  /** Whether no other value follows this one. */
+  boolean atEnd() throws NotJson {
+    finish();
+    first = peek();
+    boolean end = first == END;
+    finish();
+    return end;
   }
 
-  /** The kind of the current value; null if there is none. */
-  @Nullable JsonToken token() {
-    return parser.currentToken();
+  /** The first byte of this value, which tells its kind. */
+  int first() {
+    return first;
   }
 
   public boolean isNull() {
-    return token() == JsonToken.VALUE_NULL;
+    return first == 'n';
   }
 
-  private void require(JsonToken expected, String otherwise) throws Misfit {
-    if (token() != expected) {
+  /** Skips this value, unless it is read; returns where it ends. */
+  int finish() throws NotJson {
+    if (first != END) {
+      first = END;
+      skipValue();
+    }
+    return at;
+  }
+
+  /** Begins to read this value, if it is of the right kind. */
+  private void take(boolean fits, String otherwise) throws Misfit {
+    if (!fits) {
       throw new Misfit(otherwise);
     }
+    first = END;
   }
 
   public void fields(Field field) throws IOException {
-    require(JsonToken.START_OBJECT, "not an object");
-    for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-      parser.nextToken();
+    startObject();
+    for (String name = nextField(); name != null; name = nextField()) {
       try {
         field.read(name);
       } catch (Misfit misfit) {
         throw misfit.in(name);
       }
-      parser.skipChildren();
     }
   }
 
@@ -111,93 +107,166 @@ public final class JsonReader {
       } catch (Misfit misfit) {
         throw misfit.in("[" + i + "]");
       }
-      parser.skipChildren();
     }
   }
 
+  void startObject() throws Misfit {
+    take(first == '{', "not an object");
+    at++;
+    started = true;
+  }
+
   public void startArray() throws IOException {
-    require(JsonToken.START_ARRAY, "not an array");
+    take(first == '[', "not an array");
+    at++;
+    started = true;
+  }
+
+  /** Advances to the next value of an object that was started; returns its name, or null. */
+  @Nullable String nextField() throws NotJson {
+    if (!hasMore('}')) {
+      return null;
+    }
+    try {
+      String name = unicode();
+      skip(':');
+      first = peek();
+      return name;
+    } catch (Misfit misfit) {
+      throw new NotJson(misfit.in("a field's name").getMessage());
+    }
   }
 
   /** Advances to the next element of an array that was started; false at its end. */
   public boolean nextElement() throws IOException {
-    return parser.nextToken() != JsonToken.END_ARRAY;
+    boolean more = hasMore(']');
+    first = more ? peek() : END;
+    return more;
+  }
+
+  private boolean hasMore(char closing) throws NotJson {
+    finish();
+    boolean more = peek() != closing;
+    if (!more) {
+      at++;
+    } else if (!started) {
+      skip(',');
+    }
+    started = false;
+    return more;
   }
 
   /** A string of valid Unicode, so that it can be written again, also as a field's name. */
   public String string() throws IOException {
-    require(JsonToken.VALUE_STRING, "not a string");
-    String characters = characters();
-    int c;
-    for (int i = 0; i < characters.length(); i += Character.charCount(c)) {
-      c = characters.codePointAt(i);
-      if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
-        throw new Misfit("half of a surrogate pair");
-      }
+    take(first == '"', "not a string");
+    return unicode();
+  }
+
+  private String unicode() throws NotJson, Misfit {
+    peek();
+    int start = at;
+    if (skipString()) {
+      return STRINGS.get(text, start + 1, at - 1);
+    }
+    requireUtf8(start);
+    String characters = unescaped(start);
+    if (!characters.equals(new String(characters.getBytes(UTF_8), UTF_8))) {
+      throw new Misfit("half of a surrogate pair");
     }
     return characters;
   }
 
   /** The characters of a string, even if they are not valid Unicode. */
-  String characters() throws IOException {
-    return parser.getText();
+  String characters() throws NotJson {
+    int start = at;
+    finish();
+    return unescaped(start);
   }
 
   boolean bool() throws IOException {
-    if (!parser.currentToken().isBoolean()) {
-      throw new Misfit("not a boolean");
-    }
-    return parser.getBooleanValue();
+    boolean truth = first == 't';
+    take(truth || first == 'f', "not a boolean");
+    skipValue();
+    return truth;
   }
 
   public boolean isInt32() throws IOException {
-    return token() == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() == NumberType.INT;
+    int start = at;
+    int kind = first;
+    try {
+      int32();
+      return true;
+    } catch (Misfit e) {
+      return false;
+    } finally {
+      at = start;
+      first = kind;
+    }
   }
 
   public int int32() throws IOException {
-    requireInteger("not a 32-bit integer", NumberType.INT);
-    return parser.getIntValue();
+    String otherwise = "not a 32-bit integer";
+    long value = int64(otherwise);
+    take(value == (int) value, otherwise);
+    return (int) value;
   }
 
   public long int64() throws IOException {
-    requireInteger("not a 64-bit integer", NumberType.LONG);
-    return parser.getLongValue();
+    return int64("not a 64-bit integer");
+  }
+
+  private long int64(String otherwise) throws IOException {
+    int start = skipInteger(otherwise);
+    if (text[start] == '-' || at - start > SAFE_DIGITS) {
+      try {
+        return Long.parseLong(new String(text, start, at - start, UTF_8));
+      } catch (NumberFormatException e) {
+        throw new Misfit(otherwise);
+      }
+    }
+    long value = 0;
+    for (int i = start; i < at; i++) {
+      value = 10 * value + text[i] - '0';
+    }
+    return value;
   }
 
   BigInteger integer() throws IOException {
-    requireInteger("not an integer", NumberType.BIG_INTEGER);
-    return parser.getBigIntegerValue();
+    int start = skipInteger("not an integer");
+    return new BigInteger(new String(text, start, at - start, UTF_8));
   }
 
-  private void requireInteger(String otherwise, NumberType largest) throws IOException {
-    require(JsonToken.VALUE_NUMBER_INT, otherwise);
-    if (parser.getNumberType().compareTo(largest) > 0) {
-      throw new Misfit(otherwise);
-    }
+  /** Returns where it begins. */
+  private int skipInteger(String otherwise) throws IOException {
+    int start = at;
+    take(isNumber(), otherwise);
+    take(skipNumber(), otherwise);
+    return start;
   }
 
-  int tokenStart() {
-    return offset + (int) parser.currentTokenLocation().getByteOffset();
+  boolean isNumber() {
+    return first == '-' || isDigit(first);
   }
 
-  /** Skips the rest of this value; returns where it ends in the text. */
-  int valueEnd() throws IOException {
-    parser.skipChildren();
-    parser.finishToken();
-    return offset + (int) parser.currentLocation().getByteOffset();
-  }
-
+  /** The text of this value. */
   public byte[] copy() throws IOException {
-    int start = tokenStart();
-    byte[] copy = Arrays.copyOfRange(text, start, valueEnd());
-    boolean ascii = true;
-    for (byte b : copy) {
-      ascii &= b >= 0;
+    return Arrays.copyOfRange(text, skipText(), at);
+  }
+
+  /** Skips a value whose text is to be kept; returns where it begins. */
+  int skipText() throws IOException {
+    int start = at;
+    first = END;
+    skipValue();
+    requireUtf8(start);
+    return start;
+  }
+
+  /** The scanner has only counted each character's bytes. */
+  private void requireUtf8(int start) throws Misfit {
+    if (beyondAscii) {
+      byte[] again = new String(text, start, at - start, UTF_8).getBytes(UTF_8);
+      take(Arrays.equals(text, start, at, again, 0, again.length), "not UTF-8");
     }
-    // The parser has not checked the strings that were not requested.
-    if (!ascii && !Arrays.equals(copy, new String(copy, UTF_8).getBytes(UTF_8))) {
-      throw new Misfit("not UTF-8");
-    }
-    return copy;
   }
 }

@@ -3,6 +3,7 @@ package dev.glomers.protocol;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.AbstractMap;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** A growing buffer to which values are appended as JSON. */
 public final class JsonWriter {
 
-  private byte[] bytes = new byte[256];
+  private byte[] bytes = new byte[80];
   private int length;
 
   /** The buffer; only the first {@link #length()} bytes are used. */
@@ -39,44 +40,57 @@ public final class JsonWriter {
     length += count;
   }
 
-  /** Appends ASCII text as it is. */
-  @SuppressWarnings("deprecation") // The fastest way there is to copy ASCII.
-  JsonWriter text(String ascii) {
-    int count = ascii.length();
-    reserve(count);
-    ascii.getBytes(0, count, bytes, length);
-    length += count;
+  JsonWriter write(byte[] source) {
+    write(source, 0, source.length);
+    return this;
+  }
+
+  private JsonWriter put(char ascii) {
+    reserve(1);
+    bytes[length++] = (byte) ascii;
     return this;
   }
 
   /** Appends a string, a number, a boolean, null, a collection, a map, a record or {@link Json}. */
   JsonWriter value(@Nullable Object value) {
-    int start = length;
-    if (value instanceof Integer || value instanceof Long) {
-      number(((Number) value).longValue());
+    if (value instanceof Integer number) {
+      number(number);
+    } else if (value instanceof Long number) {
+      number(number);
     } else if (value instanceof Writable json) {
       json.writeTo(this);
     } else if (value instanceof String string) {
       string(string);
+    } else if (value instanceof Record) {
+      record(value);
     } else if (value == null || value instanceof Boolean || value instanceof BigInteger) {
       // No message here has floating-point numbers, and JSON lacks some of their values.
-      text(String.valueOf(value));
+      write(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
     } else if (value instanceof Optional<?> optional) {
       value(optional.orElse(null));
+    } else if (value instanceof AbstractMap<?, ?> map) {
+      // Most are, and an interface that a class lacks takes long to look for.
+      map(map);
     } else if (value instanceof Collection<?> elements) {
+      int start = length;
       for (Object element : elements) {
-        text(",").value(element);
+        put(',').value(element);
       }
-      enclose(start, "[]");
+      enclose(start, '[', ']');
     } else if (value instanceof int[] numbers) {
       value(Arrays.stream(numbers).boxed().toList());
     } else if (value instanceof Map<?, ?> map) {
-      map.forEach((k, v) -> text(",").string(k.toString()).text(":").value(v));
-      enclose(start, "{}");
+      map(map);
     } else {
-      Shape.value(value).ifPresentOrElse(this::value, () -> record(value));
+      value(Shape.value(value));
     }
     return this;
+  }
+
+  private void map(Map<?, ?> map) {
+    int start = length;
+    map.forEach((key, value) -> put(',').string(key.toString()).put(':').value(value));
+    enclose(start, '{', '}');
   }
 
   /** Most values are numbers, and a string of each would take twice as long. */
@@ -95,37 +109,40 @@ public final class JsonWriter {
   }
 
   private void record(Object value) {
-    boolean array = Shape.of(value.getClass()).array;
+    Shape shape = Shape.of(value.getClass());
     int start = length;
-    components(value, !array).enclose(start, array ? "[]" : "{}");
+    if (shape.replaced) {
+      value(Shape.value(value));
+    } else if (shape.array) {
+      components(shape, value, false).enclose(start, '[', ']');
+    } else {
+      components(shape, value, true).enclose(start, '{', '}');
+    }
   }
 
   /** Appends a record's components, each after a comma, with or without its name. */
-  JsonWriter components(Object instance, boolean named) {
-    Shape shape = Shape.of(instance.getClass());
-    for (int i = 0; i < shape.names.size(); i++) {
+  JsonWriter components(Shape shape, Object instance, boolean named) {
+    for (int i = 0; i < shape.accessors.length; i++) {
       Object value = Shape.get(shape.accessors[i], instance);
-      if (!Optional.empty().equals(value)) {
-        text(",");
-        if (named) {
-          text("\"").text(shape.names.get(i)).text("\":");
-        }
-        value(value);
+      if (!(value instanceof Optional<?> optional && optional.isEmpty())) {
+        (named ? write(shape.labels[i]) : put(',')).value(value);
       }
     }
     return this;
   }
 
   JsonWriter string(String value) {
-    for (int i = 0; i < value.length(); i++) {
+    int count = value.length();
+    put('"').reserve(count);
+    for (int i = 0; i < count; i++) {
       char c = value.charAt(i);
       if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-        byte[] escaped = escaped(value).getBytes(StandardCharsets.UTF_8);
-        text("\"").write(escaped, 0, escaped.length);
-        return text("\"");
+        return write(escaped(value).getBytes(StandardCharsets.UTF_8)).put('"');
       }
+      bytes[length + i] = (byte) c;
     }
-    return text("\"").text(value).text("\"");
+    length += count;
+    return put('"');
   }
 
   private static String escaped(String value) {
@@ -145,10 +162,12 @@ public final class JsonWriter {
   }
 
   /** Makes an array or an object of the items from an index on, each of which follows a comma. */
-  private void enclose(int start, String brackets) {
-    text(length == start ? ",," : ",");
-    bytes[start] = (byte) brackets.charAt(0);
-    bytes[length - 1] = (byte) brackets.charAt(1);
+  private void enclose(int start, char opening, char closing) {
+    if (length == start) {
+      put(opening);
+    }
+    bytes[start] = (byte) opening;
+    put(closing);
   }
 
   @Override

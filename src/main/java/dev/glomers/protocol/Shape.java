@@ -1,5 +1,7 @@
 package dev.glomers.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.lang.annotation.Annotation;
@@ -29,9 +31,16 @@ final class Shape {
   private static final ClassValue<Optional<Method>> VALUES =
       perClass(type -> annotated(type, JsonValue.class));
 
+  private static final Object[] NO_ARGUMENTS = {};
+
   final boolean array;
   final List<String> names;
+  final byte[][] labels;
   final Method[] accessors;
+
+  /** Whether it is written as another value. */
+  final boolean replaced;
+
   final Constructor<?> constructor;
 
   /** The values of missing components; null for a required one. */
@@ -46,6 +55,8 @@ final class Shape {
     array = tuple || (format != null && format.shape() == JsonFormat.Shape.ARRAY);
     RecordComponent[] components = type.getRecordComponents();
     names = Arrays.stream(components).map(each -> snakeCase(each.getName())).toList();
+    labels = names.stream().map(Shape::label).toArray(byte[][]::new);
+    replaced = VALUES.get(type).isPresent();
     accessors = Arrays.stream(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
     AccessibleObject.setAccessible(accessors, true);
     absent =
@@ -72,6 +83,11 @@ final class Shape {
     };
   }
 
+  /** What stands between a value and that of the next field, which has this name. */
+  static byte[] label(String name) {
+    return (",\"" + name + "\":").getBytes(UTF_8);
+  }
+
   static String snakeCase(String name) {
     return name.replaceAll("(?<!^)\\p{Lu}", "_$0").toLowerCase(Locale.ROOT);
   }
@@ -86,8 +102,11 @@ final class Shape {
   }
 
   /** What stands for an instance that is written as another value. */
-  static Optional<Object> value(Object instance) {
-    return VALUES.get(instance.getClass()).map(method -> get(method, instance));
+  static Object value(Object instance) {
+    Class<?> type = instance.getClass();
+    return get(
+        VALUES.get(type).orElseThrow(() -> new IllegalArgumentException("no JSON for " + type)),
+        instance);
   }
 
   static Shape of(Class<?> type) {
@@ -96,7 +115,7 @@ final class Shape {
 
   static Object get(Method method, Object instance) {
     try {
-      return method.invoke(instance);
+      return method.invoke(instance, NO_ARGUMENTS);
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException("no JSON for " + instance.getClass(), e);
     }

@@ -1,0 +1,12 @@
+package dev.glomers.protocol;
+
+import java.io.IOException;
+
+/** A text breaks the grammar of JSON; the message says where. */
+final class NotJson extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  NotJson(String reason) {
+    super(reason);
+  }
+}
