@@ -4,7 +4,8 @@ import dev.glomers.gossip.Items;
 import dev.glomers.gossip.Replication;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
-import java.util.LinkedHashSet;
+import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -12,10 +13,12 @@ import java.util.concurrent.CompletionStage;
 /** A set that all nodes add to, and that is read as an array, often. */
 public final class ReplicatedSet implements Items {
   private final Replication log;
-  private final Set<Json> values = new LinkedHashSet<>();
+  private final Set<Json> values = new HashSet<>();
 
-  /** The values, joined by commas: to write them for each read would be most of a node's work. */
-  private final StringBuilder text = new StringBuilder();
+  /** The array but for its end: to write it for each read would be most of a node's work. */
+  private byte[] text = {'['};
+
+  private int length;
 
   public ReplicatedSet(Replication log) {
     this.log = log;
@@ -44,12 +47,18 @@ public final class ReplicatedSet implements Items {
 
   private void show(Json value) {
     if (values.add(value)) {
-      text.append(text.isEmpty() ? "" : ",").append(value);
+      int end = length + 1 + value.length();
+      text = end <= text.length ? text : Arrays.copyOf(text, 2 * end);
+      text[length] = (byte) (length == 0 ? '[' : ',');
+      value.copyTo(text, length + 1);
+      length = end;
     }
   }
 
   /** Every value once, in the order of arrival. */
   public Json array() {
-    return Json.ofTrustedText("[" + text + "]");
+    byte[] array = Arrays.copyOf(text, Math.max(length, 1) + 1);
+    array[array.length - 1] = ']';
+    return Json.ofTrustedText(array);
   }
 }

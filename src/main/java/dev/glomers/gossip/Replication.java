@@ -131,7 +131,7 @@ public final class Replication implements Observed {
     if (logs.durable(count)) {
       members.met().forEach(peer -> outbox.acknowledge(peer, stability.isWanted()));
       if (logs.durable().length(origin()) > before
-          || (members.relays() && members.lacking().findAny().isPresent())) {
+          || (members.relays() && members.anyLacks(null))) {
         outbox.offer();
       }
       settle();
@@ -226,7 +226,7 @@ public final class Replication implements Observed {
     }
     peer.knowledge().took(batch);
     backup.write();
-    if (news && members.relays() && members.lacking().anyMatch(other -> other != peer)) {
+    if (news && members.relays() && members.anyLacks(peer)) {
       outbox.offer(by);
     }
     outbox.acknowledge(peer, stability.isWanted());
@@ -234,17 +234,20 @@ public final class Replication implements Observed {
   }
 
   private boolean take(Extent extent) {
-    String life = extent.last().life();
-    if (!extent.last().isItem()) {
-      return stability.learn(life, extent.last().end());
+    Arrival last = extent.last();
+    String life = last.life();
+    if (!last.isItem()) {
+      return stability.learn(life, last.end());
+    }
+    if (last.end() <= length(life)) {
+      return false;
     }
     logs.skip(life, extent.from());
-    int known = length(life);
-    for (Json item : extent.after(known)) {
+    for (Json item : extent.after(length(life))) {
       logs.take(life, item);
       items.take(life, length(life), item);
     }
-    return known < length(life);
+    return !extent.items().isEmpty();
   }
 
   @Override

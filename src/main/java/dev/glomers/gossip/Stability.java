@@ -9,10 +9,10 @@ import dev.glomers.gossip.peers.Peer;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /** Finds out what is stable and what is as safe as promised, from what each node has. */
 final class Stability {
@@ -53,9 +53,7 @@ final class Stability {
         && members.met().size() == members.others()
         && (!items.wantStability() || allLivesAreKnown())) {
       for (String life : logs.names()) {
-        news |=
-            logs.length(life) > logs.stable(life)
-                && learn(life, held(life, members.met().stream()));
+        news |= logs.length(life) > logs.stable(life) && learn(life, held(life, members.met()));
       }
     }
     keep();
@@ -91,7 +89,9 @@ final class Stability {
               ? isHere
               : members.met().stream().anyMatch(peer -> peer.has(item.life()) >= item.end());
       case REACHABLE ->
-          held(item.life(), members.guarded().stream().filter(peer -> !peer.presence().isSuspect()))
+          held(
+                  item.life(),
+                  members.guarded().stream().filter(peer -> !peer.presence().isSuspect()).toList())
               >= item.end();
       case ALL -> logs.stable(item.life()) >= item.end();
     };
@@ -101,10 +101,12 @@ final class Stability {
    * How much of a log this node and these peers have. A peer counts only while this node has
    * everything that the peer has: so nothing that the peer had before turns up here later.
    */
-  private int held(String life, Stream<Peer> peers) {
-    return peers
-        .mapToInt(peer -> peer.knowledge().aheadSince().isEmpty() ? peer.has(life) : 0)
-        .reduce(logs.durable().length(life), Math::min);
+  private int held(String life, List<Peer> peers) {
+    int held = logs.durable().length(life);
+    for (Peer peer : peers) {
+      held = Math.min(held, peer.knowledge().aheadSince().isEmpty() ? peer.has(life) : 0);
+    }
+    return held;
   }
 
   /**
@@ -112,8 +114,11 @@ final class Stability {
    * of former lives, which might bring them items.
    */
   private boolean allLivesAreKnown() {
-    return logs.lives().latest().stream()
-        .filter(life -> Lives.number(life) > 0)
-        .allMatch(life -> members.met().stream().allMatch(peer -> peer.has(life) > 0));
+    for (String life : logs.lives().latest()) {
+      if (!Lives.isFirst(life) && members.met().stream().anyMatch(peer -> peer.has(life) == 0)) {
+        return false;
+      }
+    }
+    return true;
   }
 }

@@ -46,7 +46,7 @@ final class WaitingClients {
       awake = came;
     }
     last = came;
-    boolean behind = came.minus(awake).compareTo(AT_ONCE) <= 0;
+    boolean behind = came.toNanos() - awake.toNanos() <= AT_ONCE.toNanos();
     return behind && asleep.compareTo(came) < 0 ? asleep : came;
   }
 
@@ -61,6 +61,6 @@ final class WaitingClients {
 
   /** Whether a client that may have waited since then is certain to wait still. */
   static boolean wait(Duration since, Duration now) {
-    return now.minus(since).compareTo(PATIENCE.minus(MARGIN)) < 0;
+    return now.toNanos() - since.toNanos() < PATIENCE.toNanos() - MARGIN.toNanos();
   }
 }

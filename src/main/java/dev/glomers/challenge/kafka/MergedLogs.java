@@ -6,7 +6,6 @@ import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,6 +27,9 @@ final class MergedLogs {
 
   /** The entries that are shown, in the order in which that began. */
   private final List<Item> shown = new ArrayList<>();
+
+  /** How many items of all logs are not stable. */
+  private int unstable;
 
   /** A message and its offset. */
   record Entry(long offset, Json msg) implements Tuple {}
@@ -52,18 +54,16 @@ final class MergedLogs {
   private static final class KeyLog {
     final List<Entry> shown = new ArrayList<>();
     final Queue<Placed> waiting =
-        new PriorityQueue<>(Comparator.comparingLong(place -> place.item().offset()));
+        new PriorityQueue<>((a, b) -> Long.compare(a.item.offset, b.item.offset));
 
     /** The least offset above all that this node has seen here. */
     long clock;
 
+    /** The offset of the last entry that is shown; -1 if there is none. */
+    long last = -1;
+
     void use(long offset) {
       clock = Math.max(clock, offset + 1);
-    }
-
-    /** The offset of the last entry that is shown; -1 if there is none. */
-    long last() {
-      return shown.isEmpty() ? -1 : shown.get(shown.size() - 1).offset();
     }
   }
 
@@ -74,18 +74,17 @@ final class MergedLogs {
 
   void invariants(Invariants always) {
     int before = (int) always.grows("the number of entries shown", shown.size());
-    for (Item item : shown.subList(before, shown.size())) {
+    for (int i = before; i < shown.size(); i++) {
+      Item item = shown.get(i);
       always.has(item.key(), item.entry());
     }
-    always.reaches(
-        "an entry waits until all have it",
-        () -> nodeLogs.values().stream().anyMatch(each -> !each.unstable.isEmpty()));
+    always.reaches("an entry waits until all have it", () -> unstable > 0);
   }
 
   Map<String, ?> shows() {
     Map<String, Object> held = new LinkedHashMap<>();
     held.put("entries", shown.size());
-    held.put("waiting", nodeLogs.values().stream().mapToInt(each -> each.unstable.size()).sum());
+    held.put("waiting", unstable);
     held.put("keys", keyLogs.size());
     return held;
   }
@@ -108,6 +107,7 @@ final class MergedLogs {
     NodeLog log = nodeLogs.computeIfAbsent(life, any -> new NodeLog());
     Placed place = new Placed(item, log, end);
     log.unstable.add(place);
+    unstable++;
     if (item.msg().isPresent()) {
       log(item.key()).use(item.offset());
       log(item.key()).waiting.add(place);
@@ -117,7 +117,7 @@ final class MergedLogs {
   /** Whether each key's log is shown up to this offset or further. */
   boolean haveShown(Map<String, Long> offsets) {
     return offsets.entrySet().stream()
-        .allMatch(each -> each.getValue() <= present(each.getKey()).last());
+        .allMatch(each -> each.getValue() <= present(each.getKey()).last);
   }
 
   /** Whether an entry at one of these offsets is here and will be shown. */
@@ -134,7 +134,7 @@ final class MergedLogs {
     List<Item> raised = new ArrayList<>();
     offsets.forEach(
         (key, offset) -> {
-          long end = Math.min(offset, present(key).last());
+          long end = Math.min(offset, present(key).last);
           if (end > committed.getOrDefault(key, -1L)) {
             raised.add(new Item(key, end, Optional.empty()));
           }
@@ -154,6 +154,7 @@ final class MergedLogs {
     NodeLog log = nodeLogs.computeIfAbsent(life, any -> new NodeLog());
     log.stable = Math.max(log.stable, end);
     for (Item item = nextStable(log.unstable); item != null; item = nextStable(log.unstable)) {
+      unstable--;
       commit(item);
       show(log(item.key()));
     }
@@ -162,10 +163,11 @@ final class MergedLogs {
   /** Shows a key's next entries, up to one that some node may lack. */
   private void show(KeyLog log) {
     for (Item item = nextStable(log.waiting); item != null; item = nextStable(log.waiting)) {
-      if (item.offset() <= log.last()) {
+      if (item.offset() <= log.last) {
         throw new IllegalStateException(item + " is below what is shown");
       }
       log.shown.add(item.entry());
+      log.last = item.offset();
       shown.add(item);
     }
   }
@@ -180,13 +182,15 @@ final class MergedLogs {
     Map<String, List<Entry>> polled = new LinkedHashMap<>();
     offsets.forEach(
         (key, offset) -> {
-          List<Entry> log = present(key).shown;
-          Entry from = new Entry(offset, Json.NULL);
-          int found = Collections.binarySearch(log, from, Comparator.comparingLong(Entry::offset));
-          int start = found < 0 ? -found - 1 : found;
-          if (start < log.size()) {
-            int end = start + Math.min(max, log.size() - start);
-            polled.put(key, List.copyOf(log.subList(start, end)));
+          KeyLog log = present(key);
+          if (offset <= log.last) {
+            Entry from = new Entry(offset, Json.NULL);
+            int found =
+                Collections.binarySearch(
+                    log.shown, from, (a, b) -> Long.compare(a.offset, b.offset));
+            int start = found < 0 ? -found - 1 : found;
+            int end = start + Math.min(max, log.shown.size() - start);
+            polled.put(key, new ArrayList<>(log.shown.subList(start, end)));
           }
         });
     return polled;

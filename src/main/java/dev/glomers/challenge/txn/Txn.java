@@ -17,7 +17,6 @@ import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -146,14 +144,32 @@ public final class Txn implements Challenge, Inspectable {
    * A transaction that wrote: item number {@code end} of its life's log. Its Lamport timestamp is
    * the counter and, where two are equal, the life.
    */
-  private record Commit(long counter, String life, int end) {
-    static final Comparator<Commit> ORDER =
-        Comparator.comparingLong(Commit::counter).thenComparing(Commit::life);
+  private static final class Commit {
+    final long counter;
+    final String life;
+    final int end;
+
+    /** How many of the winners it wrote. */
+    int standing;
+
+    Commit(long counter, String life, int end) {
+      this.counter = counter;
+      this.life = life;
+      this.end = end;
+    }
+
+    boolean isBefore(Commit other) {
+      return counter == other.counter ? life.compareTo(other.life) < 0 : counter < other.counter;
+    }
 
     /** The timestamp as numbers that compare alike: the counter, then the life's characters. */
     List<Long> timestamp() {
-      LongStream characters = life.chars().asLongStream();
-      return LongStream.concat(LongStream.of(counter), characters).boxed().toList();
+      Long[] numbers = new Long[1 + life.length()];
+      numbers[0] = counter;
+      for (int i = 1; i < numbers.length; i++) {
+        numbers[i] = (long) life.charAt(i - 1);
+      }
+      return List.of(numbers);
     }
   }
 
@@ -169,8 +185,8 @@ public final class Txn implements Challenge, Inspectable {
     final Replication log;
     final Map<Json, Winner> winners = new LinkedHashMap<>();
 
-    /** How many of the winners each commit wrote; without commits that wrote none. */
-    private final Map<Commit, Integer> standing = new HashMap<>();
+    /** Each life's last commit; a log that has it has all before it. */
+    private final Map<String, Commit> lasts = new HashMap<>();
 
     /** The greatest counter of this node's commits. */
     private long clock;
@@ -218,14 +234,15 @@ public final class Txn implements Challenge, Inspectable {
 
     private void apply(String life, int end, Logged item) {
       Commit commit = new Commit(item.counter(), life, end);
-      clock = Math.max(clock, commit.counter());
+      clock = Math.max(clock, commit.counter);
+      lasts.put(life, commit);
       for (Assignment write : item.writes()) {
         Winner before = winners.get(write.key());
-        if (before == null || Commit.ORDER.compare(before.commit(), commit) < 0) {
+        if (before == null || before.commit().isBefore(commit)) {
           winners.put(write.key(), new Winner(commit, write.value()));
-          standing.merge(commit, 1, Integer::sum);
+          commit.standing++;
           if (before != null) {
-            standing.computeIfPresent(before.commit(), (any, n) -> n == 1 ? null : n - 1);
+            before.commit().standing--;
             dropIfOverwritten(before.commit());
           }
         }
@@ -234,8 +251,8 @@ public final class Txn implements Challenge, Inspectable {
     }
 
     private void dropIfOverwritten(Commit commit) {
-      if (!standing.containsKey(commit)) {
-        log.drop(commit.life(), commit.end());
+      if (commit.standing == 0) {
+        log.drop(commit.life, commit.end);
       }
     }
 
@@ -253,8 +270,8 @@ public final class Txn implements Challenge, Inspectable {
     public void invariants(Invariants always) {
       always.grows("the clock", clock);
       if (always.inFull()) {
-        for (Commit each : standing.keySet()) {
-          always.holds("each version's commit is here", each.end() <= log.length(each.life()));
+        for (Commit each : lasts.values()) {
+          always.holds("each version's commit is here", each.end <= log.length(each.life));
         }
       }
     }

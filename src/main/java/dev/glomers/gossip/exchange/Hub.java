@@ -15,7 +15,7 @@ final class Hub extends Role {
   Duration due(Duration deadline, Duration now) {
     Duration next = last.plus(config.interval());
     // An item that is late by a little can wait for the interval's batch.
-    return deadline.plus(config.guard().multipliedBy(4)).compareTo(next) < 0 ? deadline : next;
+    return deadline.plusNanos(4 * config.guard().toNanos()).compareTo(next) < 0 ? deadline : next;
   }
 
   @Override

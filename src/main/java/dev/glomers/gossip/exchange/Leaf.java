@@ -35,12 +35,13 @@ final class Leaf extends Role {
   Leaf(String self, Peer hub, ExchangeConfig config) {
     super(self, config);
     this.hub = hub;
-    longestSilence = config.interval().multipliedBy(3).dividedBy(2);
-    assumed = earlier(UNKNOWN, threeQuarters(config.interval()));
+    longestSilence = quarters(6, config.interval());
+    assumed = earlier(UNKNOWN, quarters(3, config.interval()));
   }
 
-  private static Duration threeQuarters(Duration time) {
-    return time.multipliedBy(3).dividedBy(4);
+  /** In nanoseconds: Duration multiplies and divides with slow BigDecimals. */
+  private static Duration quarters(int count, Duration time) {
+    return Duration.ofNanos(time.toNanos() * count / 4);
   }
 
   @Override
@@ -89,21 +90,21 @@ final class Leaf extends Role {
   private Duration soonest(Duration deadline, Duration now) {
     return last == null
         ? now
-        : earlier(deadline, later(now, last.plus(config.interval().dividedBy(4))));
+        : earlier(deadline, later(now, last.plus(quarters(1, config.interval()))));
   }
 
   @Override
   void flushed(Duration now) {
     last = now;
-    assumed = next == null ? assumed : threeQuarters(assumed);
+    assumed = next == null ? assumed : quarters(3, assumed);
   }
 
   /** The first slot that is not over. A leaf far from the hub skips several intervals. */
   private Duration after(Duration slot, Duration now) {
-    Duration interval = config.interval();
-    return interval.isZero()
+    long intervalNanos = config.interval().toNanos();
+    return intervalNanos == 0
         ? now
-        : slot.plus(interval.multipliedBy(now.minus(slot).dividedBy(interval) + 1));
+        : slot.plusNanos(intervalNanos * (now.minus(slot).toNanos() / intervalNanos + 1));
   }
 
   /** Until the deadline, and the guard that the batch may be early by. */

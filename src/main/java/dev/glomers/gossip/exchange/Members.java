@@ -7,11 +7,12 @@ import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.RoundTrip;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +24,9 @@ public final class Members {
   private final Logs logs;
 
   /** The peers that this node has dealt with: a leaf of a thousand nodes knows a few. */
-  private final Map<String, Peer> met = new LinkedHashMap<>();
+  private final Map<String, Peer> met = new HashMap<>();
 
+  private final List<Peer> inOrder = new ArrayList<>();
   private final RoundTrip common = Timing.roundTrip();
   private Role role;
   private int turn;
@@ -48,46 +50,70 @@ public final class Members {
 
   /** Another node of the cluster; null if that is none. */
   public @Nullable Peer peer(String id) {
-    return met.containsKey(id) || cluster.peers().contains(id) ? meet(id) : null;
+    Peer known = met.get(id);
+    return known == null && !id.equals(cluster.self()) && cluster.nodes().contains(id)
+        ? meet(id)
+        : known;
   }
 
   private Peer meet(String id) {
-    return met.computeIfAbsent(id, any -> new Peer(id, logs, common));
+    Peer peer = met.computeIfAbsent(id, any -> new Peer(id, logs, common));
+    if (met.size() > inOrder.size()) {
+      inOrder.add(peer);
+    }
+    return peer;
   }
 
-  public Collection<Peer> met() {
-    return met.values();
+  /** In the order in which they were met. */
+  public List<Peer> met() {
+    return inOrder;
   }
 
   /** The peers that this node brings everything that it has. */
   public List<Peer> guarded() {
-    return met().stream().filter(role::guards).toList();
+    return those(role::guards);
   }
 
-  /** The guarded peers that lack something. */
-  public Stream<Peer> lacking() {
-    return met().stream().filter(peer -> role.guards(peer) && peer.knowledge().lacks());
+  /** Whether a guarded peer lacks something; {@code except} does not count. */
+  public boolean anyLacks(@Nullable Peer except) {
+    for (Peer peer : inOrder) {
+      if (peer != except && role.guards(peer) && peer.knowledge().lacks()) {
+        return true;
+      }
+    }
+    return false;
   }
 
-  Stream<Peer> suspects() {
-    return met().stream().filter(peer -> peer.presence().isSuspect());
+  List<Peer> suspects() {
+    return those(peer -> peer.presence().isSuspect());
+  }
+
+  /** No stream: this is asked after every event. */
+  private List<Peer> those(Predicate<Peer> which) {
+    List<Peer> those = new ArrayList<>();
+    for (Peer peer : inOrder) {
+      if (which.test(peer)) {
+        those.add(peer);
+      }
+    }
+    return those;
   }
 
   /** Peers have what they are known to have; checks one at a time, since a thousand are many. */
   public void invariants(Invariants always) {
     if (always.inFull() && !met.isEmpty()) {
-      List.copyOf(met()).get(turn++ % met.size()).claim(always);
+      inOrder.get(turn++ % met.size()).claim(always);
     }
     if (role.isHub() && star) {
       always.reaches("another node than the first is the hub", () -> cluster.index() > 0);
     }
-    always.reaches("a node is suspected", () -> suspects().findAny().isPresent());
-    always.reaches("a node does not have all", () -> lacking().findAny().isPresent());
+    always.reaches("a node is suspected", () -> !suspects().isEmpty());
+    always.reaches("a node does not have all", () -> anyLacks(null));
   }
 
   public void show(Map<String, Object> shown) {
     shown.put("role", !star ? "one of a mesh" : role.isHub() ? "hub" : "leaf of " + role.hub());
-    shown.put("suspects", suspects().map(Peer::id).toList());
+    shown.put("suspects", suspects().stream().map(Peer::id).toList());
   }
 
   public int others() {

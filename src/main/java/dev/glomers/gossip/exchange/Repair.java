@@ -8,6 +8,7 @@ import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +117,9 @@ public final class Repair {
   public void review() {
     Duration now = scheduler.now();
     boolean missing = true;
-    for (Peer peer : List.copyOf(members.met())) {
+    // Peers that are met meanwhile wait for the next review.
+    for (int i = 0, count = members.met().size(); i < count; i++) {
+      Peer peer = members.met().get(i);
       if (peer.presence().isLate(now)) {
         silent(peer);
       } else if (!peer.presence().isSuspect()) {
@@ -144,11 +147,10 @@ public final class Repair {
 
   /** Whether an item that the peer has should have come by now, from any peer. */
   private boolean isMissing(Peer peer, Duration now) {
-    Duration then = now.minus(config.interval()).minus(config.interval());
-    return peer.knowledge()
-        .aheadSince()
-        .filter(since -> since.plus(peer.timing().timeout()).compareTo(then) < 0)
-        .isPresent();
+    Optional<Duration> since = peer.knowledge().aheadSince();
+    return since.isPresent()
+        && now.minus(since.get()).minus(peer.timing().timeout()).toNanos()
+            > 2 * config.interval().toNanos();
   }
 
   public void ask(Peer peer, String reason) {
@@ -163,7 +165,7 @@ public final class Repair {
     if (peer.presence().answered()) {
       choose();
       // The fault that cut this peer off may have cut off others.
-      members.suspects().toList().forEach(each -> ask(each, "another suspect is back"));
+      members.suspects().forEach(each -> ask(each, "another suspect is back"));
     }
     checkCaughtUp();
     if (members.role().guards(peer) && peer.knowledge().lacks()) {
@@ -199,7 +201,7 @@ public final class Repair {
       ask(members.other(turn++), "it has heard of no item since its start");
       newborn = turn < members.others();
     }
-    List<Peer> suspects = members.suspects().toList();
+    List<Peer> suspects = members.suspects();
     if (members.role().isHub()
         && suspects.stream().anyMatch(peer -> peer.knowledge().lacks() || isAwaited(peer))) {
       next(suspects);

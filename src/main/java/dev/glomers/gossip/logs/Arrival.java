@@ -8,17 +8,17 @@ package dev.glomers.gossip.logs;
  *     journals and stores spell it
  */
 public record Arrival(String name, int end) {
-  private static final String STABLE = "=";
+  private static final char STABLE = '=';
 
   static Arrival stable(String life, int end) {
     return new Arrival(STABLE + life, end);
   }
 
   public boolean isItem() {
-    return !name.startsWith(STABLE);
+    return name.isEmpty() || name.charAt(0) != STABLE;
   }
 
   public String life() {
-    return isItem() ? name : name.substring(STABLE.length());
+    return isItem() ? name : name.substring(1);
   }
 }

@@ -5,7 +5,6 @@ import dev.glomers.protocol.Tuple;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Consecutive items of a log, or how much of it is stable: what messages bring and backups keep.
@@ -18,20 +17,21 @@ public record Extent(String name, int from, List<Json> items) implements Tuple {
   private static final int MOST_ITEMS = 1000;
 
   /** The fewest extents that hold the arrivals in their order. */
-  static List<Extent> of(Stream<Arrival> arrivals, Function<Arrival, Json> items) {
+  static List<Extent> of(List<Arrival> arrivals, Function<Arrival, Json> items) {
     List<Extent> extents = new ArrayList<>();
-    arrivals.forEachOrdered(
-        arrival -> {
-          Extent last = extents.isEmpty() ? null : extents.get(extents.size() - 1);
-          if (!arrival.isItem()) {
-            extents.add(new Extent(arrival.name(), arrival.end(), List.of()));
-          } else if (last != null && last.isContinuedBy(arrival)) {
-            last.items().add(items.apply(arrival));
-          } else {
-            List<Json> first = new ArrayList<>(List.of(items.apply(arrival)));
-            extents.add(new Extent(arrival.name(), arrival.end() - 1, first));
-          }
-        });
+    Extent last = null;
+    for (Arrival arrival : arrivals) {
+      if (!arrival.isItem()) {
+        last = new Extent(arrival.name(), arrival.end(), List.of());
+        extents.add(last);
+        continue;
+      }
+      if (last == null || !last.isContinuedBy(arrival)) {
+        last = new Extent(arrival.name(), arrival.end() - 1, new ArrayList<>(2));
+        extents.add(last);
+      }
+      last.items().add(items.apply(arrival));
+    }
     return extents;
   }
 
@@ -46,7 +46,9 @@ public record Extent(String name, int from, List<Json> items) implements Tuple {
 
   /** The items that come after the log's first so many. */
   public List<Json> after(int count) {
-    return items.subList(Math.min(items.size(), Math.max(0, count - from)), items.size());
+    return count <= from
+        ? items
+        : items.subList(Math.min(items.size(), count - from), items.size());
   }
 
   public static int sizeOf(List<Extent> extents) {

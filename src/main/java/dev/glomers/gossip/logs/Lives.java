@@ -42,8 +42,12 @@ public final class Lives {
     return Long.parseLong(life.substring(life.lastIndexOf('.') + 1), RADIX);
   }
 
+  public static boolean isFirst(String life) {
+    return life.endsWith(".0");
+  }
+
   public static boolean isLater(String life, String other) {
-    return number(life) > number(other);
+    return !life.equals(other) && number(life) > number(other);
   }
 
   public String own() {
@@ -55,7 +59,11 @@ public final class Lives {
    * which is empty if it knows of none; returns whether it did.
    */
   public boolean outlive(String known, RandomGenerator random) {
-    boolean later = !known.isEmpty() && node(known).equals(node(own)) && isLater(known, own);
+    boolean later =
+        !known.isEmpty()
+            && !known.equals(own)
+            && node(known).equals(node(own))
+            && isLater(known, own);
     if (later) {
       // Any greater number will do, but two lives must not take the same.
       own = name(node(own), number(known) + 1 + random.nextInt(IN_A_MILLISECOND));

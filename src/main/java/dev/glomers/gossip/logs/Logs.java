@@ -6,15 +6,12 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Everything that a node has: a log for each life of a node, and how much of each log is stable.
@@ -26,7 +23,14 @@ public final class Logs {
   /** Whether items are ever dropped. */
   private final BooleanSupplier dropping;
 
-  private final Map<String, List<Json>> logs = new LinkedHashMap<>();
+  /** The items of each name, by its number in {@link #present}. */
+  private final List<List<Json>> logs = new ArrayList<>();
+
+  private final List<String> names = new ArrayList<>();
+
+  /** How much of each life's log is stable. */
+  private final VersionVector stable = new VersionVector();
+
   private final List<Arrival> arrivals = new ArrayList<>();
   private final VersionVector present = new VersionVector();
 
@@ -67,16 +71,20 @@ public final class Logs {
   }
 
   public void take(String life, Json item) {
-    List<Json> log = logs.computeIfAbsent(life, first -> new ArrayList<>());
-    if (log.isEmpty()) {
+    Arrival arrival = new Arrival(life, length(life) + 1);
+    if (arrival.end() == 1) {
       lives.born(life);
+      names.add(life);
     }
-    log.add(item);
-    arrive(new Arrival(life, log.size()));
+    arrive(arrival);
+    log(arrival).add(item);
   }
 
   private void arrive(Arrival arrival) {
     present.raise(arrival);
+    if (present.number(arrival.name()) == logs.size()) {
+      logs.add(new ArrayList<>(2));
+    }
     arrivals.add(arrival);
     if (durable == present) {
       durableCount++;
@@ -122,20 +130,21 @@ public final class Logs {
     if (end <= stable(life)) {
       return false;
     }
+    stable.raise(new Arrival(life, end));
     arrive(Arrival.stable(life, end));
     return true;
   }
 
   public int stable(String life) {
-    return present.stable(life);
+    return stable.length(life);
   }
 
   public int length(String life) {
     return present.length(life);
   }
 
-  public Set<String> names() {
-    return logs.keySet();
+  public List<String> names() {
+    return names;
   }
 
   /** What others may be told. */
@@ -161,18 +170,17 @@ public final class Logs {
   }
 
   private List<Json> log(Arrival item) {
-    return Objects.requireNonNull(logs.get(item.name()));
+    return logs.get(present.number(item.name()));
   }
 
   /** What came after the first so many arrivals, in its order. */
   public List<Extent> since(int count) {
-    return extents(arrivals.subList(count, count()).stream(), present);
+    return extents(arrivals.subList(count, count()), each -> true, present);
   }
 
   /** What a peer lacks that it may be told; it certainly has the first so many arrivals. */
   public List<Extent> lacking(VersionVector has, int confirmed) {
-    return extents(
-        arrivals.subList(confirmed, durableCount).stream().filter(each -> !has.has(each)), durable);
+    return extents(arrivals.subList(confirmed, durableCount), each -> !has.has(each), durable);
   }
 
   /** Own items after the first so many, without those to be dropped once these are stored. */
@@ -181,18 +189,22 @@ public final class Logs {
     return extents(
         IntStream.rangeClosed(count + 1, length(own()))
             .mapToObj(end -> new Arrival(own(), end))
-            .filter(item -> present.endsWith(item) || !leaving.contains(item)),
+            .toList(),
+        item -> present.endsWith(item) || !leaving.contains(item),
         present);
   }
 
   /** Leaves out what a later arrival of a version makes needless: dropped items, less stable. */
-  private List<Extent> extents(Stream<Arrival> some, VersionVector until) {
-    return Extent.of(
-        some.filter(
-            each ->
-                until.endsWith(each)
-                    || (each.isItem() && !(dropping.getAsBoolean() && item(each).isNull()))),
-        this::item);
+  private List<Extent> extents(List<Arrival> some, Predicate<Arrival> wanted, VersionVector until) {
+    boolean drops = dropping.getAsBoolean();
+    List<Arrival> needed = new ArrayList<>(some.size());
+    for (Arrival each : some) {
+      if (wanted.test(each)
+          && ((each.isItem() && !(drops && item(each).isNull())) || until.endsWith(each))) {
+        needed.add(each);
+      }
+    }
+    return Extent.of(needed, this::item);
   }
 
   /** Items stay, and are the same on all nodes unless they are dropped. */

@@ -1,9 +1,10 @@
 package dev.glomers.gossip.logs;
 
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * How many items of each life's log a node has, and how many of them it knows to be stable.
@@ -12,29 +13,56 @@ import java.util.stream.Stream;
  *     Inconsistency in Distributed Systems (1983)</a>
  */
 public final class VersionVector {
-  private final Map<String, Integer> ends = new LinkedHashMap<>();
+  // Arrays, not a map: nothing else is asked as often, and each node has one for each peer.
+  private String[] names = new String[2];
+  private int[] ends = new int[2];
+  private int size;
+
+  /** A hash table with linear probing: each name's number, plus one so that 0 is a free slot. */
+  private int[] slots = new int[4];
 
   public VersionVector() {}
 
   public VersionVector(Map<String, Integer> ends) {
-    this.ends.putAll(ends);
+    ends.forEach(this::raise);
   }
 
   /** As messages have it: by the names of {@link Arrival}s. */
   public Map<String, Integer> ends() {
-    return Collections.unmodifiableMap(ends);
+    Map<String, Integer> named = new LinkedHashMap<>();
+    for (int i = 0; i < size; i++) {
+      named.put(names[i], ends[i]);
+    }
+    return named;
   }
 
-  public Stream<String> lives() {
-    return ends.keySet().stream().filter(name -> new Arrival(name, 0).isItem());
+  public List<String> lives() {
+    List<String> lives = new ArrayList<>(size);
+    for (int i = 0; i < size; i++) {
+      if (new Arrival(names[i], 0).isItem()) {
+        lives.add(names[i]);
+      }
+    }
+    return lives;
+  }
+
+  /** Names are numbered from 0 as they come; negative for one that has not come. */
+  int number(String name) {
+    return slots[slot(name)] - 1;
+  }
+
+  private int slot(String name) {
+    int mask = slots.length - 1;
+    int slot = ((name.hashCode() * 0x9e3779b9) >>> 12) & mask;
+    while (slots[slot] != 0 && !names[slots[slot] - 1].equals(name)) {
+      slot = (slot + 1) & mask;
+    }
+    return slot;
   }
 
   public int length(String life) {
-    return ends.getOrDefault(life, 0);
-  }
-
-  int stable(String life) {
-    return length(Arrival.stable(life, 0).name());
+    int number = number(life);
+    return number < 0 ? 0 : ends[number];
   }
 
   public boolean has(Arrival arrival) {
@@ -47,15 +75,44 @@ public final class VersionVector {
   }
 
   public void raise(Arrival arrival) {
-    ends.merge(arrival.name(), arrival.end(), Math::max);
+    raise(arrival.name(), arrival.end());
   }
 
   public void raise(VersionVector other) {
-    other.ends.forEach((name, end) -> ends.merge(name, end, Math::max));
+    for (int i = 0; i < other.size; i++) {
+      raise(other.names[i], other.ends[i]);
+    }
+  }
+
+  private void raise(String name, int end) {
+    int number = number(name);
+    if (number < 0) {
+      add(name, end);
+    } else {
+      ends[number] = Math.max(ends[number], end);
+    }
+  }
+
+  private void add(String name, int end) {
+    if (size == names.length) {
+      names = Arrays.copyOf(names, 2 * size);
+      ends = Arrays.copyOf(ends, 2 * size);
+      slots = new int[4 * size];
+      for (int i = 0; i < size; i++) {
+        slots[slot(names[i])] = i + 1;
+      }
+    }
+    names[size] = name;
+    ends[size] = end;
+    slots[slot(name)] = ++size;
   }
 
   public boolean covers(VersionVector other) {
-    return other.ends.entrySet().stream()
-        .allMatch(each -> each.getValue() <= length(each.getKey()));
+    for (int i = 0; i < other.size; i++) {
+      if (other.ends[i] > length(other.names[i])) {
+        return false;
+      }
+    }
+    return true;
   }
 }

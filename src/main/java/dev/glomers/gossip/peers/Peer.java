@@ -78,8 +78,10 @@ public final class Peer {
   /** Records who speaks; true if another life has spoken before. */
   public boolean hear(Batch batch, Duration now) {
     boolean another = heard != null && !heard.equals(batch.origin());
-    heard = batch.origin();
-    logs.lives().born(batch.origin());
+    if (!batch.origin().equals(heard)) {
+      heard = batch.origin();
+      logs.lives().born(heard);
+    }
     life();
     hub = batch.hub();
     timing.received(batch, now);

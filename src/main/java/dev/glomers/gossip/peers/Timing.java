@@ -3,9 +3,11 @@ package dev.glomers.gossip.peers;
 import dev.glomers.runtime.RoundTrip;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** When a peer was heard and sent something, what its clock shows, and how far away it is. */
 public final class Timing {
@@ -46,6 +48,7 @@ public final class Timing {
   private final Deque<Duration> trips = new ArrayDeque<>();
 
   private Optional<Duration> trip = Optional.empty();
+  private @Nullable Duration likely;
 
   /** For each message of the peer: this node's clock on arrival less the peer's on sending. */
   private final Deque<Duration> delays = new ArrayDeque<>();
@@ -74,15 +77,15 @@ public final class Timing {
   /** How long to wait for an answer; a pause that inflates the variance counts for a while only. */
   public Duration timeout() {
     Duration longest =
-        trips.isEmpty() ? LONGEST_UNKNOWN : likelyTimeout().multipliedBy(MOST_TIMES_LIKELY);
+        trips.isEmpty()
+            ? LONGEST_UNKNOWN
+            : Duration.ofNanos(MOST_TIMES_LIKELY * likelyTimeout().toNanos());
     return earlier(known().timeout(), longest);
   }
 
-  /** How long most answers take; but what makes them slow may be over if one of late was quick. */
+  /** How long most answers take. */
   Duration likelyTimeout() {
-    return trip.map(Timing::withMargin)
-        .map(most -> earlier(most, later(IMPATIENCE, withMargin(Collections.min(trips)))))
-        .orElseGet(this::timeout);
+    return likely == null ? timeout() : likely;
   }
 
   private static Duration withMargin(Duration trip) {
@@ -114,7 +117,11 @@ public final class Timing {
     if (batch.echo() > echo && !measured.isNegative()) {
       echo = batch.echo();
       remember(measured, trips);
-      Duration median = trips.stream().sorted().skip(trips.size() / 2).findFirst().orElseThrow();
+      Duration[] sorted = trips.toArray(new Duration[0]);
+      Arrays.sort(sorted);
+      Duration median = sorted[sorted.length / 2];
+      // What makes most answers slow may be over if one of late was quick.
+      likely = earlier(withMargin(median), later(IMPATIENCE, withMargin(sorted[0])));
       trip = Optional.of(median);
       roundTrip.measured(median);
       common.measured(median);
@@ -176,7 +183,7 @@ public final class Timing {
   }
 
   private boolean hasPassed(Duration since, Duration patience, Duration now) {
-    return since.plus(patience).plus(likelyTimeout()).compareTo(now) < 0;
+    return since.toNanos() + patience.toNanos() + likelyTimeout().toNanos() < now.toNanos();
   }
 
   long clock() {

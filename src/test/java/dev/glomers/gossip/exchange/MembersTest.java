@@ -100,15 +100,17 @@ class MembersTest {
 
   @Test
   void oneIsLackingUntilAllThatAreGuardedHaveAll() {
-    assertThat(mesh.lacking()).isEmpty();
+    assertThat(mesh.anyLacks(null)).isFalse();
     logs.add(Json.of("a"));
-    assertThat(leaf.lacking()).containsExactly(peer(leaf, "n0"));
+    assertThat(leaf.anyLacks(null)).isTrue();
+    assertThat(leaf.anyLacks(peer(leaf, "n0"))).isFalse();
     acknowledgeAll(peer(leaf, "n0"));
     assertThat(peer(leaf, "n3").knowledge().lacks()).isTrue();
-    assertThat(leaf.lacking()).isEmpty();
+    assertThat(leaf.anyLacks(null)).isFalse();
     acknowledgeAll(peer(mesh, "n0"));
     acknowledgeAll(peer(mesh, "n1"));
-    assertThat(mesh.lacking()).containsExactly(peer(mesh, "n3"));
+    assertThat(mesh.anyLacks(null)).isTrue();
+    assertThat(mesh.anyLacks(peer(mesh, "n3"))).isFalse();
   }
 
   @Test

@@ -15,7 +15,7 @@ class ExtentTest {
 
   /** The extents of arrivals of which each has its place for an item. */
   private static List<Extent> of(Stream<Arrival> arrivals) {
-    return Extent.of(arrivals, arrival -> Json.of(arrival.end()));
+    return Extent.of(arrivals.toList(), arrival -> Json.of(arrival.end()));
   }
 
   private static Extent extent(String name, int from, Integer... items) {

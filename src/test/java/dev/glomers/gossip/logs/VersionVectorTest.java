@@ -21,7 +21,7 @@ class VersionVectorTest {
     VersionVector version = new VersionVector(Map.of("n1.1", 2));
     version.raise(Arrival.stable("n1.1", 1));
     assertThat(version.length("n1.1")).isEqualTo(2);
-    assertThat(version.stable("n1.1")).isEqualTo(1);
+    assertThat(version.length("=n1.1")).isEqualTo(1);
     assertThat(version.lives()).containsExactly("n1.1");
     assertThat(version.ends()).isEqualTo(Map.of("n1.1", 2, "=n1.1", 1));
     assertThat(Arrival.stable("n1.1", 1).life()).isEqualTo("n1.1");
