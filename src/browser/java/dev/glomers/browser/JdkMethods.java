@@ -4,16 +4,12 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.List;
 import java.util.NavigableSet;
-import java.util.PriorityQueue;
 import java.util.function.IntBinaryOperator;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -71,13 +67,6 @@ public final class JdkMethods {
     throw new UnsupportedOperationException("only glomers watch has the JDK's exponential draws");
   }
 
-  @Patch(String.class)
-  public static void getBytes(String self, int from, int to, byte[] target, int offset) {
-    for (int i = from; i < to; i++) {
-      target[offset + i - from] = (byte) self.charAt(i);
-    }
-  }
-
   @Patch(Collections.class)
   public static NavigableSet<?> unmodifiableNavigableSet(NavigableSet<?> set) {
     return set;
@@ -114,15 +103,6 @@ public final class JdkMethods {
   @Patch(Duration.class)
   public static long toMillis(Duration self) {
     return self.toNanos() / 1_000_000;
-  }
-
-  /** TeaVM's own leaves the heap out of order. */
-  @Patch(PriorityQueue.class)
-  public static boolean removeIf(PriorityQueue<Object> self, Predicate<Object> gone) {
-    List<Object> all = new ArrayList<>(self);
-    self.clear();
-    all.stream().filter(gone.negate()).forEach(self::add);
-    return self.size() < all.size();
   }
 
   /** TeaVM's own repeats a bit after each pause. */

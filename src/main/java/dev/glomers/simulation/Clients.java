@@ -21,7 +21,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -51,7 +50,7 @@ final class Clients {
   private final Optional<Set<Integer>> planned;
 
   private final History history = new History();
-  private final Set<Integer> issued = new TreeSet<>();
+  private final BitSet issued = new BitSet();
   private final int concurrency;
   private final List<JepsenThread> threads = new ArrayList<>();
   private final BitSet free = new BitSet();
@@ -94,8 +93,8 @@ final class Clients {
   }
 
   /** The operations of the main phase that took place. */
-  Set<Integer> issued() {
-    return issued;
+  List<Integer> issued() {
+    return issued.stream().boxed().toList();
   }
 
   /** Sends every node the set-up request that precedes the first operation. */
@@ -144,7 +143,7 @@ final class Clients {
 
   /** Waits until no operation is under way. */
   void drain() {
-    while (free.cardinality() < concurrency) {
+    while (free.nextClearBit(0) < concurrency) {
       clock.step();
     }
   }
@@ -170,7 +169,7 @@ final class Clients {
     ofOperation = world.random.of("operation", due);
     Record request = workload.next(thread, clock.nowNanos());
     if (planned.isEmpty() || planned.get().contains(due)) {
-      issued.add(due);
+      issued.set(due);
       threads.get(thread).invoke(request, Turn.MAIN);
     }
     due++;

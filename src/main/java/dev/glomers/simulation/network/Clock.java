@@ -1,19 +1,16 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import java.util.NoSuchElementException;
-import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A world's only clock and only queue of events. Times are nanoseconds since the world's start.
  * Time is a mere number here, so waiting costs nothing; only {@link RealClock} really waits.
  */
 public class Clock {
-  private final PriorityQueue<ScheduledEvent> events = new PriorityQueue<>();
-  private int crowded;
-  private long count;
+  private final EventQueue events = new EventQueue();
+
   private long nowNanos;
 
   public long nowNanos() {
@@ -49,14 +46,7 @@ public class Clock {
 
   /** Runs an action at a time; if the time has passed, at once, after the events already due. */
   public final ScheduledEvent at(long timeNanos, Runnable action) {
-    ScheduledEvent event = new ScheduledEvent(Math.max(timeNanos, nowNanos()), count++, action);
-    if (events.size() > crowded) {
-      // Most events are time-outs that were cancelled, and each makes the queue slower.
-      events.removeIf(each -> each.action == null);
-      crowded = 2 * events.size() + 64;
-    }
-    events.add(event);
-    return event;
+    return events.add(Math.max(timeNanos, nowNanos()), action);
   }
 
   public final ScheduledEvent after(long delayNanos, Runnable action) {
@@ -79,43 +69,14 @@ public class Clock {
 
   /** Runs the next event before a time; if there is none, advances to it and returns true. */
   final boolean advance(long endNanos) {
-    ScheduledEvent next = events.peek();
-    while (next != null && next.action == null) {
-      events.remove();
-      next = events.peek();
-    }
+    ScheduledEvent next = events.first();
     if (next == null || next.timeNanos >= endNanos) {
       return reach(endNanos);
     }
     if (reach(next.timeNanos)) {
-      events.remove();
-      Runnable action = Objects.requireNonNull(next.action);
-      next.action = null;
-      action.run();
+      next.cancel();
+      next.action.run();
     }
     return false;
-  }
-
-  /** A future event; events at the same time happen in the order of their creation. */
-  public static final class ScheduledEvent implements Comparable<ScheduledEvent> {
-    private final long timeNanos;
-    private final long number;
-    private @Nullable Runnable action;
-
-    private ScheduledEvent(long timeNanos, long number, Runnable action) {
-      this.timeNanos = timeNanos;
-      this.number = number;
-      this.action = action;
-    }
-
-    public void cancel() {
-      action = null;
-    }
-
-    @Override
-    public int compareTo(ScheduledEvent other) {
-      int byTime = Long.compare(timeNanos, other.timeNanos);
-      return byTime != 0 ? byTime : Long.compare(number, other.number);
-    }
   }
 }

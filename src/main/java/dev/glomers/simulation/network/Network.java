@@ -1,6 +1,6 @@
 package dev.glomers.simulation.network;
 
-import dev.glomers.simulation.network.Clock.ScheduledEvent;
+import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -189,9 +189,10 @@ public final class Network {
     }
 
     void put(Packet packet) {
-      waiting.add(packet);
-      if (reading == null) {
-        take();
+      if (reading != null) {
+        waiting.add(packet);
+      } else if (!isCutOff(packet)) {
+        reading = sleepUntilDue(packet);
       }
     }
 

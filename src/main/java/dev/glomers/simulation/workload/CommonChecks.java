@@ -1,7 +1,9 @@
 package dev.glomers.simulation.workload;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,9 +25,10 @@ public final class CommonChecks implements Checker {
 
   @Override
   public Findings check(History history, EndState endState) {
-    checkAvailability(history.ofMaelstrom());
+    List<Operation> asked = history.ofMaelstrom();
+    checkAvailability(asked);
     checkFinals(history.operations(), endState);
-    checkEveryKindSucceeds(history.ofMaelstrom(), endState);
+    checkEveryKindSucceeds(asked, endState);
     return findings;
   }
 
@@ -86,10 +89,16 @@ public final class CommonChecks implements Checker {
   }
 
   private void checkEveryKindSucceeds(List<Operation> asked, EndState endState) {
+    Set<Class<?>> succeeded = new HashSet<>();
     Map<String, Operation> first = new TreeMap<>();
-    asked.forEach(each -> first.putIfAbsent(each.name(), each));
-    first.remove("crash");
-    asked.stream().filter(Operation::isOk).forEach(each -> first.remove(each.name()));
+    for (Operation each : asked) {
+      if (each.isOk()) {
+        succeeded.add(each.request().getClass());
+      } else if (!each.isCrash()) {
+        first.putIfAbsent(each.name(), each);
+      }
+    }
+    succeeded.forEach(kind -> first.remove(Body.type(kind)));
     first.forEach(
         (name, failed) -> {
           if (endState.converged() && test.nemesis().isEmpty()) {

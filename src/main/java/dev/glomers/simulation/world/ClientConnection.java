@@ -9,7 +9,7 @@ import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.network.Clock.ScheduledEvent;
+import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Connection;
 import java.time.Duration;

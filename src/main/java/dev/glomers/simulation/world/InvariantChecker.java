@@ -5,6 +5,7 @@ import dev.glomers.runtime.Node;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +24,14 @@ public final class InvariantChecker implements Invariants {
   /** Nodes make their expensive claims after one in this many events. */
   private static final int FULL = 64;
 
-  private static final String KILLED = ", when killed";
-
   private final Clock clock;
   private final boolean marking;
   private final Consumer<Invariants> world;
   private final Map<String, LifeClaims> lives = new HashMap<>();
-  private final Map<Object, List<Object>> sequences = new HashMap<>();
+  private final Map<Object, Sequence> sequences = new HashMap<>();
   private final Map<Object, Object> settled = new HashMap<>();
-  private final SortedMap<String, Boolean> situations = new TreeMap<>();
-  private final LifeClaims theWorld = new LifeClaims("the world", true);
+  private final Map<String, Situation> situations = new HashMap<>();
+  private final LifeClaims theWorld = new LifeClaims("the world", -1, true);
   private LifeClaims life = theWorld;
   private Supplier<String> event = () -> "?";
   private boolean anyKilled;
@@ -52,40 +51,59 @@ public final class InvariantChecker implements Invariants {
   /**
    * The claims of one life of a node.
    *
+   * @param index the node's number
    * @param first whether the node has never been killed
    */
   private record LifeClaims(
       String node,
+      int index,
       boolean first,
-      Map<String, Long> numbers,
-      Map<Object, Integer> counts,
+      Map<String, long[]> numbers,
       Map<String, Boolean> situations) {
-    LifeClaims(String node, boolean first) {
-      this(node, first, new HashMap<>(), new HashMap<>(), new HashMap<>());
+    LifeClaims(String node, int index, boolean first) {
+      this(node, index, first, new HashMap<>(), new HashMap<>());
     }
+  }
 
-    int count(Object sequence) {
-      return counts.getOrDefault(sequence, 0);
+  /** The items that living nodes have claimed, and how many each has, by its number. */
+  private static final class Sequence {
+    final List<Object> items = new ArrayList<>();
+    int[] counts = {};
+
+    int count(LifeClaims life) {
+      return life.index < counts.length ? counts[life.index] : 0;
     }
+  }
+
+  /** How many nodes are in a situation, and in which ways it was reached. */
+  private static final class Situation {
+    int nodes;
+    int mostNodes;
+    boolean whenKilled;
   }
 
   /** A node begins a life. */
   void born(String id) {
-    lives.putIfAbsent(id, new LifeClaims(id, true));
+    lives.putIfAbsent(id, new LifeClaims(id, lives.size(), true));
   }
 
   /** A node's life has ended. Items that no living node has are forgotten. */
   void died(String id) {
     LifeClaims ended = life(id);
-    for (LifeClaims each : lives.values()) {
-      each.situations.forEach((situation, now) -> mark(situation + KILLED, now && each == ended));
-    }
+    situations.forEach(
+        (name, situation) -> {
+          if (ended.situations.getOrDefault(name, false)) {
+            situation.nodes--;
+            situation.whenKilled = true;
+          }
+        });
     anyKilled = true;
-    lives.put(id, new LifeClaims(id, false));
-    for (Object name : ended.counts.keySet()) {
-      int most = lives.values().stream().mapToInt(each -> each.count(name)).max().orElse(0);
-      List<Object> items = sequence(name);
-      items.subList(most, items.size()).clear();
+    lives.put(id, new LifeClaims(id, ended.index, false));
+    for (Sequence each : sequences.values()) {
+      if (each.count(ended) > 0) {
+        each.counts[ended.index] = 0;
+        each.items.subList(Arrays.stream(each.counts).max().orElse(0), each.items.size()).clear();
+      }
     }
   }
 
@@ -132,17 +150,27 @@ public final class InvariantChecker implements Invariants {
 
   @Override
   public long grows(String what, long value) {
-    Long before = life.numbers.put(what, value);
-    if (before != null && value < before) {
+    long[] last = life.numbers.get(what);
+    if (last == null) {
+      life.numbers.put(what, new long[] {value});
+      return 0;
+    }
+    long before = last[0];
+    if (value < before) {
       throw violation(what + " fell from " + before + " to " + value);
     }
-    return before == null ? 0 : before;
+    last[0] = value;
+    return before;
   }
 
   @Override
   public void has(Object name, Object item) {
-    List<Object> items = sequence(name);
-    int index = life.counts.merge(name, 1, Integer::sum) - 1;
+    Sequence sequence = sequence(name);
+    if (sequence.counts.length < lives.size()) {
+      sequence.counts = Arrays.copyOf(sequence.counts, lives.size());
+    }
+    List<Object> items = sequence.items;
+    int index = sequence.counts[life.index]++;
     if (index == items.size()) {
       items.add(item);
     } else if (!items.get(index).equals(item)) {
@@ -162,7 +190,7 @@ public final class InvariantChecker implements Invariants {
   @Override
   public void knows(String peer, Object name, long count) {
     LifeClaims other = life(peer);
-    int has = other.count(name);
+    int has = sequence(name).count(other);
     if (other.first && has < count) {
       throw violation(
           "it assumes that %s has %d of %s, but it has %d".formatted(peer, count, name, has));
@@ -170,32 +198,34 @@ public final class InvariantChecker implements Invariants {
   }
 
   @Override
-  public void reaches(String situation, BooleanSupplier asked) {
+  public void reaches(String name, BooleanSupplier asked) {
     if (!marking) {
       return;
     }
     boolean now = asked.getAsBoolean();
-    if (Objects.equals(life.situations.put(situation, now), now)) {
-      return;
+    Boolean before = life.situations.get(name);
+    if (before == null || before != now) {
+      life.situations.put(name, now);
+      Situation situation = situations.computeIfAbsent(name, any -> new Situation());
+      situation.nodes += now ? 1 : before == null ? 0 : -1;
+      situation.mostNodes = Math.max(situation.mostNodes, situation.nodes);
     }
-    mark(situation, now);
-    if (lives.size() > 1) {
-      long nodes =
-          lives.values().stream().filter(l -> l.situations.getOrDefault(situation, false)).count();
-      mark(situation + ", two nodes at once", nodes > 1);
-    }
-    if (anyKilled) {
-      mark(situation + KILLED, false);
-    }
-  }
-
-  private void mark(String situation, boolean reached) {
-    situations.merge(situation, reached, Boolean::logicalOr);
   }
 
   /** The situations that nodes have named, and whether a node was ever in each. */
   public SortedMap<String, Boolean> situations() {
-    return situations;
+    SortedMap<String, Boolean> reached = new TreeMap<>();
+    situations.forEach(
+        (name, situation) -> {
+          reached.put(name, situation.mostNodes > 0);
+          if (lives.size() > 1) {
+            reached.put(name + ", two nodes at once", situation.mostNodes > 1);
+          }
+          if (anyKilled) {
+            reached.put(name + ", when killed", situation.whenKilled);
+          }
+        });
+    return reached;
   }
 
   @Override
@@ -203,8 +233,8 @@ public final class InvariantChecker implements Invariants {
     return checks % FULL == 0;
   }
 
-  private List<Object> sequence(Object name) {
-    return sequences.computeIfAbsent(name, any -> new ArrayList<>());
+  private Sequence sequence(Object name) {
+    return sequences.computeIfAbsent(name, any -> new Sequence());
   }
 
   private LifeClaims life(String id) {

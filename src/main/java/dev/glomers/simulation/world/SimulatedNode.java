@@ -7,7 +7,7 @@ import dev.glomers.runtime.Node;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Transport;
-import dev.glomers.simulation.network.Clock.ScheduledEvent;
+import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
 import jakarta.inject.Provider;
 import java.time.Duration;
@@ -130,22 +130,18 @@ public final class SimulatedNode extends ServerNode {
 
   @Override
   public void receive(Packet packet) {
-    // A process that was stopped cannot tell when a message came meanwhile.
-    Duration came = isPaused() ? stopped : Objects.requireNonNull(life).now();
-    onceRunning(
-        () -> {
-          world.delivered(packet);
-          node().receive(packet.message(node()::bodyOf), came);
-          handled(() -> "received " + packet.message());
-        });
+    if (isPaused()) {
+      // A process that was stopped cannot tell when a message came meanwhile.
+      backlog.add(() -> receive(packet, stopped));
+    } else {
+      receive(packet, Objects.requireNonNull(life).now());
+    }
   }
 
-  private void onceRunning(Runnable action) {
-    if (isPaused()) {
-      backlog.add(action);
-    } else {
-      action.run();
-    }
+  private void receive(Packet packet, Duration came) {
+    world.delivered(packet);
+    node().receive(packet.message(node()::bodyOf), came);
+    handled(() -> "received " + packet.message());
   }
 
   private void handled(Supplier<String> event) {
@@ -169,6 +165,8 @@ public final class SimulatedNode extends ServerNode {
     /** A process's clock starts with it, so peers must not mix up the clocks of two lives. */
     private final long bornNanos = nowNanos();
 
+    private Duration age = Duration.ZERO;
+
     Life(RandomGenerator random) {
       this.random = random;
     }
@@ -185,7 +183,11 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public Duration now() {
-      return Duration.ofNanos(nowNanos() - bornNanos);
+      long ageNanos = nowNanos() - bornNanos;
+      if (age.toNanos() != ageNanos) {
+        age = Duration.ofNanos(ageNanos);
+      }
+      return age;
     }
 
     @Override
@@ -200,14 +202,34 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-      // A timer may be cancelled after its time has come, while the node is paused.
-      Runnable[] left = {task};
-      Runnable due = () -> onceRunning(() -> run(left[0]));
-      ScheduledEvent event = world.clock.after(Math.max(0, delay.toNanos()), due);
-      return () -> {
+
+      return new SimulatedTimer(delay, task);
+    }
+
+    private final class SimulatedTimer implements Timer, Runnable {
+      private final ScheduledEvent event;
+      private Runnable task;
+
+      SimulatedTimer(Duration delay, Runnable task) {
+        this.task = task;
+        event = world.clock.after(Math.max(0, delay.toNanos()), this);
+      }
+
+      @Override
+      public void run() {
+        if (isPaused()) {
+          backlog.add(this);
+        } else {
+          Life.this.run(task);
+        }
+      }
+
+      @Override
+      public void cancel() {
         event.cancel();
-        left[0] = () -> {};
-      };
+        // Its time may have come, while the node is paused.
+        task = () -> {};
+      }
     }
 
     private void run(Runnable task) {

@@ -1,8 +1,5 @@
 package dev.glomers.simulation.workload.kafka;
 
-import static java.util.Comparator.comparingLong;
-import static java.util.function.BinaryOperator.maxBy;
-
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
@@ -170,7 +167,7 @@ final class KafkaChecker implements Checker {
         Evidence.ends(
             operation,
             (key, end) ->
-                known.merge(key, new Known(end, operation), maxBy(comparingLong(Known::end))));
+                known.merge(key, new Known(end, operation), (a, b) -> a.end >= b.end ? a : b));
       }
     }
     String words = "the final polls of thread %d showed key %d up to offset %d; but %s";

@@ -1,6 +1,7 @@
 package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonReader;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
@@ -35,6 +36,9 @@ final class KafkaClient implements Client {
   private final KafkaWorkload workload;
   private Map<Integer, Long> positions = new LinkedHashMap<>();
 
+  /** The request for these positions; null if they have changed, which few polls do. */
+  private @Nullable PollBody poll;
+
   KafkaClient(Connection connection, KafkaWorkload workload) {
     this.connection = connection;
     this.workload = workload;
@@ -42,9 +46,9 @@ final class KafkaClient implements Client {
 
   record SendBody(String key, int msg) {}
 
-  record PollBody(Map<String, Long> offsets) {}
+  record PollBody(Json offsets) {}
 
-  record CommitOffsets(Map<String, Long> offsets) {}
+  record CommitOffsets(Map<Integer, Long> offsets) {}
 
   record CommitOffsetsOk() {}
 
@@ -88,13 +92,16 @@ final class KafkaClient implements Client {
   }
 
   private CompletionStage<Polled> poll() {
+    poll = poll == null ? new PollBody(Json.of(positions)) : poll;
     return connection
-        .call(new PollBody(named(positions)), "poll_ok", reply -> pollOk(reply, positions))
+        .call(poll, "poll_ok", reply -> pollOk(reply, positions))
         .thenCompose(
             all -> {
               int number = workload.polls.size();
               List<Polled.Entries> logs =
-                  all.stream().filter(log -> !log.places().isEmpty()).toList();
+                  all.isEmpty()
+                      ? all
+                      : all.stream().filter(log -> !log.places().isEmpty()).toList();
               Polled polled =
                   new Polled(number, connection.process(), connection.node(), logs, all);
               workload.polls.add(polled);
@@ -108,19 +115,20 @@ final class KafkaClient implements Client {
         reply,
         "msgs",
         in -> {
-          // Keys ascend, so no client has sent to a higher one that nobody could ask for.
-          int last = asked.keySet().stream().max(Integer::compare).orElse(-1);
           List<Polled.Entries> logs = new ArrayList<>();
           in.fields(
               name -> {
                 Integer key = key(name);
-                if (key != null && key <= last) {
+                // Keys ascend, so no client has sent to a higher one that nobody could ask for.
+                if (key != null
+                    && (asked.containsKey(key)
+                        || asked.keySet().stream().anyMatch(last -> key <= last))) {
                   List<Place> places = places(in);
                   long first = places.isEmpty() ? 0 : places.get(0).offset();
                   logs.add(new Polled.Entries(key, asked.getOrDefault(key, first), places));
                 }
               });
-          return logs;
+          return List.copyOf(logs);
         });
   }
 
@@ -159,9 +167,10 @@ final class KafkaClient implements Client {
     if (offsets.isEmpty()) {
       return CompletableFuture.completedFuture(polled);
     }
+    poll = null;
     workload.committed.requested(offsets);
     return connection
-        .call(new CommitOffsets(named(offsets)), CommitOffsetsOk.class)
+        .call(new CommitOffsets(offsets), CommitOffsetsOk.class)
         .thenApply(
             ok -> {
               workload.committed.acknowledged(connection.node(), offsets);
@@ -170,14 +179,8 @@ final class KafkaClient implements Client {
             });
   }
 
-  /** On the wire a key is a string. */
-  private static Map<String, Long> named(Map<Integer, Long> offsets) {
-    Map<String, Long> named = new LinkedHashMap<>();
-    offsets.forEach((key, offset) -> named.put(String.valueOf(key), offset));
-    return named;
-  }
-
   private CompletionStage<? extends @Nullable Object> assign(Assign assign) {
+    poll = null;
     if (assign.seekToBeginning()) {
       positions = positions(assign.keys(), Map.of());
       return CompletableFuture.completedFuture(null);

@@ -42,7 +42,7 @@ public final class KafkaWorkload implements Workload {
   final List<Polled> polls = new ArrayList<>();
 
   final CommittedOffsets committed = new CommittedOffsets();
-  private final Map<Integer, Long> highest = new TreeMap<>();
+  private final Map<Integer, Long> highest = new HashMap<>();
 
   /** The last offset that was sent to each key, if no poll has come as far. */
   private final Map<Integer, Long> unseen = new TreeMap<>();

@@ -97,10 +97,11 @@ final class ListAppendChecker implements Checker {
     return longest;
   }
 
-  private static DependencyGraph dependencies(Transactions txns) {
+  private DependencyGraph dependencies(Transactions txns) {
     Dependencies dependencies =
         new Dependencies(
             txns.size(),
+            models,
             (key, element) -> {
               int writer = txns.writer(key, element);
               return writer != NOBODY && !txns.isRefused(writer) ? writer : NOBODY;

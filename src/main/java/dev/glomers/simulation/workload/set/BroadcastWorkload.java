@@ -1,22 +1,22 @@
 package dev.glomers.simulation.workload.set;
 
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
-import java.util.List;
 import java.util.Map;
 
 /** Part 3: every node must eventually read each broadcast message, and keep it for ever. */
 public final class BroadcastWorkload extends GrowingSet {
-  private final Map<String, List<String>> topology;
+  private final Json topology;
 
   public BroadcastWorkload(Setting setting) {
     super(setting, Broadcast::new, BroadcastOk.class, new Read(), "messages");
-    this.topology = Neighbours.of(setting.test().topology(), setting.nodes());
+    this.topology = Json.of(Neighbours.of(setting.test().topology(), setting.nodes()));
   }
 
-  record TopologyBody(Map<String, List<String>> topology) {}
+  record TopologyBody(Json topology) {}
 
   record TopologyOk() {}
 

@@ -80,9 +80,10 @@ abstract class GrowingSet implements Workload {
 
   @Override
   public final Client open(Connection connection) {
+    ReadParser parser = new ReadParser(field);
     return operation ->
         operation == read
-            ? connection.call(operation, "read_ok", reply -> ReadValues.parse(reply, field))
+            ? connection.call(operation, "read_ok", parser::parse)
             : connection.call(operation, added);
   }
 

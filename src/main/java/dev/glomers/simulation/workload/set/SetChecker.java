@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -78,24 +79,50 @@ final class SetChecker implements Checker {
   }
 
   private static void see(List<Operation> reads, List<SetElement> elements) {
+    findFirst(reads, true, elements, SetElement::firstRead);
+    List<Operation> backwards = new ArrayList<>(reads);
+    backwards.sort((one, other) -> other.invocation() - one.invocation());
+    findFirst(backwards, true, elements, (element, read) -> element.lastPresent = read);
+    findFirst(backwards, false, elements, (element, read) -> element.lastAbsent = read);
+  }
+
+  /** Finds for each element the first of the reads that could have seen it, and did or did not. */
+  private static void findFirst(
+      List<Operation> reads,
+      boolean present,
+      List<SetElement> elements,
+      BiConsumer<SetElement, Operation> found) {
+    Map<Integer, SetElement> left = new HashMap<>();
+    elements.forEach(element -> left.put(element.number, element));
+    // Those that are left of the elements whose add had begun when the read ended
+    BitSet sought = new BitSet();
     int begun = 0;
     for (Operation read : reads) {
       while (begun < elements.size() && elements.get(begun).add.invocation() < read.completion()) {
-        begun++;
+        int number = elements.get(begun++).number;
+        sought.set(number, left.containsKey(number));
       }
-      BitSet seen = values(read);
-      for (SetElement element : elements.subList(0, begun)) {
-        element.see(read, seen.get(element.number));
+      while (begun > 0 && elements.get(begun - 1).add.invocation() > read.completion()) {
+        sought.clear(elements.get(--begun).number);
+      }
+      BitSet absent = difference(sought, values(read));
+      BitSet hits = present ? difference(sought, absent) : absent;
+      sought.andNot(hits);
+      for (int number = hits.nextSetBit(0); number >= 0; number = hits.nextSetBit(number + 1)) {
+        found.accept(Objects.requireNonNull(left.remove(number)), read);
       }
     }
   }
 
   private void checkElements(List<SetElement> elements, List<Operation> finals) {
+    BitSet everywhere = new BitSet();
+    elements.forEach(element -> everywhere.set(element.number));
+    finals.forEach(read -> everywhere.and(values(read)));
     for (SetElement element : elements) {
       if (element.isLost()) {
         findings.add(
             element.clue("lost", element.lastAbsent), () -> element.describe(element.lastAbsent));
-      } else if (element.knownBy != null) {
+      } else if (element.knownBy != null && !everywhere.get(element.number)) {
         finals.stream()
             .filter(read -> !values(read).get(element.number))
             .findFirst()
@@ -150,7 +177,10 @@ final class SetChecker implements Checker {
       if (before != null && endState.life(before) == endState.life(read)) {
         BitSet known = told.computeIfAbsent(read.process(), process -> new BitSet());
         BitSet gone = difference(difference(values(before), values(read)), known);
-        if (known.isEmpty() && !gone.isEmpty()) {
+        if (gone.isEmpty()) {
+          continue;
+        }
+        if (known.isEmpty()) {
           elements.stream()
               .filter(each -> gone.get(each.number))
               .findFirst()
@@ -194,17 +224,11 @@ final class SetChecker implements Checker {
       this.knownBy = knownBy;
     }
 
-    /** Called in the order in which reads ended. */
-    void see(Operation read, boolean present) {
-      if (!present) {
-        lastAbsent = later(lastAbsent, read);
-        return;
-      }
-      // The first read of an element makes it known, unless its add was acknowledged earlier.
-      if (lastPresent == null && (knownBy == null || knownBy.completion() > read.completion())) {
+    /** The first read of an element makes it known, unless its add was acknowledged earlier. */
+    void firstRead(Operation read) {
+      if (knownBy == null || knownBy.completion() > read.completion()) {
         knownBy = read;
       }
-      lastPresent = later(lastPresent, read);
     }
 
     private static Operation later(@Nullable Operation one, Operation other) {

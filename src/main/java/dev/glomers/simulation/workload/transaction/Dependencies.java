@@ -2,6 +2,7 @@ package dev.glomers.simulation.workload.transaction;
 
 import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
 
+import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +14,10 @@ import java.util.function.IntBinaryOperator;
 public final class Dependencies {
   private final DependencyGraph graph;
   private final IntBinaryOperator writers;
+
+  /** Whether a cycle with antidependencies is forbidden; if not, they are left out. */
+  private final boolean antidependencies;
+
   private final Map<KeyValue, List<Integer>> readers = new HashMap<>();
 
   /** A value of a key; 0 before the first. */
@@ -22,7 +27,8 @@ public final class Dependencies {
    * @param size the number of transactions
    * @param writers the writer of a key's value, if it counts, or {@link Transactions#NOBODY}
    */
-  public Dependencies(int size, IntBinaryOperator writers) {
+  public Dependencies(int size, ConsistencyModels models, IntBinaryOperator writers) {
+    antidependencies = models.forbids("G-single");
     this.graph = new DependencyGraph(size);
     this.writers = writers;
   }
@@ -34,7 +40,9 @@ public final class Dependencies {
   /** A transaction found a value, before it wrote to the key itself. */
   public void addRead(int reader, KeyValue found) {
     add(writers.applyAsInt(found.key, found.value), reader, Kind.WRITE_READ, found.key);
-    readers.computeIfAbsent(found, each -> new ArrayList<>()).add(reader);
+    if (antidependencies) {
+      readers.computeIfAbsent(found, each -> new ArrayList<>()).add(reader);
+    }
   }
 
   /** A value came at some time after another; the first is 0 if there was none yet. */
@@ -45,9 +53,11 @@ public final class Dependencies {
   /** The same, and whoever read the first value did not see the second. */
   public void addOrder(int key, int value, int later) {
     addOverwrite(key, value, later);
-    readers
-        .getOrDefault(new KeyValue(key, value), List.of())
-        .forEach(reader -> add(reader, writers.applyAsInt(key, later), Kind.READ_WRITE, key));
+    if (antidependencies) {
+      readers
+          .getOrDefault(new KeyValue(key, value), List.of())
+          .forEach(reader -> add(reader, writers.applyAsInt(key, later), Kind.READ_WRITE, key));
+    }
   }
 
   private void add(int before, int later, Kind kind, int key) {

@@ -9,7 +9,7 @@ import java.util.EnumSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A graph of transactions, by number, and of dependencies of several kinds between them. */
@@ -20,10 +20,21 @@ public final class DependencyGraph {
   /** The search for cycles starts from at most this many transactions. */
   private static final int MOST_ATTEMPTS = 256;
 
-  private final List<Step> steps = new ArrayList<>();
+  private static final Kind[] KINDS = Kind.values();
 
-  /** By transaction its dependents, the latest addition first. */
-  private final List<Deque<Step>> after;
+  // A step is so many numbers in one array, since a run has a hundred thousand steps.
+  private static final int FROM = 0;
+  private static final int TO = 1;
+  private static final int KIND = 2;
+  private static final int KEY = 3;
+  private static final int EARLIER = 4;
+  private static final int NUMBERS = 5;
+
+  private int[] steps;
+  private int end;
+
+  /** By transaction where the latest step from it is, which says where the one before is. */
+  private final int[] latest;
 
   /** Why one transaction comes before another, in words that stand between the two. */
   public enum Kind {
@@ -55,20 +66,39 @@ public final class DependencyGraph {
    * @param size the number of transactions
    */
   public DependencyGraph(int size) {
-    after = Stream.generate(() -> (Deque<Step>) new ArrayDeque<Step>(4)).limit(size).toList();
+    steps = new int[NUMBERS * (size + 1)];
+    latest = new int[size];
+    Arrays.fill(latest, NONE);
   }
 
   public void add(int before, int later, Kind kind, int key) {
     if (before != later) {
-      Step step = new Step(before, later, kind, key);
-      steps.add(step);
-      after.get(before).push(step);
+      steps = end < steps.length ? steps : Arrays.copyOf(steps, 2 * end);
+      steps[end + FROM] = before;
+      steps[end + TO] = later;
+      steps[end + KIND] = kind.ordinal();
+      steps[end + KEY] = key;
+      steps[end + EARLIER] = latest[before];
+      latest[before] = end;
+      end += NUMBERS;
     }
   }
 
-  /** The dependencies of a transaction's dependents. */
-  public Iterable<Step> after(int transaction) {
-    return after.get(transaction);
+  private Step step(int at) {
+    return new Step(steps[at + FROM], steps[at + TO], KINDS[steps[at + KIND]], steps[at + KEY]);
+  }
+
+  private List<Step> steps() {
+    return IntStream.range(0, end / NUMBERS).mapToObj(i -> step(i * NUMBERS)).toList();
+  }
+
+  /** The dependencies of a transaction's dependents, the latest addition first. */
+  public List<Step> after(int transaction) {
+    List<Step> after = new ArrayList<>();
+    for (int at = latest[transaction]; at != NONE; at = steps[at + EARLIER]) {
+      after.add(step(at));
+    }
+    return after;
   }
 
   /**
@@ -76,29 +106,31 @@ public final class DependencyGraph {
    * after cycles.
    */
   public int[] order(Set<Kind> kinds) {
-    int[] pending = new int[after.size()];
-    for (Step step : steps) {
-      pending[step.to] += kinds.contains(step.kind) ? 1 : 0;
+    boolean[] counts = new boolean[KINDS.length];
+    kinds.forEach(kind -> counts[kind.ordinal()] = true);
+    int[] pending = new int[latest.length];
+    for (int at = 0; at < end; at += NUMBERS) {
+      pending[steps[at + TO]] += counts[steps[at + KIND]] ? 1 : 0;
     }
     int[] order = new int[pending.length];
-    int end = 0;
+    int ordered = 0;
     for (int node = 0; node < order.length; node++) {
       if (pending[node] == 0) {
-        order[end++] = node;
+        order[ordered++] = node;
       }
     }
-    for (int i = 0; i < end; i++) {
-      for (Step step : after.get(order[i])) {
-        if (kinds.contains(step.kind) && --pending[step.to] == 0) {
-          order[end++] = step.to;
+    for (int i = 0; i < ordered; i++) {
+      for (int at = latest[order[i]]; at != NONE; at = steps[at + EARLIER]) {
+        if (counts[steps[at + KIND]] && --pending[steps[at + TO]] == 0) {
+          order[ordered++] = steps[at + TO];
         }
       }
     }
-    return Arrays.copyOf(order, end);
+    return Arrays.copyOf(order, ordered);
   }
 
   public boolean hasCycles(Set<Kind> kinds) {
-    return order(kinds).length < after.size();
+    return order(kinds).length < latest.length;
   }
 
   /**
@@ -131,7 +163,7 @@ public final class DependencyGraph {
 
   /** Whether such a dependency leads from a transaction to another of its component. */
   private boolean leads(int node, Kind kind, int[] components) {
-    for (Step step : after.get(node)) {
+    for (Step step : after(node)) {
       if (step.kind == kind && components[step.to] == components[node]) {
         return true;
       }
@@ -146,7 +178,7 @@ public final class DependencyGraph {
     Deque<Integer> queue = new ArrayDeque<>(List.of(start));
     while (!queue.isEmpty() && into[start] == null) {
       int node = queue.remove();
-      for (Step step : after.get(node)) {
+      for (Step step : after(node)) {
         if ((node == start ? step.kind == first : rest.contains(step.kind))
             && !used.get(step.to)
             && components[step.to] == components[start]
@@ -172,9 +204,9 @@ public final class DependencyGraph {
    */
   public List<List<Step>> cyclesApart(Kind apart, Set<Kind> rest) {
     // The second half are the same transactions, reached by the first kind: it ends there.
-    int size = after.size();
+    int size = latest.length;
     DependencyGraph twice = new DependencyGraph(2 * size);
-    for (Step step : steps) {
+    for (Step step : steps()) {
       if (step.kind == apart) {
         twice.add(step.from, step.to + size, apart, step.key);
       } else if (rest.contains(step.kind)) {
@@ -201,8 +233,8 @@ public final class DependencyGraph {
    *     algorithm</a>
    */
   private int[] components(Set<Kind> kinds) {
-    int size = after.size();
-    List<Step> edges = steps.stream().filter(step -> kinds.contains(step.kind)).toList();
+    int size = latest.length;
+    List<Step> edges = steps().stream().filter(step -> kinds.contains(step.kind)).toList();
     // By transaction the end of its part in the list of those that it depends on
     int[] ends = new int[size + 1];
     edges.forEach(step -> ends[step.to + 1]++);
@@ -226,7 +258,7 @@ public final class DependencyGraph {
         } else if (!seen.get(node)) {
           seen.set(node);
           open[top++] = ~node;
-          for (Step step : after.get(node)) {
+          for (Step step : after(node)) {
             if (kinds.contains(step.kind)) {
               open[top++] = step.to;
             }

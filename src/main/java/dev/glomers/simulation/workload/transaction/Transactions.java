@@ -5,8 +5,10 @@ import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of a run, numbered from 0 in the order of their invocations; and of each key who
@@ -19,6 +21,8 @@ public final class Transactions {
   private final List<Operation> operations;
   private final Txn[] txns;
   private final int[] successful;
+  private final Outcome[] outcomes;
+  private final @Nullable TxnOk[] results;
 
   /** By key and value. */
   private final int[][] writers;
@@ -34,7 +38,15 @@ public final class Transactions {
    */
   public Transactions(List<Operation> operations, IntFunction<int[]> order) {
     this.operations = operations;
-    txns = operations.stream().map(each -> each.request(Txn.class)).toArray(Txn[]::new);
+    txns = new Txn[size()];
+    outcomes = new Outcome[size()];
+    results = new TxnOk[size()];
+    for (int number = 0; number < size(); number++) {
+      Operation operation = operations.get(number);
+      txns[number] = operation.request(Txn.class);
+      outcomes[number] = operation.outcome();
+      results[number] = (TxnOk) operation.result();
+    }
     successful = IntStream.range(0, size()).filter(this::isOk).toArray();
     int keys = 0;
     int values = 0;
@@ -95,15 +107,15 @@ public final class Transactions {
   }
 
   public boolean isOk(int number) {
-    return operations.get(number).isOk();
+    return outcomes[number] == Outcome.OK;
   }
 
   public boolean isRefused(int number) {
-    return operations.get(number).outcome() == Outcome.FAIL;
+    return outcomes[number] == Outcome.FAIL;
   }
 
   public TxnOk result(int number) {
-    return operations.get(number).result(TxnOk.class);
+    return Objects.requireNonNull(results[number]);
   }
 
   /** How many keys there are; they are numbered from 0. */

@@ -12,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -65,12 +64,12 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
 
   /** The operations that read. */
   public int[] reads() {
-    return operations(i -> !writes(i));
+    return reads(false);
   }
 
   /** The reads of keys that no earlier operation is about. */
   public int[] firstReads() {
-    return operations(i -> !writes(i) && isFirst(i));
+    return reads(true);
   }
 
   private boolean isFirst(int i) {
@@ -82,11 +81,11 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
     return true;
   }
 
-  private int[] operations(IntPredicate which) {
+  private int[] reads(boolean first) {
     int[] operations = new int[keys.length];
     int count = 0;
     for (int i = 0; i < keys.length; i++) {
-      if (which.test(i)) {
+      if (!writes(i) && (!first || isFirst(i))) {
         operations[count++] = i;
       }
     }
@@ -99,10 +98,11 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
 
   /** The transaction in the request. */
   Json json() {
-    StringBuilder json = new StringBuilder("[");
+    StringBuilder json = new StringBuilder(16 * keys.length).append('[');
     for (int i = 0; i < keys.length; i++) {
       json.append(i == 0 ? "[\"" : ",[\"").append(name(i)).append("\",").append(keys[i]);
-      json.append(',').append(writes(i) ? values[i] : "null").append(']');
+      json.append(',');
+      (writes(i) ? json.append(values[i]) : json.append("null")).append(']');
     }
     return Json.ofTrustedText(json.append(']').toString().getBytes(StandardCharsets.UTF_8));
   }

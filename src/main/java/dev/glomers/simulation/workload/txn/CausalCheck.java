@@ -7,7 +7,6 @@ import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.Dependencies;
-import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Step;
@@ -24,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /** Finds reads of values older than one that comes causally before the read. */
 final class CausalCheck {
@@ -33,13 +33,19 @@ final class CausalCheck {
   private final Transactions txns;
   private final Dependencies dependencies;
   private final Findings findings;
-  private final Session[] sessions;
 
-  /** The keys with values that no versions put in order. */
-  private final BitSet unordered = new BitSet();
+  /** By transaction the number of its session. */
+  private final int[] sessions;
+
+  private final int sessionCount;
+
+  /** By key its values, and those of them that no versions put in order. */
+  private final int[][] written;
+
+  private final int[][] unordered;
 
   /** For values those whose writers come causally before their own, if no versions tell. */
-  private final Map<KeyValue, BitSet> older = new HashMap<>();
+  private final BitSet[][] older;
 
   /** A client, until its node forgets all. */
   private record Session(int process, int memory) {}
@@ -48,23 +54,40 @@ final class CausalCheck {
     this.txns = txns;
     this.dependencies = dependencies;
     this.findings = findings;
-    this.sessions =
-        txns.operations().stream()
-            .map(each -> new Session(each.process(), endState.memory(each)))
-            .toArray(Session[]::new);
-    for (int key = 0; key < txns.keys(); key++) {
-      for (int value = 1; value <= txns.values() && !unordered.get(key); value++) {
-        unordered.set(key, txns.writer(key, value) != NOBODY && txns.rank(key, value) == 0);
-      }
+    Map<Session, Integer> numbers = new HashMap<>();
+    sessions = new int[txns.size()];
+    for (int number = 0; number < sessions.length; number++) {
+      Operation each = txns.operation(number);
+      sessions[number] =
+          numbers.computeIfAbsent(
+              new Session(each.process(), endState.memory(each)), first -> numbers.size());
+    }
+    sessionCount = numbers.size();
+    written = new int[txns.keys()][];
+    unordered = new int[txns.keys()][];
+    Arrays.setAll(
+        written,
+        key ->
+            IntStream.rangeClosed(1, txns.values())
+                .filter(value -> txns.writer(key, value) != NOBODY)
+                .toArray());
+    Arrays.setAll(
+        unordered,
+        key -> Arrays.stream(written[key]).filter(value -> txns.rank(key, value) == 0).toArray());
+    older = new BitSet[txns.keys()][txns.values() + 1];
+    for (BitSet[] each : older) {
+      Arrays.fill(each, NOTHING);
     }
   }
 
   /** Adds the order of each client's transactions. */
   void addSessions() {
-    Map<Session, Integer> last = new HashMap<>();
+    int[] last = new int[sessionCount];
+    Arrays.fill(last, NOBODY);
     for (int number = 0; number < sessions.length; number++) {
-      Integer before = last.put(sessions[number], number);
-      if (before != null) {
+      int before = last[sessions[number]];
+      last[sessions[number]] = number;
+      if (before != NOBODY) {
         dependencies.graph().add(before, number, Kind.SESSION, 0);
       }
     }
@@ -79,21 +102,28 @@ final class CausalCheck {
   int check() {
     DependencyGraph graph = dependencies.graph();
     int[] order = graph.order(CAUSAL);
-    BitSet[] pasts = new BitSet[txns.size()];
-    Arrays.setAll(pasts, number -> new BitSet());
+    // Vector clocks: of each session a past has the transactions below some number.
+    int[] none = new int[sessionCount];
+    int[][] pasts = new int[txns.size()][];
+    Arrays.fill(pasts, none);
     for (int number : order) {
-      BitSet past = pasts[number];
-      learnOrder(number, past);
+      int[] past = pasts[number] == none ? none.clone() : pasts[number];
+      IntPredicate isPast = other -> other < past[sessions[other]];
+      learnOrder(number, isPast);
       if (txns.isOk(number)) {
-        checkReads(number, past::get);
+        checkReads(number, isPast);
       }
-      past.set(number);
+      past[sessions[number]] = number + 1;
       for (Step step : graph.after(number)) {
         if (CAUSAL.contains(step.kind())) {
-          pasts[step.to()].or(past);
+          int[] next = pasts[step.to()] == none ? new int[sessionCount] : pasts[step.to()];
+          for (int i = 0; i < sessionCount; i++) {
+            next[i] = Math.max(next[i], past[i]);
+          }
+          pasts[step.to()] = next;
         }
       }
-      pasts[number] = new BitSet(0);
+      pasts[number] = none;
     }
     return (int) Arrays.stream(order).filter(txns::isOk).count();
   }
@@ -106,16 +136,20 @@ final class CausalCheck {
   }
 
   /** What a transaction writes is later than what comes before it, and what it finds not older. */
-  private void learnOrder(int number, BitSet past) {
+  private void learnOrder(int number, IntPredicate past) {
     Txn txn = txns.txn(number);
     for (int i = 0; i < txn.size(); i++) {
       if (txn.writesLast(i)) {
-        KeyValue written = new KeyValue(txn.key(i), txn.value(i));
+        BitSet[] ofKey = older[txn.key(i)];
+        int value = txn.value(i);
         forEachUnordered(
             txn.key(i),
-            txn.value(i),
+            value,
             past,
-            other -> older.computeIfAbsent(written, each -> new BitSet()).set(other));
+            other -> {
+              ofKey[value] = ofKey[value] == NOTHING ? new BitSet() : ofKey[value];
+              ofKey[value].set(other);
+            });
       }
     }
     for (int i : txns.isOk(number) ? txn.firstReads() : new int[0]) {
@@ -134,10 +168,10 @@ final class CausalCheck {
   }
 
   /** Visits the values of past transactions whose order with this one no versions tell. */
-  private void forEachUnordered(int key, int value, BitSet past, IntConsumer visitor) {
-    for (int other = 1; other <= txns.values() && unordered.get(key); other++) {
-      int writer = txns.writer(key, other);
-      if (writer != NOBODY && !isOrdered(key, other, value) && past.get(writer)) {
+  private void forEachUnordered(int key, int value, IntPredicate past, IntConsumer visitor) {
+    boolean ordered = txns.rank(key, value) > 0 || unordered[key].length == 0;
+    for (int other : ordered ? unordered[key] : written[key]) {
+      if (past.test(txns.writer(key, other))) {
         visitor.accept(other);
       }
     }
@@ -151,7 +185,7 @@ final class CausalCheck {
   boolean isOlder(int key, int value, int other) {
     return isOrdered(key, value, other)
         ? txns.rank(key, value) < txns.rank(key, other)
-        : value > 0 && older.getOrDefault(new KeyValue(key, other), NOTHING).get(value);
+        : value > 0 && older[key][other].get(value);
   }
 
   private void checkReads(int reader, IntPredicate isPast) {
@@ -160,7 +194,7 @@ final class CausalCheck {
       int key = txn.key(i);
       int value = txns.result(reader).last(i);
       List<Integer> missed = new ArrayList<>();
-      for (int other = 1; other <= txns.values(); other++) {
+      for (int other : written[key]) {
         if (isMissed(key, value, other, isPast)) {
           missed.add(other);
         }
@@ -174,8 +208,7 @@ final class CausalCheck {
   /** Whether a value comes causally before a read that found a value which is certainly older. */
   private boolean isMissed(int key, int value, int other, IntPredicate isPast) {
     int writer = txns.writer(key, other);
-    return writer != NOBODY
-        && (value == 0 || (txns.writer(key, value) != NOBODY && isOlder(key, value, other)))
+    return (value == 0 || (txns.writer(key, value) != NOBODY && isOlder(key, value, other)))
         && isPast.test(writer)
         && !txns.isRefused(writer);
   }
@@ -185,7 +218,7 @@ final class CausalCheck {
     Optional<Integer> half =
         missed.stream().filter(each -> readsFrom(reader, txns.writer(key, each))).findFirst();
     boolean own =
-        missed.stream().anyMatch(each -> sessions[txns.writer(key, each)].equals(sessions[reader]));
+        missed.stream().anyMatch(each -> sessions[txns.writer(key, each)] == sessions[reader]);
     int later = half.orElse(missed.get(missed.size() - 1));
     String kind = half.isPresent() ? "fractured-read" : own ? "read-your-writes" : "causal";
     Operation writer = txns.operation(txns.writer(key, later));

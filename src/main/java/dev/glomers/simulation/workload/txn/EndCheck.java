@@ -44,9 +44,13 @@ final class EndCheck {
   /** At the end all nodes of the core must have the same value of each key, the latest of all. */
   void check() {
     Map<Integer, Map<Integer, Operation>> found = new TreeMap<>();
+    boolean anyKilled = !endState.killsNanos().values().stream().allMatch(List::isEmpty);
     for (int number : txns.successful()) {
       Txn txn = txns.txn(number);
       Operation operation = txns.operation(number);
+      if (!anyKilled && !operation.isFinal()) {
+        continue;
+      }
       for (int i : txn.reads()) {
         int value = txns.result(number).last(i);
         if (!endState.forgot(operation)) {

@@ -72,10 +72,10 @@ final class TxnChecker implements Checker {
     new ValueCheck(txns, findings).check(isOfMaelstrom);
     LostUpdateCheck.check(txns, findings);
     VersionOrder order = new VersionOrder(txns, findings);
-    checkAsElle(txns, order.infer(isOfMaelstrom, lastWriters(txns)), findings);
+    checkAsElle(txns, order.infer(models, isOfMaelstrom, lastWriters(txns)), findings);
     Findings ours = new Findings(kind -> false, models.inSessions()::allows);
     new ValueCheck(txns, ours).check(isOfMaelstrom.negate());
-    check(txns, order.infer(number -> true, txns::writer), endState, ours);
+    check(txns, order.infer(models.inSessions(), number -> true, txns::writer), endState, ours);
     findings.addMissing(ours);
     return findings;
   }

@@ -1,5 +1,6 @@
 package dev.glomers.simulation.workload.txn;
 
+import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
@@ -56,8 +57,8 @@ final class VersionOrder {
    * @param readers whose reads count
    * @param writers the writer of a key's value, if it counts
    */
-  Dependencies infer(IntPredicate readers, IntBinaryOperator writers) {
-    Dependencies dependencies = new Dependencies(txns.size(), writers);
+  Dependencies infer(ConsistencyModels models, IntPredicate readers, IntBinaryOperator writers) {
+    Dependencies dependencies = new Dependencies(txns.size(), models, writers);
     for (Read read : reads) {
       if (readers.test(read.reader)) {
         dependencies.addRead(read.reader, read.found);

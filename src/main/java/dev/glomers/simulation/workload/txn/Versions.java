@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The versions of keys that were seen by inspecting the nodes. */
 final class Versions {
-  private final Map<Integer, Map<Integer, Version>> seen = new HashMap<>();
-  // By identity: a restarted node has forgotten its versions, and may go back.
-  private final Map<Inspectable, Map<Integer, Version>> lastAt = new IdentityHashMap<>();
+  private final Map<Integer, OfKey> keys = new HashMap<>();
   private final List<Superseded> superseded = new ArrayList<>();
   private final List<Anomaly> strange = new ArrayList<>();
 
@@ -30,12 +28,31 @@ final class Versions {
    */
   record Superseded(int key, int value, int by) {}
 
+  private record Seen(int value, Version version) {}
+
+  private static final class OfKey {
+    final Json name;
+    final Map<Integer, Version> seen = new HashMap<>();
+    final List<Seen> inOrder = new ArrayList<>();
+
+    // By identity: a restarted node has forgotten its versions, and may go back.
+    final Map<Inspectable, Version> lastAt = new IdentityHashMap<>(2);
+
+    OfKey(int key) {
+      name = Json.of(key);
+    }
+  }
+
+  private OfKey of(int key) {
+    return keys.computeIfAbsent(key, OfKey::new);
+  }
+
   /** Inspects a node that has just answered. */
   void look(Inspectable node, String id, TxnOk ok) {
     Txn txn = ok.txn();
     for (int i = 0; i < txn.size(); i++) {
       if (txn.writesLast(i) || (!txn.writes(i) && !isKnown(txn.key(i), ok.last(i)))) {
-        Version version = node.version(Json.of(txn.key(i)));
+        Version version = node.version(of(txn.key(i)).name);
         if (version != null) {
           see(node, id, txn.key(i), version);
         }
@@ -59,7 +76,7 @@ final class Versions {
   }
 
   private boolean isKnown(int key, int value) {
-    return value == 0 || seen.getOrDefault(key, Map.of()).containsKey(value);
+    return value == 0 || of(key).seen.containsKey(value);
   }
 
   /** Inspects all versions that a node has, if it shows them. */
@@ -77,11 +94,19 @@ final class Versions {
   /** Records a version seen at a node. */
   void see(Inspectable node, String id, int key, Version version) {
     int value = value(version);
-    Map<Integer, Version> others = seen.computeIfAbsent(key, k -> new HashMap<>());
-    Version before = others.get(value);
+    OfKey others = of(key);
+    Version before = others.seen.putIfAbsent(value, version);
     if (before == null) {
-      others.forEach((other, its) -> requireApart(key, other, value, its, version));
-      others.put(value, version);
+      // As a rule it is among the latest.
+      int place = others.inOrder.size();
+      while (place > 0 && others.inOrder.get(place - 1).version.compareTo(version) > 0) {
+        place--;
+      }
+      if (place > 0) {
+        Seen other = others.inOrder.get(place - 1);
+        requireApart(key, other.value, value, other.version, version);
+      }
+      others.inOrder.add(place, new Seen(value, version));
     }
     if (before != null && before.compareTo(version) != 0) {
       strange.add(
@@ -90,7 +115,7 @@ final class Versions {
               "key %d = %d at %s has the timestamp %s, elsewhere or earlier %s"
                   .formatted(key, value, id, version.timestamp(), before.timestamp())));
     }
-    Version last = lastAt.computeIfAbsent(node, n -> new HashMap<>()).put(key, version);
+    Version last = others.lastAt.put(node, version);
     if (last != null && last.compareTo(version) > 0) {
       strange.add(
           new Anomaly(
@@ -111,10 +136,7 @@ final class Versions {
 
   /** The values of a key in the order of their versions. */
   int[] order(int key) {
-    return seen.getOrDefault(key, Map.of()).entrySet().stream()
-        .sorted(Map.Entry.comparingByValue())
-        .mapToInt(Map.Entry::getKey)
-        .toArray();
+    return of(key).inOrder.stream().mapToInt(Seen::value).toArray();
   }
 
   /** Writes that lost to others at once. */

@@ -19,7 +19,7 @@ class ReadValuesTest {
   }
 
   private static ReadValues parse(String body, String messages) {
-    return ReadValues.parse(message(body, messages), "messages");
+    return new ReadParser("messages").parse(message(body, messages));
   }
 
   private static Message message(String body, String messages) {
@@ -57,7 +57,7 @@ class ReadValuesTest {
           [10,100]       | {10, 100}
           """)
   void areTakenApartByHandAsNodesWriteThem(String messages, String values) {
-    ReadValues read = ReadValues.parsePlain(message(AS_NODES_DO, messages), "messages");
+    ReadValues read = new ReadParser("messages").parsePlain(message(AS_NODES_DO, messages));
     assertThat(read)
         .isNotNull()
         .satisfies(
@@ -65,6 +65,16 @@ class ReadValuesTest {
               assertThat(each.values()).hasToString(values);
               assertThat(each.repeated()).isEmpty();
             });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"[]", "[1]", "[1,2]", "[1,23]", "[1,2,3]", "[1,2,1]", "[1,3,4]", "[1,2,'x']"})
+  void doNotDependOnTheReadBeforeAndLeaveItAsItWas(String messages) {
+    ReadParser parser = new ReadParser("messages");
+    ReadValues before = parser.parse(message(AS_NODES_DO, "[1,2]"));
+    assertThat(parser.parse(message(AS_NODES_DO, messages))).isEqualTo(parse(messages));
+    assertThat(before).isEqualTo(parse("[1,2]"));
   }
 
   @Test
@@ -77,7 +87,7 @@ class ReadValuesTest {
   @ValueSource(
       strings = {"[1048576]", "[01]", "[1, 2]", "[-1]", "['1']", "[1,]", "[1,x]", "[1.5]", "1"})
   void areNotTakenApartByHandOtherwise(String messages) {
-    assertThat(ReadValues.parsePlain(message(AS_NODES_DO, messages), "messages")).isNull();
+    assertThat(new ReadParser("messages").parsePlain(message(AS_NODES_DO, messages))).isNull();
   }
 
   @ParameterizedTest
@@ -89,7 +99,7 @@ class ReadValuesTest {
         "{'messages':%s}"
       })
   void norAnywhereElse(String body) {
-    assertThat(ReadValues.parsePlain(message(body, "[1]"), "messages")).isNull();
+    assertThat(new ReadParser("messages").parsePlain(message(body, "[1]"))).isNull();
   }
 
   @Test
