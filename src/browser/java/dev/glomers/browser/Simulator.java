@@ -1,11 +1,15 @@
 package dev.glomers.browser;
 
+import com.fasterxml.jackson.core.base.ParserBase;
+import com.fasterxml.jackson.core.io.NumberInput;
 import dev.glomers.page.Address;
 import dev.glomers.page.Viewer;
 import dev.glomers.page.WatchedRun;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.workload.JepsenForm;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
@@ -23,6 +27,33 @@ public final class Simulator {
   @Patch(JepsenForm.class)
   public static Object plain(Json json) {
     return json;
+  }
+
+  // Jackson's quick parsers of huge numbers would be a twentieth of the page.
+
+  @Patch(NumberInput.class)
+  public static BigInteger parseBigInteger(String text, boolean quickly) {
+    return new BigInteger(text);
+  }
+
+  @Patch(ParserBase.class)
+  public static void _parseSlowFloat(ParserBase self, int type) {
+    throw new UnsupportedOperationException("decimals are only read as text");
+  }
+
+  @Patch(NumberInput.class)
+  public static BigDecimal parseBigDecimal(String text, boolean quickly) {
+    return new BigDecimal(text);
+  }
+
+  @Patch(NumberInput.class)
+  public static double parseDouble(String text, boolean quickly) {
+    return Double.parseDouble(text);
+  }
+
+  @Patch(NumberInput.class)
+  public static float parseFloat(String text, boolean quickly) {
+    return (float) Double.parseDouble(text);
   }
 
   /** The lines that {@code --trace} writes, to compare them with the JVM's. */
