@@ -72,7 +72,7 @@ class ArchitectureTest {
           simulation.cause simulation.fault simulation.network simulation.search simulation.workload
       cli.test: cli.sweep page part processes simulation simulation.cause simulation.network
           simulation.search simulation.workload
-      cli.sweep: page part processes protocol simulation simulation.cause simulation.fault
+      cli.sweep: gossip page part processes protocol simulation simulation.cause simulation.fault
           simulation.network simulation.search simulation.workload
       page: part protocol simulation simulation.cause simulation.fault simulation.network
           simulation.workload

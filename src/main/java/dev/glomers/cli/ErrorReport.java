@@ -60,6 +60,9 @@ final class ErrorReport {
             .collect(Collectors.joining("; "))
             .replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
       }
+      if (cause instanceof OutOfMemoryError) {
+        return "out of memory: make the test smaller, or allow more, as by JAVA_TOOL_OPTIONS=-Xmx8g";
+      }
       if (cause instanceof IOException) {
         return cause.toString();
       }

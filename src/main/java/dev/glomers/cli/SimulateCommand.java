@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.Seeds;
+import dev.glomers.cli.sweep.SizeLimits;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepLine;
 import dev.glomers.cli.sweep.TestCase;
@@ -151,6 +152,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private void sweep(TestCase testCase, Seeds seeds) {
     LongFunction<Simulation> settings = settings(testCase);
+    SizeLimits.excess(testCase).ifPresent(words -> System.err.println("glomers: " + words));
     String given = testOptions.given() + (sweepOptions.swarm ? " --swarm" : "");
     String again =
         "glomers simulate " + testCase.part() + given + (reconcile ? " --reconcile" : "");
