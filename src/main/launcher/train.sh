@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# train.sh <java> <folder of the jar>: puts an archive of the classes that a node loads beside the jar.
+# train.sh <java> <folder of the jar>: puts an archive of the classes that a start loads beside the jar.
 set -e
 launcher=${0%/*}
 java=$1
@@ -10,10 +10,14 @@ list=$app/glomers.classlist
 for variable in $(env | grep -iEo '^(GLOMERS|QUARKUS)_[a-z0-9_]*') JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
   unset "$variable"
 done
-node() {
-  LC_ALL=C.UTF-8 "$java" "@$launcher/jvm.options" -XX:+UseSerialGC "$@" "-Ddev.glomers.home=$launcher" \
-    -cp "$app/quarkus-run.jar" dev.glomers.cli.Main node 3d-broadcast
+run() {
+  LC_ALL=C.UTF-8 "$java" "@$launcher/jvm.options" -XX:+UseSerialGC "-Ddev.glomers.home=$launcher" \
+    -cp "$app/quarkus-run.jar" "$@"
 }
+
+# A simulation loads what commands need, and a hub, and nodes that are cut off
+run "-XX:DumpLoadedClassList=$list.command" dev.glomers.cli.Main simulate 3d-broadcast \
+  --node-count 3 --rate 10 --nemesis partition </dev/null &
 
 # Our own training run. Quarkus's run only starts and stops: with its archive init_ok takes 1.24
 # times the CPU time on 17 and 1.32 times on 25, and without any archive 2.0 and 2.6 times. We train
@@ -22,9 +26,12 @@ node() {
 while read -r line; do
   echo "$line"
   sleep 0.5
-done <"$launcher/training.jsonl" | node "-XX:DumpLoadedClassList=$list"
+done <"$launcher/training.jsonl" | run "-XX:DumpLoadedClassList=$list.node" dev.glomers.cli.Main node 3d-broadcast
+wait $!
+# Each list numbers its classes
+sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen[$0]++' >"$list"
 
 # A complete archive starts faster than a layer over the JDK's own, and is smaller. Linked classes
 # are for JDK 25; 17 ignores the option.
-node -Xshare:dump "-XX:SharedClassListFile=$list" "-XX:SharedArchiveFile=$app/glomers.jsa" -XX:+AOTClassLinking
-rm "$list"
+run -Xshare:dump "-XX:SharedClassListFile=$list" "-XX:SharedArchiveFile=$app/glomers.jsa" -XX:+AOTClassLinking
+rm "$list" "$list.node" "$list.command"

@@ -49,7 +49,7 @@ final class LineReader {
       int fresh = length;
       int count = in.read(block, length, block.length - length);
       if (count < 0) {
-        ReadLines last = length == 0 || skipping ? null : decode(block, 0, length, bodies);
+        ReadLines last = length == 0 || skipping ? null : decode(block, length, bodies);
         length = 0;
         return last;
       }
@@ -78,18 +78,19 @@ final class LineReader {
       }
       skipping = false;
     }
+    // The messages keep their lines. A new block for each read would cost a node 16 fresh pages.
+    byte[] lines = Arrays.copyOfRange(block, start, end);
     byte[] whole = block;
-    // The messages keep the old block, so the remaining bytes move to a new one.
-    block = new byte[Math.max(BLOCK, length - end)];
+    block = block.length == BLOCK ? block : new byte[Math.max(BLOCK, length - end)];
     System.arraycopy(whole, end, block, 0, length - end);
     length -= end;
-    return start == end ? null : decode(whole, start, end, bodies);
+    return start == end ? null : decode(lines, lines.length, bodies);
   }
 
-  private static ReadLines decode(byte[] lines, int start, int end, Bodies bodies) {
+  private static ReadLines decode(byte[] lines, int end, Bodies bodies) {
     long readNanos = System.nanoTime();
     List<Message> messages = new ArrayList<>();
-    for (int from = start, to; from < end; from = to + 1) {
+    for (int from = 0, to; from < end; from = to + 1) {
       for (to = from; to < end && lines[to] != '\n'; ) {
         to++;
       }

@@ -6,7 +6,6 @@ import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -18,13 +17,20 @@ import org.jspecify.annotations.Nullable;
 final class RealScheduler implements Scheduler {
   private final LongSupplier clock;
   private final long startNanos;
-  private final TreeMap<Due, Runnable> timers =
-      new TreeMap<>(Comparator.comparingLong(Due::nanos).thenComparingLong(Due::number));
+  private final TreeMap<Due, Runnable> timers = new TreeMap<>();
   private long count;
   private @Nullable RandomGenerator random;
 
   /** Timers that are due at the same time run in the order in which they were set. */
-  private record Due(long nanos, long number) {}
+  private record Due(long nanos, long number) implements Comparable<Due> {
+    // No Comparator.comparing: a class archive cannot hold its lambdas.
+    @Override
+    public int compareTo(Due other) {
+      return nanos == other.nanos
+          ? Long.compare(number, other.number)
+          : Long.compare(nanos, other.nanos);
+    }
+  }
 
   @Inject
   RealScheduler() {
