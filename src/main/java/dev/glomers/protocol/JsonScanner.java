@@ -156,6 +156,11 @@ class JsonScanner {
   /** Returns whether it is plain: ASCII without escapes. */
   final boolean skipString() throws NotJson {
     skip('"');
+    int end = at;
+    while (end < limit && text[end] > '"' && text[end] != '\\') {
+      end++;
+    }
+    at = end;
     boolean plain = true;
     for (int c = here(); c != '"'; c = here()) {
       if (c >= ' ' && c != '\\' && c != END) {

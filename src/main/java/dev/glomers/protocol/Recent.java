@@ -12,19 +12,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class Recent<T> {
   private static final int LONGEST = 32;
-  private static final int BITS = 13;
+  private static final int BITS = 14;
 
   private final @Nullable Spelt[] entries = new Spelt[1 << BITS];
   private final Function<byte[], T> meaning;
 
-  private record Spelt(byte[] text, Object meaning) {
-    boolean is(byte[] other, int from, int to) {
-      // For so few bytes this is quicker than Arrays.equals.
-      boolean same = text.length == to - from;
-      for (int i = 0; same && i < text.length; i++) {
-        same = text[i] == other[from + i];
-      }
-      return same;
+  /** A text of up to eight bytes is known by its {@code tail} alone. */
+  private record Spelt(long tail, int length, byte[] text, Object meaning) {
+    boolean is(long otherTail, byte[] other, int from, int to) {
+      return tail == otherTail
+          && length == to - from
+          && (length <= Long.BYTES || Arrays.equals(text, 0, length, other, from, to));
     }
   }
 
@@ -37,15 +35,15 @@ final class Recent<T> {
     if (to - from > LONGEST) {
       return meaning.apply(Arrays.copyOfRange(text, from, to));
     }
-    int hash = 0;
-    for (int i = from; i < to; i++) {
-      hash = 31 * hash + text[i];
+    long tail = 0;
+    for (int i = Math.max(from, to - Long.BYTES); i < to; i++) {
+      tail = tail << 8 | (text[i] & 0xff);
     }
-    int slot = (hash * 0x9e3779b9) >>> (Integer.SIZE - BITS);
+    int slot = (int) ((tail * 0x9e3779b97f4a7c15L) >>> (Long.SIZE - BITS));
     Spelt entry = entries[slot];
-    if (entry == null || !entry.is(text, from, to)) {
+    if (entry == null || !entry.is(tail, text, from, to)) {
       byte[] own = Arrays.copyOfRange(text, from, to);
-      entry = new Spelt(own, meaning.apply(own));
+      entry = new Spelt(tail, own.length, own, meaning.apply(own));
       entries[slot] = entry;
     }
     return (T) entry.meaning;

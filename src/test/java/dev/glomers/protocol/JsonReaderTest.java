@@ -23,7 +23,7 @@ class JsonReaderTest {
     List<String> slips = new ArrayList<>();
     for (int i = 0; i < json.length(); i++) {
       slips.add(json.substring(0, i));
-      for (String typed : "|[|]|{|}|,|:|\"|\\|0|1|-|+|.|e|n|u| |\t|ä".split("[|]")) {
+      for (String typed : "|[|]|{|}|,|:|\"|\\|0|1|-|+|.|e|n|u| |\t|ä".split("[|]", -1)) {
         slips.add(json.substring(0, i) + typed + json.substring(i));
         slips.add(json.substring(0, i) + typed + json.substring(i + 1));
       }
@@ -42,7 +42,10 @@ class JsonReaderTest {
 
   @Test
   void moreNamesThanItRemembersAreNotMixedUp() {
-    List<String> names = IntStream.range(0, 20_000).mapToObj(i -> "n" + i).toList();
+    List<String> names =
+        IntStream.range(0, 20_000)
+            .mapToObj(i -> i % 2 == 0 ? "n" + i : i + " and the same end")
+            .toList();
     assertThat(names.stream().map(name -> Json.of(name).as(String.class)).toList())
         .isEqualTo(names);
   }

@@ -81,6 +81,11 @@ public final class Lives {
   }
 
   public void born(String life) {
-    latest.merge(node(life), life, (known, told) -> isLater(told, known) ? told : known);
+    String node = node(life);
+    // A thousand simulated nodes would each keep a thousand names of their own.
+    latest.merge(
+        latest.containsKey(node) ? node : node.intern(),
+        life,
+        (known, told) -> isLater(told, known) ? told : known);
   }
 }

@@ -53,11 +53,13 @@ public final class VersionVector {
 
   private int slot(String name) {
     int mask = slots.length - 1;
-    int slot = ((name.hashCode() * 0x9e3779b9) >>> 12) & mask;
-    while (slots[slot] != 0 && !names[slots[slot] - 1].equals(name)) {
-      slot = (slot + 1) & mask;
+    int hash = name.hashCode();
+    for (int slot = ((hash * 0x9e3779b9) >>> 12) & mask; ; slot = (slot + 1) & mask) {
+      String there = slots[slot] == 0 ? name : names[slots[slot] - 1];
+      if (there == name || (there.hashCode() == hash && there.equals(name))) {
+        return slot;
+      }
     }
-    return slot;
   }
 
   public int length(String life) {

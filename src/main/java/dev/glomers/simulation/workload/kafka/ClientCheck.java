@@ -45,8 +45,12 @@ record ClientCheck(Evidence evidence, Findings findings) {
   }
 
   private void checkTime(Polled.Entries log, Operation poll) {
+    Log all = evidence.logs().get(log.key());
+    if (poll.completion() > all.lastSend) {
+      return;
+    }
     for (Place place : log.places()) {
-      Sent sent = evidence.logs().get(log.key()).messages.get(place.message());
+      Sent sent = all.messages.get(place.message());
       if (sent != null && poll.endedBefore(sent.send)) {
         findings.add(
             "G1c-realtime", !poll.isOfMaelstrom(), () -> poll + "; sent later: " + sent.send);

@@ -29,6 +29,9 @@ final class Log {
   /** Further places of messages that have one already. */
   final Set<Place> duplicates = new LinkedHashSet<>();
 
+  /** The position of the last send's invocation. */
+  int lastSend;
+
   /** A message at an offset. */
   record Place(int message, long offset) {}
 
@@ -64,7 +67,9 @@ final class Log {
     for (Operation operation : sends) {
       Send send = operation.request(Send.class);
       Sent sent = new Sent(operation);
-      logs.get(send.key()).messages.put(send.msg(), sent);
+      Log log = logs.get(send.key());
+      log.messages.put(send.msg(), sent);
+      log.lastSend = operation.invocation();
       if (operation.isOk()) {
         sent.place = new Place(send.msg(), operation.result(SendOk.class).offset());
       }
@@ -130,6 +135,9 @@ final class Log {
 
   /** The first message between two offsets; null if there is none. */
   @Nullable Place between(long before, long after) {
+    if (after == before + 1) {
+      return null;
+    }
     Map.Entry<Long, Place> next = places.higherEntry(before);
     return next != null && next.getKey() < after ? next.getValue() : null;
   }

@@ -43,11 +43,15 @@ record ReadValues(BitSet values, List<Json> strange, List<Integer> repeated) {
     Schema.list(
         in,
         i -> {
-          int value = in.isInt32() ? in.int32() : MOST;
+          if (!in.isInt32()) {
+            read.strange.add(Json.ofTrustedText(in.copy()));
+            return;
+          }
+          int value = in.int32();
           if (value >= 0 && value < MOST) {
             read.add(value);
           } else {
-            read.strange.add(Json.ofTrustedText(in.copy()));
+            read.strange.add(Json.of(value));
           }
         });
     return read;
