@@ -1,0 +1,23 @@
+package dev.glomers.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Official tests without their partitions, in which refused operations would lower the cost. */
+class PartsCostTest {
+  @ParameterizedTest
+  @CsvSource({"g-set, 0.05", "lin-kv, 0.4", "txn-list-append, 0.3"})
+  void anOperationCostsAtMost(String name, double messages) {
+    Part part = Parts.find().matching(name).get(0);
+    OfficialTest test = part.tests().get(0).but().nemesis(List.of()).build();
+    Run run = Simulation.of(part, test).run(1);
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(messages);
+  }
+}
