@@ -192,16 +192,10 @@ public final class JsonReader extends JsonScanner {
 
   public boolean isInt32() throws IOException {
     int start = at;
-    int kind = first;
-    try {
-      int32();
-      return true;
-    } catch (Misfit e) {
-      return false;
-    } finally {
-      at = start;
-      first = kind;
-    }
+    boolean isShort = isNumber() && skipNumber() && at - start <= SAFE_DIGITS;
+    boolean fits = isShort && integer(start) == (int) integer(start);
+    at = start;
+    return fits;
   }
 
   public int int32() throws IOException {
@@ -217,18 +211,24 @@ public final class JsonReader extends JsonScanner {
 
   private long int64(String otherwise) throws IOException {
     int start = skipInteger(otherwise);
-    if (text[start] == '-' || at - start > SAFE_DIGITS) {
+    if (at - start > SAFE_DIGITS) {
       try {
         return Long.parseLong(new String(text, start, at - start, UTF_8));
       } catch (NumberFormatException e) {
         throw new Misfit(otherwise);
       }
     }
+    return integer(start);
+  }
+
+  /** The short integer that was skipped from there. */
+  private long integer(int start) {
+    boolean negative = text[start] == '-';
     long value = 0;
-    for (int i = start; i < at; i++) {
+    for (int i = negative ? start + 1 : start; i < at; i++) {
       value = 10 * value + text[i] - '0';
     }
-    return value;
+    return negative ? -value : value;
   }
 
   BigInteger integer() throws IOException {
