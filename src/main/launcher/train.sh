@@ -17,7 +17,7 @@ run() {
 
 # A simulation loads what commands need, and a hub, and nodes that are cut off
 run "-XX:DumpLoadedClassList=$list.command" dev.glomers.cli.Main simulate 3d-broadcast \
-  --node-count 3 --rate 10 --nemesis partition </dev/null &
+  --node-count 3 --rate 10 --nemesis partition --shrink 0s </dev/null &
 
 # Our own training run. Quarkus's run only starts and stops: with its archive init_ok takes 1.24
 # times the CPU time on 17 and 1.32 times on 25, and without any archive 2.0 and 2.6 times. We train
@@ -27,7 +27,7 @@ while read -r line; do
   echo "$line"
   sleep 0.5
 done <"$launcher/training.jsonl" | run "-XX:DumpLoadedClassList=$list.node" dev.glomers.cli.Main node 3d-broadcast
-wait $!
+wait # Whatever its verdict: a broadcast with a bug must be built too
 # Each list numbers its classes
 sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen[$0]++' >"$list"
 
