@@ -269,8 +269,6 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
-          <!-- These tests mostly wait for a process -->
-          <forkCount>3</forkCount>
           <argLine>${argLine} -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <build.version>${project.version}</build.version>
