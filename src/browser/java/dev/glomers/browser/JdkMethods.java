@@ -67,12 +67,6 @@ public final class JdkMethods {
     throw new UnsupportedOperationException("only glomers watch has the JDK's exponential draws");
   }
 
-  /** It only saves memory, and with TeaVM's own a run now and then never ended in Firefox. */
-  @Patch(String.class)
-  public static String intern(String self) {
-    return self;
-  }
-
   @Patch(Collections.class)
   public static NavigableSet<?> unmodifiableNavigableSet(NavigableSet<?> set) {
     return set;

@@ -120,7 +120,10 @@ public final class Replication implements Observed {
     backup.write();
     if (logs.durableCount() == logs.count()) {
       outbox.offer();
-      settle();
+      // No peer has a new item, so it makes nothing stable.
+      if (members.others() == 0) {
+        settle();
+      }
     }
     return stability.await(added);
   }
@@ -188,9 +191,9 @@ public final class Replication implements Observed {
     if (peer == null || !hear(peer, sync.batch())) {
       return;
     }
-    VersionVector has = new VersionVector(sync.have());
+    VersionVector has = logs.version(sync.have());
     peer.knowledge().has(has, scheduler.now());
-    has.lives().forEach(logs.lives()::born);
+    has.forEachLife((life, length) -> logs.lives().born(life));
     if (sync.asks()) {
       outbox.answer(peer);
     } else {
@@ -243,7 +246,9 @@ public final class Replication implements Observed {
       return false;
     }
     logs.skip(life, extent.from());
-    for (Json item : extent.after(length(life))) {
+    List<Json> news = extent.after(length(life));
+    for (int i = 0; i < news.size(); i++) {
+      Json item = news.get(i);
       logs.take(life, item);
       items.take(life, length(life), item);
     }

@@ -62,6 +62,9 @@ final class Stability {
 
   /** Done once the item is as safe as promised. */
   CompletionStage<Void> await(Arrival item) {
+    if (promises.isEmpty() && isSafe(item)) {
+      return CompletableFuture.completedFuture(null);
+    }
     CompletableFuture<Void> kept = new CompletableFuture<>();
     promises.add(new Promise(item, kept));
     keep();

@@ -89,6 +89,15 @@ public final class Members {
   }
 
   /** No stream: this is asked after every event. */
+  private boolean anyIsSuspect() {
+    for (Peer peer : inOrder) {
+      if (peer.presence().isSuspect()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private List<Peer> those(Predicate<Peer> which) {
     List<Peer> those = new ArrayList<>();
     for (Peer peer : inOrder) {
@@ -104,10 +113,10 @@ public final class Members {
     if (always.inFull() && !met.isEmpty()) {
       inOrder.get(turn++ % met.size()).claim(always);
     }
-    if (role.isHub() && star) {
+    if (role instanceof Hub) {
       always.reaches("another node than the first is the hub", () -> cluster.index() > 0);
     }
-    always.reaches("a node is suspected", () -> !suspects().isEmpty());
+    always.reaches("a node is suspected", this::anyIsSuspect);
     always.reaches("a node does not have all", () -> anyLacks(null));
   }
 

@@ -15,6 +15,10 @@ public record Arrival(String name, int end) {
   }
 
   public boolean isItem() {
+    return isItem(name);
+  }
+
+  static boolean isItem(String name) {
     return name.isEmpty() || name.charAt(0) != STABLE;
   }
 

@@ -4,7 +4,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Consecutive items of a log, or how much of it is stable: what messages bring and backups keep.
@@ -16,28 +16,26 @@ import java.util.function.Function;
 public record Extent(String name, int from, List<Json> items) implements Tuple {
   private static final int MOST_ITEMS = 1000;
 
-  /** The fewest extents that hold the arrivals in their order. */
-  static List<Extent> of(List<Arrival> arrivals, Function<Arrival, Json> items) {
-    List<Extent> extents = new ArrayList<>();
-    Extent last = null;
-    for (Arrival arrival : arrivals) {
-      if (!arrival.isItem()) {
-        last = new Extent(arrival.name(), arrival.end(), List.of());
-        extents.add(last);
-        continue;
-      }
-      if (last == null || !last.isContinuedBy(arrival)) {
-        last = new Extent(arrival.name(), arrival.end() - 1, new ArrayList<>(2));
-        extents.add(last);
-      }
-      last.items().add(items.apply(arrival));
+  /**
+   * Appends an arrival to extents that were made so, and keeps them as few as can be.
+   *
+   * @param item null for news of what is stable
+   */
+  static void append(List<Extent> extents, String name, int end, @Nullable Json item) {
+    if (item == null) {
+      extents.add(new Extent(name, end, List.of()));
+      return;
     }
-    return extents;
+    Extent last = extents.isEmpty() ? null : extents.get(extents.size() - 1);
+    if (last == null || !last.isContinuedBy(name, end)) {
+      last = new Extent(name, end - 1, new ArrayList<>(2));
+      extents.add(last);
+    }
+    last.items.add(item);
   }
 
-  private boolean isContinuedBy(Arrival next) {
-    // Not equals: linking a record's own takes a cold node over 20 ms
-    return items.size() < MOST_ITEMS && next.name().equals(name) && next.end() == last().end() + 1;
+  private boolean isContinuedBy(String nextName, int end) {
+    return end == from + items.size() + 1 && items.size() < MOST_ITEMS && nextName.equals(name);
   }
 
   public Arrival last() {

@@ -1,6 +1,7 @@
 package dev.glomers.gossip.logs;
 
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,13 @@ public final class Lives {
   /** Lives that begin in the same millisecond draw one of so many numbers. */
   private static final int IN_A_MILLISECOND = 1024;
 
+  final LogNames names = new LogNames();
+
   private final Map<String, String> latest = new HashMap<>();
+
+  /** The lives of nodes that are not in {@link #latest} yet: a leaf asks for few of a thousand. */
+  private final BitSet unsorted = new BitSet();
+
   private String own;
 
   public Lives(String own) {
@@ -73,19 +80,33 @@ public final class Lives {
   }
 
   public @Nullable String latest(String node) {
+    if (!latest.containsKey(node)) {
+      sort();
+    }
     return latest.get(node);
   }
 
   public Collection<String> latest() {
+    sort();
     return latest.values();
   }
 
   public void born(String life) {
-    String node = node(life);
-    // A thousand simulated nodes would each keep a thousand names of their own.
-    latest.merge(
-        latest.containsKey(node) ? node : node.intern(),
-        life,
-        (known, told) -> isLater(told, known) ? told : known);
+    if (latest.containsKey(node(life))) {
+      sort(life);
+    } else {
+      unsorted.set(names.number(life));
+    }
+  }
+
+  private void sort() {
+    for (int i = unsorted.nextSetBit(0); i >= 0; i = unsorted.nextSetBit(i + 1)) {
+      sort(names.name(i));
+    }
+    unsorted.clear();
+  }
+
+  private void sort(String life) {
+    latest.merge(node(life), life, (known, told) -> isLater(told, known) ? told : known);
   }
 }

@@ -7,11 +7,12 @@ import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a node has: a log for each life of a node, and how much of each log is stable.
@@ -23,19 +24,16 @@ public final class Logs {
   /** Whether items are ever dropped. */
   private final BooleanSupplier dropping;
 
-  /** The items of each name, by its number in {@link #present}. */
-  private final List<List<Json>> logs = new ArrayList<>();
-
   private final List<String> names = new ArrayList<>();
 
   /** How much of each life's log is stable. */
-  private final VersionVector stable = new VersionVector();
+  private final VersionVector stable;
 
-  private final List<Arrival> arrivals = new ArrayList<>();
-  private final VersionVector present = new VersionVector();
+  private final Arrivals arrivals = new Arrivals();
+  private final VersionVector present;
 
   /** What the first {@link #durableCount} arrivals brought; all, unless writes are awaited. */
-  private VersionVector durable = present;
+  private VersionVector durable;
 
   private int durableCount;
 
@@ -44,16 +42,24 @@ public final class Logs {
 
   private int claimed;
 
-  private record Replaced(Arrival item, int count) {}
+  private record Replaced(int index, int count) {}
 
   public Logs(Lives lives, BooleanSupplier dropping) {
     this.lives = lives;
     this.dropping = dropping;
+    stable = version(Map.of());
+    present = version(Map.of());
+    durable = present;
+  }
+
+  /** A vector that can be compared with this node's others. */
+  public VersionVector version(Map<String, Integer> ends) {
+    return new VersionVector(lives.names, ends);
   }
 
   /** What arrives from now on is not durable before {@link #durable(int)} says so. */
   public Logs awaitWrites() {
-    durable = new VersionVector(present.ends());
+    durable = version(present.ends());
     return this;
   }
 
@@ -71,21 +77,18 @@ public final class Logs {
   }
 
   public void take(String life, Json item) {
-    Arrival arrival = new Arrival(life, length(life) + 1);
-    if (arrival.end() == 1) {
+    int end = length(life) + 1;
+    if (end == 1) {
       lives.born(life);
       names.add(life);
     }
-    arrive(arrival);
-    log(arrival).add(item);
+    arrive(life, end, item);
   }
 
-  private void arrive(Arrival arrival) {
-    present.raise(arrival);
-    if (present.number(arrival.name()) == logs.size()) {
-      logs.add(new ArrayList<>(2));
-    }
-    arrivals.add(arrival);
+  private void arrive(String name, int end, @Nullable Json item) {
+    int number = lives.names.number(name);
+    present.raise(number, end);
+    arrivals.add(number, end, item);
     if (durable == present) {
       durableCount++;
     }
@@ -105,7 +108,7 @@ public final class Logs {
   public boolean durable(int count) {
     boolean news = durableCount < count;
     for (; durableCount < count; durableCount++) {
-      durable.raise(arrivals.get(durableCount));
+      raise(durable, durableCount);
     }
     dropReplaced();
     return news;
@@ -113,15 +116,15 @@ public final class Logs {
 
   /** Drops item number {@code end} of a log, because a later item that is here replaces it. */
   public void drop(String life, int end) {
-    replaced.add(new Replaced(new Arrival(life, end), count()));
+    Objects.checkIndex(end - 1, length(life));
+    replaced.add(new Replaced(arrivals.index(lives.names.number(life), end), count()));
     dropReplaced();
   }
 
   private void dropReplaced() {
     // Not sooner, or others would be told of neither the item nor its replacement.
     while (!replaced.isEmpty() && replaced.element().count() <= durableCount) {
-      Arrival item = replaced.remove().item();
-      log(item).set(item.end() - 1, Json.NULL);
+      arrivals.drop(replaced.remove().index());
     }
   }
 
@@ -131,7 +134,7 @@ public final class Logs {
       return false;
     }
     stable.raise(new Arrival(life, end));
-    arrive(Arrival.stable(life, end));
+    arrive(Arrival.stable(life, end).name(), end, null);
     return true;
   }
 
@@ -158,53 +161,68 @@ public final class Logs {
 
   /** How many arrivals there are, durable or not. */
   public int count() {
-    return arrivals.size();
+    return arrivals.count();
   }
 
-  public Arrival arrival(int index) {
-    return arrivals.get(index);
+  Arrival arrival(int index) {
+    return new Arrival(name(index), arrivals.end(index));
   }
 
-  private Json item(Arrival item) {
-    return log(item).get(item.end() - 1);
+  private String name(int index) {
+    return lives.names.name(arrivals.name(index));
   }
 
-  private List<Json> log(Arrival item) {
-    return logs.get(present.number(item.name()));
+  /** Whether a vector has the arrival of this index. */
+  public boolean isIn(VersionVector version, int index) {
+    return arrivals.end(index) <= version.end(arrivals.name(index));
+  }
+
+  /** Makes it so. */
+  public void raise(VersionVector version, int index) {
+    version.raise(arrivals.name(index), arrivals.end(index));
   }
 
   /** What came after the first so many arrivals, in its order. */
   public List<Extent> since(int count) {
-    return extents(arrivals.subList(count, count()), each -> true, present);
+    return extents(count, count(), version(Map.of()), present);
   }
 
   /** What a peer lacks that it may be told; it certainly has the first so many arrivals. */
   public List<Extent> lacking(VersionVector has, int confirmed) {
-    return extents(arrivals.subList(confirmed, durableCount), each -> !has.has(each), durable);
+    return extents(confirmed, durableCount, has, durable);
   }
 
   /** Own items after the first so many, without those to be dropped once these are stored. */
   public List<Extent> own(int count) {
-    Set<Arrival> leaving = replaced.stream().map(Replaced::item).collect(toSet());
-    return extents(
-        IntStream.rangeClosed(count + 1, length(own()))
-            .mapToObj(end -> new Arrival(own(), end))
-            .toList(),
-        item -> present.endsWith(item) || !leaving.contains(item),
-        present);
+    Set<Integer> leaving = replaced.stream().map(Replaced::index).collect(toSet());
+    List<Extent> extents = new ArrayList<>();
+    for (int end = count + 1; end <= length(own()); end++) {
+      int index = arrivals.index(lives.names.number(own()), end);
+      if (end == length(own()) || !leaving.contains(index)) {
+        append(extents, index, present);
+      }
+    }
+    return extents;
+  }
+
+  private List<Extent> extents(int from, int to, VersionVector without, VersionVector until) {
+    List<Extent> extents = new ArrayList<>();
+    for (int index = from; index < to; index++) {
+      if (!isIn(without, index)) {
+        append(extents, index, until);
+      }
+    }
+    return extents;
   }
 
   /** Leaves out what a later arrival of a version makes needless: dropped items, less stable. */
-  private List<Extent> extents(List<Arrival> some, Predicate<Arrival> wanted, VersionVector until) {
-    boolean drops = dropping.getAsBoolean();
-    List<Arrival> needed = new ArrayList<>(some.size());
-    for (Arrival each : some) {
-      if (wanted.test(each)
-          && ((each.isItem() && !(drops && item(each).isNull())) || until.endsWith(each))) {
-        needed.add(each);
-      }
+  private void append(List<Extent> extents, int index, VersionVector until) {
+    Json item = arrivals.item(index);
+    int end = arrivals.end(index);
+    if ((item != null && !(item.isNull() && dropping.getAsBoolean()))
+        || end == until.end(arrivals.name(index))) {
+      Extent.append(extents, name(index), end, item);
     }
-    return Extent.of(needed, this::item);
   }
 
   /** Items stay, and are the same on all nodes unless they are dropped. */
@@ -214,10 +232,11 @@ public final class Logs {
     }
     always.grows("how much is here", count());
     for (; claimed < count(); claimed++) {
-      Arrival next = arrival(claimed);
-      if (next.isItem()) {
-        always.has(next.name(), dropping.getAsBoolean() ? next.end() : item(next));
+      Json item = arrivals.item(claimed);
+      if (item != null) {
+        always.has(name(claimed), dropping.getAsBoolean() ? arrivals.end(claimed) : item);
       } else {
+        Arrival next = arrival(claimed);
         always.holds("what is stable is here", next.end() <= length(next.life()));
       }
     }

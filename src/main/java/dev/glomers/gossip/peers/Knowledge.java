@@ -7,13 +7,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** What a peer is known to have and what it was told, of everything that this node has. */
 public final class Knowledge {
   private final Logs logs;
-  private final VersionVector has = new VersionVector();
+  private final VersionVector has;
 
   /** The peer has the first so many of this node's arrivals. */
   private int confirmed;
@@ -38,6 +39,7 @@ public final class Knowledge {
 
   Knowledge(Logs logs) {
     this.logs = logs;
+    has = logs.version(Map.of());
   }
 
   VersionVector has() {
@@ -66,7 +68,7 @@ public final class Knowledge {
 
   void acknowledged(int count) {
     for (; confirmed < Math.min(count, logs.durableCount()); confirmed++) {
-      has.raise(logs.arrival(confirmed));
+      logs.raise(has, confirmed);
     }
   }
 
@@ -121,7 +123,7 @@ public final class Knowledge {
   }
 
   private int confirmed() {
-    while (confirmed < logs.durableCount() && has.has(logs.arrival(confirmed))) {
+    while (confirmed < logs.durableCount() && logs.isIn(has, confirmed)) {
       confirmed++;
     }
     return confirmed;

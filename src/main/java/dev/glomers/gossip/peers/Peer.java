@@ -3,7 +3,6 @@ package dev.glomers.gossip.peers;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
-import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.RoundTrip;
 import java.time.Duration;
@@ -113,8 +112,7 @@ public final class Peer {
   }
 
   public void claim(Invariants always) {
-    VersionVector has = knowledge.has();
-    has.lives().forEach(log -> always.knows(id, log, has.length(log)));
+    knowledge.has().forEachLife((log, length) -> always.knows(id, log, length));
   }
 
   public Batch batch(String itsHub, Duration now, Duration within, Duration next) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
-import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Storage;
@@ -15,6 +14,7 @@ import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -134,7 +134,7 @@ class DiskJournalTest {
 
     /** The items that are here and were not dropped, in the order in which they came. */
     List<Extent> alive() {
-      return logs.lacking(new VersionVector(), 0).stream()
+      return logs.lacking(logs.version(Map.of()), 0).stream()
           .filter(extent -> !extent.items().isEmpty())
           .toList();
     }

@@ -3,6 +3,7 @@ package dev.glomers.gossip.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.Json;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -15,7 +16,12 @@ class ExtentTest {
 
   /** The extents of arrivals of which each has its place for an item. */
   private static List<Extent> of(Stream<Arrival> arrivals) {
-    return Extent.of(arrivals.toList(), arrival -> Json.of(arrival.end()));
+    List<Extent> extents = new ArrayList<>();
+    arrivals.forEach(
+        each ->
+            Extent.append(
+                extents, each.name(), each.end(), each.isItem() ? Json.of(each.end()) : null));
+    return extents;
   }
 
   private static Extent extent(String name, int from, Integer... items) {

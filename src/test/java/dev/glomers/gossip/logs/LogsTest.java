@@ -36,36 +36,36 @@ class LogsTest {
     logs.add(A);
     logs.add(B);
     logs.take("n2.1", C);
-    assertThat(logs.lacking(new VersionVector(), 0))
+    assertThat(logs.lacking(logs.version(Map.of()), 0))
         .containsExactly(new Extent("n1.1", 0, List.of(A, B)), new Extent("n2.1", 0, List.of(C)));
-    assertThat(logs.lacking(new VersionVector(Map.of("n1.1", 1, "n2.1", 1)), 0))
+    assertThat(logs.lacking(logs.version(Map.of("n1.1", 1, "n2.1", 1)), 0))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
-    assertThat(logs.lacking(new VersionVector(Map.of("n1.1", 2, "n2.1", 7)), 0)).isEmpty();
+    assertThat(logs.lacking(logs.version(Map.of("n1.1", 2, "n2.1", 7)), 0)).isEmpty();
   }
 
   @Test
   void whatIsAskedForAgainHasWhatCameMeanwhile() {
     logs.add(A);
-    VersionVector none = new VersionVector();
+    VersionVector none = logs.version(Map.of());
     assertThat(logs.lacking(none, 0)).isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
     logs.add(B);
     assertThat(logs.lacking(none, 0)).isEqualTo(List.of(new Extent("n1.1", 0, List.of(A, B))));
-    assertThat(logs.lacking(new VersionVector(Map.of("n1.1", 1)), 0))
+    assertThat(logs.lacking(logs.version(Map.of("n1.1", 1)), 0))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
   }
 
   @Test
   void whatIsDroppedKeepsItsPlaceAndIsLeftOutAtTheBeginning() {
     List.of(A, B, C).forEach(dropping::add);
-    dropping.lacking(new VersionVector(), 0);
+    dropping.lacking(dropping.version(Map.of()), 0);
     dropping.drop("n1.1", 2);
-    assertThat(dropping.lacking(new VersionVector(), 0))
+    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
         .containsExactly(new Extent("n1.1", 0, List.of(A)), new Extent("n1.1", 2, List.of(C)));
     dropping.drop("n1.1", 1);
-    assertThat(dropping.lacking(new VersionVector(), 0))
+    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
         .isEqualTo(List.of(new Extent("n1.1", 2, List.of(C))));
     dropping.drop("n1.1", 3);
-    assertThat(dropping.lacking(new VersionVector(), 0))
+    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
         .isEqualTo(List.of(new Extent("n1.1", 2, List.of(Json.NULL))));
     assertThat(dropping.length("n1.1")).isEqualTo(3);
     assertThat(dropping.durableCount()).isEqualTo(3);
@@ -78,7 +78,7 @@ class LogsTest {
     dropping.skip("n2.1", 1);
     assertThat(dropping.length("n2.1")).isEqualTo(2);
     dropping.take("n2.1", A);
-    assertThat(dropping.lacking(new VersionVector(), 0))
+    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
         .isEqualTo(List.of(new Extent("n2.1", 2, List.of(A))));
   }
 
@@ -93,7 +93,7 @@ class LogsTest {
     assertThat(written.durable(2)).isFalse();
     assertThat(written.durable(1)).isFalse();
     assertThat(written.durable().ends()).isEqualTo(Map.of("n2.1", 1, "n1.1", 1));
-    assertThat(written.lacking(new VersionVector(), 0))
+    assertThat(written.lacking(written.version(Map.of()), 0))
         .containsExactly(new Extent("n2.1", 0, List.of(A)), new Extent("n1.1", 0, List.of(A)));
     assertThat(written.durableCount()).isEqualTo(2);
     assertThat(written.count()).isEqualTo(3);
@@ -107,11 +107,11 @@ class LogsTest {
     written.durable(1);
     written.add(B);
     written.drop("n1.1", 1);
-    assertThat(written.lacking(new VersionVector(), 0))
+    assertThat(written.lacking(written.version(Map.of()), 0))
         .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
     assertThat(written.own(0)).containsExactly(new Extent("n1.1", 1, List.of(B)));
     written.durable(2);
-    assertThat(written.lacking(new VersionVector(), 0))
+    assertThat(written.lacking(written.version(Map.of()), 0))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
   }
 
@@ -135,7 +135,7 @@ class LogsTest {
     logs.take("n2.1", B);
     logs.stable("n1.1", 1);
     logs.stable("n2.1", 1);
-    VersionVector has = new VersionVector(Map.of("n1.1", 1));
+    VersionVector has = logs.version(Map.of("n1.1", 1));
     Extent item = new Extent("n2.1", 0, List.of(B));
     Extent stable = new Extent("=n2.1", 1, List.of());
     assertThat(logs.lacking(has, 0))

@@ -2,14 +2,18 @@ package dev.glomers.gossip.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class VersionVectorTest {
+  private final LogNames names = new LogNames();
+
   @Test
   void itRisesAndDoesNotFall() {
-    VersionVector version = new VersionVector(Map.of("n1.1", 2));
-    version.raise(new VersionVector(Map.of("n1.1", 1, "n2.1", 3)));
+    VersionVector version = new VersionVector(names, Map.of("n1.1", 2));
+    version.raise(new VersionVector(names, Map.of("n1.1", 1, "n2.1", 3)));
     assertThat(version.ends()).isEqualTo(Map.of("n1.1", 2, "n2.1", 3));
     version.raise(new Arrival("n1.1", 5));
     assertThat(version.length("n1.1")).isEqualTo(5);
@@ -18,21 +22,23 @@ class VersionVectorTest {
 
   @Test
   void howMuchIsStableIsCountedBesides() {
-    VersionVector version = new VersionVector(Map.of("n1.1", 2));
+    VersionVector version = new VersionVector(names, Map.of("n1.1", 2));
     version.raise(Arrival.stable("n1.1", 1));
     assertThat(version.length("n1.1")).isEqualTo(2);
     assertThat(version.length("=n1.1")).isEqualTo(1);
-    assertThat(version.lives()).containsExactly("n1.1");
+    List<String> lives = new ArrayList<>();
+    version.forEachLife((life, length) -> lives.add(life));
+    assertThat(lives).containsExactly("n1.1");
     assertThat(version.ends()).isEqualTo(Map.of("n1.1", 2, "=n1.1", 1));
     assertThat(Arrival.stable("n1.1", 1).life()).isEqualTo("n1.1");
   }
 
   @Test
   void itCoversWhatIsNowhereBeyondIt() {
-    VersionVector version = new VersionVector(Map.of("n1.1", 2, "n2.1", 3));
-    assertThat(version.covers(new VersionVector())).isTrue();
-    assertThat(version.covers(new VersionVector(Map.of("n1.1", 2)))).isTrue();
-    assertThat(version.covers(new VersionVector(Map.of("n2.1", 3, "n1.1", 3)))).isFalse();
-    assertThat(version.covers(new VersionVector(Map.of("n3.1", 1)))).isFalse();
+    VersionVector version = new VersionVector(names, Map.of("n1.1", 2, "n2.1", 3));
+    assertThat(version.covers(new VersionVector(names, Map.of()))).isTrue();
+    assertThat(version.covers(new VersionVector(names, Map.of("n1.1", 2)))).isTrue();
+    assertThat(version.covers(new VersionVector(names, Map.of("n2.1", 3, "n1.1", 3)))).isFalse();
+    assertThat(version.covers(new VersionVector(names, Map.of("n3.1", 1)))).isFalse();
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
-import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.protocol.Json;
 import java.time.Duration;
 import java.util.List;
@@ -106,7 +105,7 @@ class KnowledgeTest {
 
   @Test
   void whoIsAheadIsNotCoveredUntilAllIsHere() {
-    knowledge.has(new VersionVector(Map.of("n1.1", 1, "n3.1", 2)), NOW);
+    knowledge.has(logs.version(Map.of("n1.1", 1, "n3.1", 2)), NOW);
     assertThat(knowledge.has().length("n3.1")).isEqualTo(2);
     assertThat(knowledge.aheadSince()).isPresent();
     logs.take("n3.1", Json.of("d"));
@@ -147,8 +146,8 @@ class KnowledgeTest {
 
   @Test
   void whatItIsSaidToHaveIsMissingFromThenOnUntilItIsHere() {
-    knowledge.has(new VersionVector(Map.of("n9.1", 1)), NOW);
-    knowledge.has(new VersionVector(Map.of("n9.1", 1)), NOW.plusSeconds(1));
+    knowledge.has(logs.version(Map.of("n9.1", 1)), NOW);
+    knowledge.has(logs.version(Map.of("n9.1", 1)), NOW.plusSeconds(1));
     assertThat(knowledge.aheadSince()).contains(NOW);
     logs.take("n9.1", Json.of(1));
     assertThat(knowledge.aheadSince()).isEmpty();
