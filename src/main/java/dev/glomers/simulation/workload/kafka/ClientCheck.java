@@ -4,15 +4,18 @@ import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
+import dev.glomers.simulation.workload.kafka.Digest.Append;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import dev.glomers.simulation.workload.kafka.Log.Sent;
+import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +27,11 @@ record ClientCheck(Evidence evidence, Findings findings) {
   void checkPolls() {
     Set<Integer> succeeded = new HashSet<>();
     Map<Integer, Map<Integer, Long>> ends = new HashMap<>();
-    for (Operation operation : evidence.history().operations()) {
+    for (Operation operation : evidence.digest().consuming) {
       Map<Integer, Long> last = ends.computeIfAbsent(operation.process(), each -> new HashMap<>());
-      if (operation.isOk() && operation.request() instanceof Assign assign) {
+      if (operation.request() instanceof Assign assign) {
         last.keySet().retainAll(assign.keys());
-      } else if (operation.result() instanceof Polled poll) {
+      } else if (operation.result() instanceof Polled poll && !poll.logs().isEmpty()) {
         succeeded.add(poll.number());
         poll.logs().forEach(log -> checkTime(log, operation));
         for (Polled.Entries log : poll.logs()) {
@@ -50,10 +53,12 @@ record ClientCheck(Evidence evidence, Findings findings) {
       return;
     }
     for (Place place : log.places()) {
-      Sent sent = all.messages.get(place.message());
-      if (sent != null && poll.endedBefore(sent.send)) {
+      Sent sent = all.sent(place.message());
+      if (sent != null && poll.completion() < sent.append.invocation()) {
         findings.add(
-            "G1c-realtime", !poll.isOfMaelstrom(), () -> poll + "; sent later: " + sent.send);
+            "G1c-realtime",
+            !poll.isOfMaelstrom(),
+            () -> poll + "; sent later: " + sent.append.operation());
       }
     }
   }
@@ -72,7 +77,7 @@ record ClientCheck(Evidence evidence, Findings findings) {
     boolean comparable = inHistory && end != null;
     for (Place place : log.places()) {
       long offset = place.offset();
-      if (!all.messages.containsKey(place.message())) {
+      if (all.sent(place.message()) == null) {
         String message = ", but nobody has sent message " + place.message();
         findings.add("never-sent", !inHistory, () -> poll.brief(log) + message);
       }
@@ -104,41 +109,49 @@ record ClientCheck(Evidence evidence, Findings findings) {
   }
 
   /** A client's last send to each key, and the keys with one since it assigned itself the key. */
-  private record Sends(Map<Integer, Operation> last, Set<Integer> since) {}
+  private record Sends(Map<Integer, Append> last, BitSet since) {}
 
   void checkSends() {
     Map<Integer, Sends> clients = new HashMap<>();
-    for (Operation operation : evidence.history().operations()) {
-      Sends sends =
-          clients.computeIfAbsent(
-              operation.process(), process -> new Sends(new HashMap<>(), new HashSet<>()));
-      if (operation.isOk() && operation.request() instanceof Assign assign) {
-        sends.since.retainAll(assign.keys());
-      } else if (operation.request() instanceof Send send) {
-        Optional<Place> place = place(evidence.logs(), operation);
-        if (operation.outcome() == Outcome.FAIL) {
-          place.ifPresent(known -> checkRefused(operation, send, known));
-        } else if (place.isPresent()) {
-          Operation before = sends.last.put(send.key(), operation);
-          boolean isFirst = sends.since.add(send.key());
-          if (before != null) {
-            checkOrder(operation, before, isFirst);
-          }
-        }
+    Queue<Operation> assigns = new ArrayDeque<>(evidence.digest().consuming);
+    assigns.removeIf(each -> !(each.request() instanceof Assign));
+    for (Append send : evidence.digest().appends) {
+      while (!assigns.isEmpty() && assigns.element().invocation() < send.invocation()) {
+        Operation assign = assigns.remove();
+        BitSet keys = new BitSet();
+        assign.request(Assign.class).keys().forEach(keys::set);
+        sends(clients, assign.process()).since.and(keys);
       }
+      checkSend(send, sends(clients, send.process()));
     }
   }
 
-  private void checkRefused(Operation operation, Send send, Place place) {
-    Sent official = evidence.official().get(send.key()).messages.get(send.msg());
+  private static Sends sends(Map<Integer, Sends> clients, int process) {
+    return clients.computeIfAbsent(process, first -> new Sends(new HashMap<>(), new BitSet()));
+  }
+
+  private void checkSend(Append send, Sends sends) {
+    Optional<Place> place = place(evidence.logs(), send);
+    if (send.outcome() == Outcome.FAIL) {
+      place.ifPresent(known -> checkRefused(send, known));
+    } else if (place.isPresent()) {
+      Append before = sends.last.put(send.key(), send);
+      if (before != null) {
+        checkOrder(send, place.get().offset(), before, !sends.since.get(send.key()));
+      }
+      sends.since.set(send.key());
+    }
+  }
+
+  private void checkRefused(Append send, Place place) {
+    Sent official = evidence.official().get(send.key()).sent(send.message());
     findings.add(
         "G1a",
         official == null || !official.isShown(),
-        () -> evidence.describe(send.key(), place) + ", but it was refused: " + operation);
+        () -> evidence.describe(send.key(), place) + ", but it was refused: " + send.operation());
   }
 
-  private void checkOrder(Operation send, Operation before, boolean isFirst) {
-    long offset = place(evidence.logs(), send).orElseThrow().offset();
+  private void checkOrder(Append send, long offset, Append before, boolean isFirst) {
     if (offset < place(evidence.logs(), before).orElseThrow().offset()) {
       findings.add(
           "nonmonotonic-send",
@@ -147,12 +160,11 @@ record ClientCheck(Evidence evidence, Findings findings) {
               || place(evidence.official(), send).isEmpty(),
           () ->
               "%s; its offset %d is lower than that of the same client's earlier send: %s"
-                  .formatted(send, offset, before));
+                  .formatted(send.operation(), offset, before.operation()));
     }
   }
 
-  private static Optional<Place> place(List<Log> logs, Operation operation) {
-    Send send = operation.request(Send.class);
-    return logs.get(send.key()).placeOf(send.msg());
+  private static Optional<Place> place(List<Log> logs, Append send) {
+    return logs.get(send.key()).placeOf(send.message());
   }
 }

@@ -2,8 +2,6 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -100,9 +98,8 @@ final class CommittedOffsets {
     Map<Integer, Long> known = new TreeMap<>();
     endState.core().forEach(node -> raise(known, acknowledged.getOrDefault(node, Map.of())));
     evidence
-        .history()
-        .of(ListCommitted.class)
-        .filter(Operation::isOk)
+        .digest()
+        .lists
         .forEach(
             list ->
                 known.forEach(
@@ -141,7 +138,7 @@ final class CommittedOffsets {
 
   /**
    * @param offsets the committed offset of each key that has one
-   * @param polls how many polls had been answered before it
+   * @param polls how many polls had shown messages before it
    */
   record Answer(Map<Integer, Long> offsets, int polls) {
     @Override

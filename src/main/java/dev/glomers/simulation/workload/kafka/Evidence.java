@@ -2,49 +2,40 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.kafka.Digest.Append;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import dev.glomers.simulation.workload.kafka.Polled.Entries;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * What clients were told of the logs, and who was told it.
  *
- * @param polls the replies to all polls, including those whose commit failed
+ * @param polls the replies to all polls that showed messages, including those whose commit failed
  * @param logs the logs by key, according to all replies
  * @param official the same, according to those that stand in Jepsen's history
  */
-record Evidence(History history, List<Polled> polls, List<Log> logs, List<Log> official) {
+record Evidence(
+    History history, Digest digest, List<Polled> polls, List<Log> logs, List<Log> official) {
   static Evidence of(History history, List<Polled> polls) {
-    List<Operation> sends = history.of(Send.class).toList();
-    IntStream sent = sends.stream().mapToInt(send -> send.request(Send.class).key());
+    Digest digest = new Digest(history);
+    List<Append> sends = digest.appends;
+    IntStream sent = sends.stream().mapToInt(Append::key);
     IntStream polled = polls.stream().flatMap(poll -> poll.logs().stream()).mapToInt(Entries::key);
     int keys = IntStream.concat(sent, polled).map(key -> key + 1).max().orElse(0);
     List<Polled> officialPolls =
-        history
-            .of(Poll.class)
-            .filter(poll -> poll.isOk() && poll.isOfMaelstrom())
+        digest.consuming.stream()
+            .filter(each -> each.request() instanceof Poll && each.isOfMaelstrom())
             .map(poll -> poll.result(Polled.class))
+            .filter(poll -> !poll.logs().isEmpty())
             .toList();
     List<Log> logs = Log.assemble(keys, sends, polls);
     boolean isWhole = officialPolls.size() == polls.size();
     return new Evidence(
-        history, polls, logs, isWhole ? logs : Log.assemble(keys, sends, officialPolls));
-  }
-
-  /** Visits the keys that an operation shows, each with its highest offset. */
-  static void ends(Operation operation, BiConsumer<Integer, Long> visitor) {
-    if (operation.result() instanceof SendOk ok) {
-      visitor.accept(operation.request(Send.class).key(), ok.offset());
-    } else if (operation.result() instanceof Polled polled) {
-      polled.logs().forEach(log -> visitor.accept(log.key(), log.last()));
-    }
+        history, digest, polls, logs, isWhole ? logs : Log.assemble(keys, sends, officialPolls));
   }
 
   /** A message, its offset, and the operation that shows it. */

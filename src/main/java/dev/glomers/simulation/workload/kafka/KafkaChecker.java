@@ -6,16 +6,19 @@ import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.kafka.Digest.Reach;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import dev.glomers.simulation.workload.kafka.Log.Sent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks logs. The anomalies have Jepsen's names:
@@ -79,16 +82,12 @@ final class KafkaChecker implements Checker {
       checkEnds(evidence, endState);
     }
     committed.check(evidence, endState, findings);
-    findings.figure("worst-lag-ms", RealtimeLag.worstNanos(history) / 1_000_000);
+    findings.figure("worst-lag-ms", RealtimeLag.worstNanos(evidence.digest()) / 1_000_000);
     findings.figure("keys", evidence.logs().size());
-    findings.figure("sends", history.of(Send.class).filter(Operation::isOk).count());
     findings.figure(
-        "largest-offset",
-        evidence.logs().stream()
-            .filter(log -> !log.places.isEmpty())
-            .mapToLong(log -> log.places.lastKey())
-            .max()
-            .orElse(-1));
+        "sends", evidence.digest().appends.stream().filter(send -> send.told() != null).count());
+    findings.figure(
+        "largest-offset", evidence.logs().stream().mapToLong(Log::last).max().orElse(-1));
     return findings;
   }
 
@@ -122,14 +121,17 @@ final class KafkaChecker implements Checker {
 
   private void checkLosses(int key, Evidence evidence, boolean whole) {
     Log log = evidence.official().get(key);
+    if (log.messages.stream().allMatch(Sent::isShown)) {
+      return;
+    }
     OptionalLong end =
-        log.messages.values().stream()
+        log.messages.stream()
             .filter(Sent::isShown)
             .flatMap(sent -> sent.place().stream())
             .mapToLong(Place::offset)
             .max();
-    for (Sent sent : log.messages.values()) {
-      Operation send = sent.send;
+    for (Sent sent : log.messages) {
+      Operation send = sent.append.operation();
       if (send.isOk() && send.isOfMaelstrom() && !sent.isShown()) {
         if (end.isPresent() && sent.place().orElseThrow().offset() <= end.getAsLong()) {
           note("lost-write", send, evidence.lastPoll(any -> true));
@@ -152,34 +154,36 @@ final class KafkaChecker implements Checker {
     }
   }
 
-  /** How long a key's log is at least, and the operation that shows it. */
-  private record Known(long end, Operation by) {}
-
   /** Each thread's final polls must show all messages that were known before the final polls. */
   private void checkEnds(Evidence evidence, EndState endState) {
-    Map<Integer, Known> known = new TreeMap<>();
+    @Nullable Reach[] known = new Reach[evidence.logs().size()];
     Map<Integer, Map<Integer, Long>> reached = new TreeMap<>();
-    for (Operation operation : evidence.history().operations()) {
-      if (operation.isFinal() && operation.isOfMaelstrom()) {
-        Map<Integer, Long> ends = reached.computeIfAbsent(operation.thread(), t -> new HashMap<>());
-        Evidence.ends(operation, (key, end) -> ends.merge(key, end, Math::max));
-      } else if (!operation.isFinal() && endState.atCore(operation)) {
-        Evidence.ends(
-            operation,
-            (key, end) ->
-                known.merge(key, new Known(end, operation), (a, b) -> a.end >= b.end ? a : b));
+    evidence.digest().finals.forEach(each -> reached.put(each.thread(), new HashMap<>()));
+    for (Reach reach : evidence.digest().reaches) {
+      Reach before = known[reach.key()];
+      if (reach.isFinal() && reach.operation().isOfMaelstrom()) {
+        Objects.requireNonNull(reached.get(reach.operation().thread()))
+            .merge(reach.key(), reach.offset(), Math::max);
+      } else if (!reach.isFinal()
+          && (before == null || before.offset() < reach.offset())
+          && endState.core().contains(reach.node())) {
+        known[reach.key()] = reach;
       }
     }
     String words = "the final polls of thread %d showed key %d up to offset %d; but %s";
     reached.forEach(
-        (thread, ends) ->
-            known.forEach(
-                (key, last) -> {
-                  long end = ends.getOrDefault(key, -1L);
-                  if (end < last.end) {
-                    note("unreached", last.by, evidence.lastPoll(poll -> poll.thread() == thread));
-                    findings.add("unreached", () -> words.formatted(thread, key, end, last.by));
-                  }
-                }));
+        (thread, ends) -> {
+          for (Reach last : known) {
+            if (last != null && ends.getOrDefault(last.key(), -1L) < last.offset()) {
+              long end = ends.getOrDefault(last.key(), -1L);
+              note(
+                  "unreached",
+                  last.operation(),
+                  evidence.lastPoll(poll -> poll.thread() == thread));
+              findings.add(
+                  "unreached", () -> words.formatted(thread, last.key(), end, last.operation()));
+            }
+          }
+        });
   }
 }

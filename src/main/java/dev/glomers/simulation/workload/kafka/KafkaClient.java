@@ -104,8 +104,7 @@ final class KafkaClient implements Client {
                       : all.stream().filter(log -> !log.places().isEmpty()).toList();
               Polled polled =
                   new Polled(number, connection.process(), connection.node(), logs, all);
-              workload.polls.add(polled);
-              return commit(polled);
+              return logs.isEmpty() ? CompletableFuture.completedFuture(polled) : commit(polled);
             });
   }
 
@@ -159,14 +158,13 @@ final class KafkaClient implements Client {
   }
 
   private CompletionStage<Polled> commit(Polled polled) {
+    workload.polls.add(polled);
     Map<Integer, Long> offsets = new LinkedHashMap<>();
     for (Polled.Entries log : polled.logs()) {
       offsets.put(log.key(), log.last());
       positions.merge(log.key(), log.last() + 1, Math::max);
     }
-    if (offsets.isEmpty()) {
-      return CompletableFuture.completedFuture(polled);
-    }
+
     poll = null;
     workload.committed.requested(offsets);
     return connection

@@ -38,7 +38,7 @@ public final class KafkaWorkload implements Workload {
   private final Setting setting;
   private final KeyPool keys;
 
-  /** The replies to all polls, including those whose commit failed. */
+  /** The replies to all polls that showed messages, including those whose commit failed. */
   final List<Polled> polls = new ArrayList<>();
 
   final CommittedOffsets committed = new CommittedOffsets();

@@ -1,27 +1,27 @@
 package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
+import dev.glomers.simulation.workload.kafka.Digest.Append;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One key's log, assembled from replies to clients. Offsets may have gaps. */
 final class Log {
-  /** All messages that were sent, by number. */
-  final Map<Integer, Sent> messages = new LinkedHashMap<>();
+  /** All messages that were sent, in that order. */
+  final List<Sent> messages = new ArrayList<>();
 
-  /** The known places by offset; where replies disagree, one of them. */
-  final NavigableMap<Long, Place> places = new TreeMap<>();
+  private @Nullable Sent[] byNumber = {};
+
+  /** The known places in the order of their offsets; where replies disagree, one of them. */
+  private final List<Place> places = new ArrayList<>();
 
   /** Messages at an offset that already has another message. */
   final List<Place> conflicts = new ArrayList<>();
@@ -37,15 +37,16 @@ final class Log {
 
   /** A message that a client sent. */
   static final class Sent {
-    final Operation send;
+    final Append append;
 
     /** The first place that a client was told. */
     private @Nullable Place place;
 
     private @Nullable Polled firstPoll;
 
-    private Sent(Operation send) {
-      this.send = send;
+    private Sent(Append append) {
+      this.append = append;
+      place = append.told();
     }
 
     Optional<Place> place() {
@@ -62,18 +63,9 @@ final class Log {
    *
    * @param polls the polls that are known
    */
-  static List<Log> assemble(int keys, List<Operation> sends, List<Polled> polls) {
+  static List<Log> assemble(int keys, List<Append> sends, List<Polled> polls) {
     List<Log> logs = Stream.generate(Log::new).limit(keys).toList();
-    for (Operation operation : sends) {
-      Send send = operation.request(Send.class);
-      Sent sent = new Sent(operation);
-      Log log = logs.get(send.key());
-      log.messages.put(send.msg(), sent);
-      log.lastSend = operation.invocation();
-      if (operation.isOk()) {
-        sent.place = new Place(send.msg(), operation.result(SendOk.class).offset());
-      }
-    }
+    sends.forEach(append -> logs.get(append.key()).add(append));
     for (Polled poll : polls) {
       poll.logs().forEach(entries -> logs.get(entries.key()).show(entries, poll));
     }
@@ -81,14 +73,29 @@ final class Log {
     return logs;
   }
 
+  private void add(Append append) {
+    Sent sent = new Sent(append);
+    messages.add(sent);
+    if (byNumber.length <= append.message()) {
+      byNumber = Arrays.copyOf(byNumber, 2 * append.message() + 16);
+    }
+    byNumber[append.message()] = sent;
+    lastSend = append.invocation();
+  }
+
+  /** Null if nobody sent that message. */
+  @Nullable Sent sent(int message) {
+    return message >= 0 && message < byNumber.length ? byNumber[message] : null;
+  }
+
   private void show(Polled.Entries entries, Polled poll) {
     for (Place place : entries.places()) {
-      Sent sent = messages.get(place.message);
+      Sent sent = sent(place.message);
       if (sent != null) {
         sent.firstPoll = sent.firstPoll == null ? poll : sent.firstPoll;
         if (sent.place == null) {
           sent.place = place;
-        } else if (!sent.place.equals(place)) {
+        } else if (sent.place.offset != place.offset) {
           duplicates.add(place);
         }
       }
@@ -96,36 +103,69 @@ final class Log {
   }
 
   private void arrange() {
-    messages.values().forEach(sent -> sent.place().ifPresent(this::arrange));
+    for (Sent sent : messages) {
+      if (sent.place != null) {
+        arrange(sent.place);
+      }
+    }
     duplicates.forEach(this::arrange);
   }
 
   private void arrange(Place place) {
-    if (places.putIfAbsent(place.offset, place) != null) {
+    int index = countUpTo(place.offset);
+    if (index > 0 && places.get(index - 1).offset == place.offset) {
       conflicts.add(place);
+    } else {
+      places.add(index, place);
     }
   }
 
+  private int countUpTo(long offset) {
+    return countUpTo(places, Place::offset, offset);
+  }
+
+  /** How many of some things, which are in the order of their offsets, are at this one or below. */
+  static <T> int countUpTo(List<T> sorted, ToLongFunction<T> offsets, long offset) {
+    int low = 0;
+    int high = sorted.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (offsets.applyAsLong(sorted.get(middle)) <= offset) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
+  }
+
+  /** The highest known offset; -1 if there is none. */
+  long last() {
+    return places.isEmpty() ? -1 : places.get(places.size() - 1).offset;
+  }
+
   Optional<Place> placeOf(int message) {
-    return Optional.ofNullable(messages.get(message)).flatMap(Sent::place);
+    Sent sent = sent(message);
+    return sent == null ? Optional.empty() : sent.place();
   }
 
   /** The send that was told this place. */
   Optional<Operation> sendOf(Place place) {
-    return Optional.ofNullable(messages.get(place.message))
-        .map(sent -> sent.send)
+    return Optional.ofNullable(sent(place.message))
+        .map(sent -> sent.append.operation())
         .filter(send -> new SendOk(place.offset).equals(send.result()));
   }
 
   /** The message at a known offset. */
   Place at(long offset) {
-    return places.ceilingEntry(offset).getValue();
+    return places.get(countUpTo(offset) - 1);
   }
 
   /** The first message up to an offset that none of so many first polls showed; null if none. */
   @Nullable Place firstHidden(long offset, int polls) {
-    for (Place place : places.headMap(offset, true).values()) {
-      Sent sent = messages.get(place.message);
+    for (int i = 0; i < places.size() && places.get(i).offset <= offset; i++) {
+      Place place = places.get(i);
+      Sent sent = sent(place.message);
       if (sent == null || sent.firstPoll == null || sent.firstPoll.number() >= polls) {
         return place;
       }
@@ -138,7 +178,7 @@ final class Log {
     if (after == before + 1) {
       return null;
     }
-    Map.Entry<Long, Place> next = places.higherEntry(before);
-    return next != null && next.getKey() < after ? next.getValue() : null;
+    int next = countUpTo(before);
+    return next < places.size() && places.get(next).offset < after ? places.get(next) : null;
   }
 }

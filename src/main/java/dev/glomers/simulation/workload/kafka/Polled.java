@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * A reply to a poll, whether or not the commit that follows it succeeded.
  *
- * @param number numbers the replies of a run from 0, in order of arrival
+ * @param number how many replies of the run had shown messages before
  * @param logs the polled messages of each key that has any
  * @param all the same, and keys without messages that the reply has too
  */
@@ -42,11 +42,15 @@ record Polled(int number, int process, String node, List<Entries> logs, List<Ent
    *
    * @param from the requested offset
    * @param places in the order of the reply
+   * @param last their highest offset; -1 if there are none
    */
-  record Entries(int key, long from, List<Place> places) {
-    /** The highest offset of at least one message. */
-    long last() {
-      long last = places.get(0).offset();
+  record Entries(int key, long from, List<Place> places, long last) {
+    Entries(int key, long from, List<Place> places) {
+      this(key, from, places, highest(places));
+    }
+
+    private static long highest(List<Place> places) {
+      long last = -1;
       for (Place place : places) {
         last = Math.max(last, place.offset());
       }

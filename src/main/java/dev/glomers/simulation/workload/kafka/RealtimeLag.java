@@ -1,15 +1,12 @@
 package dev.glomers.simulation.workload.kafka;
 
-import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.kafka.Digest.Reach;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * How far polls are behind. The lag at the begin of a poll is the time since its client's last
@@ -17,38 +14,23 @@ import java.util.TreeMap;
  * Jepsen's is.
  */
 final class RealtimeLag {
-  /** By key and offset, when the log was first known to have grown so far. */
-  private final Map<Integer, NavigableMap<Long, Long>> grownNanos = new HashMap<>();
-
-  /** When the last operation ended; no poll begins later. */
-  private long endNanos;
+  /** By key, what first showed that its log had grown, in the order of times and offsets. */
+  private final Map<Integer, List<Reach>> grown = new HashMap<>();
 
   /** The worst lag of all polls, in nanoseconds. */
-  static long worstNanos(History history) {
-    List<Operation> answered =
-        history.operations().stream()
-            .filter(Operation::isOk)
-            .sorted(Comparator.comparingInt(Operation::completion))
-            .toList();
+  static long worstNanos(Digest digest) {
+    List<Reach> reaches = new ArrayList<>(digest.reaches);
+    reaches.sort((a, b) -> Long.compare(a.knownAtNanos(), b.knownAtNanos()));
     RealtimeLag lag = new RealtimeLag();
-    answered.forEach(lag::learn);
-    return lag.measure(answered);
+    reaches.forEach(lag::learn);
+    return lag.measure(digest.consuming);
   }
 
-  private void learn(Operation operation) {
-    endNanos = operation.completedAtNanos();
-    Evidence.ends(
-        operation,
-        (key, end) -> {
-          NavigableMap<Long, Long> ends = grown(key);
-          if (ends.isEmpty() || ends.lastKey() < end) {
-            ends.put(end, endNanos);
-          }
-        });
-  }
-
-  private NavigableMap<Long, Long> grown(int key) {
-    return grownNanos.computeIfAbsent(key, each -> new TreeMap<>());
+  private void learn(Reach reach) {
+    List<Reach> before = grown.computeIfAbsent(reach.key(), first -> new ArrayList<>());
+    if (before.isEmpty() || before.get(before.size() - 1).offset() < reach.offset()) {
+      before.add(reach);
+    }
   }
 
   private long measure(List<Operation> answered) {
@@ -61,9 +43,10 @@ final class RealtimeLag {
       if (operation.request() instanceof Assign assign) {
         unseen.keySet().retainAll(assign.keys());
         assign.keys().forEach(key -> unseen.putIfAbsent(key, sinceNanos(key, 0)));
-      } else if (operation.request() instanceof Poll) {
-        Evidence.ends(
-            operation, (key, end) -> unseen.merge(key, sinceNanos(key, end + 1), Math::max));
+      } else {
+        for (Polled.Entries log : operation.result(Polled.class).logs()) {
+          unseen.merge(log.key(), sinceNanos(log.key(), log.last() + 1), Math::max);
+        }
         for (long sinceNanos : unseen.values()) {
           worstNanos = Math.max(worstNanos, operation.invokedAtNanos() - sinceNanos);
         }
@@ -72,9 +55,10 @@ final class RealtimeLag {
     return worstNanos;
   }
 
-  /** Since when there is a message from that offset on; the end of the run if there is none. */
+  /** Since when there is a message from that offset on; the end of time if there is none. */
   private long sinceNanos(int key, long offset) {
-    Map.Entry<Long, Long> first = grown(key).ceilingEntry(offset);
-    return first == null ? endNanos : first.getValue();
+    List<Reach> reaches = grown.getOrDefault(key, List.of());
+    int first = Log.countUpTo(reaches, Reach::offset, offset - 1);
+    return first == reaches.size() ? Long.MAX_VALUE : reaches.get(first).knownAtNanos();
   }
 }
