@@ -244,7 +244,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   private Run run(LongFunction<Simulation> settings, long seed) {
     Simulation simulation = settings.apply(seed);
-    Run run = simulation.run(seed).withoutHistory();
+    Run run = simulation.runWithoutHistory(seed);
     return reconcile
         ? Reconciliation.check(simulation, seed)
             .map(difference -> run.with(new Anomaly("indeterminate", difference, true)))

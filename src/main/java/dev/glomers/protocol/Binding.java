@@ -10,7 +10,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ final class Binding {
 
   private static Value<?> of(Type type) {
     if (type == Json.class) {
-      return Json::read;
+      return Scalar.JSON;
     }
     if (type instanceof ParameterizedType optional && optional.getRawType() == Optional.class) {
       Value<?> value = of(optional.getActualTypeArguments()[0]);
@@ -40,6 +39,31 @@ final class Binding {
     return type instanceof ParameterizedType generic
         ? ofGeneric(generic.getRawType(), generic.getActualTypeArguments())
         : ofClass((Class<?>) type);
+  }
+
+  /** The most usual values. */
+  private enum Scalar implements Value<Object> {
+    JSON,
+    STRING,
+    LONG,
+    INT;
+
+    @Override
+    public Object read(JsonReader in) throws IOException {
+      if (this == JSON) {
+        return Json.read(in);
+      } else if (this == STRING) {
+        return present(in).string();
+      } else if (this == LONG) {
+        return present(in).int64();
+      }
+      return present(in).int32();
+    }
+  }
+
+  /** A call that may reach any of many classes costs more than to read a scalar. */
+  private static Object read(Value<?> value, JsonReader in) throws IOException {
+    return value instanceof Scalar scalar ? scalar.read(in) : value.read(in);
   }
 
   private static JsonReader present(JsonReader in) throws Misfit {
@@ -65,25 +89,35 @@ final class Binding {
   }
 
   private static List<Object> list(JsonReader in, Value<?> element) throws IOException {
-    List<Object> list = new ArrayList<>(4);
     in.startArray();
+    int index = 0;
     try {
-      while (in.nextElement()) {
-        list.add(element.read(in));
+      if (!in.nextElement()) {
+        return Collections.emptyList();
       }
+      Object first = read(element, in);
+      if (!in.nextElement()) {
+        return Collections.singletonList(first);
+      }
+      List<Object> list = new ArrayList<>(4);
+      list.add(first);
+      do {
+        index++;
+        list.add(read(element, in));
+      } while (in.nextElement());
+      return Collections.unmodifiableList(list);
     } catch (Misfit misfit) {
-      throw misfit.in("[" + list.size() + "]");
+      throw misfit.in("[" + index + "]");
     }
-    return Collections.unmodifiableList(list);
   }
 
   private static Value<?> ofClass(Class<?> type) {
     if (type == String.class) {
-      return in -> present(in).string();
+      return Scalar.STRING;
     } else if (type == long.class || type == Long.class) {
-      return in -> present(in).int64();
+      return Scalar.LONG;
     } else if (type == int.class || type == Integer.class) {
-      return in -> present(in).int32();
+      return Scalar.INT;
     } else if (type == BigInteger.class) {
       return in -> present(in).integer();
     } else if (type == boolean.class || type == Boolean.class) {
@@ -104,25 +138,26 @@ final class Binding {
     return RECORDS.get(type);
   }
 
-  private static final class OfRecord implements Value<Object> {
-    final Class<?> type;
-    final Shape shape;
-    final Map<String, Integer> places = new HashMap<>();
+  static OfRecord ofRecord(Class<?> type) {
+    return RECORDS.get(type);
+  }
+
+  /** Reads a record: at once, or field by field into an array of its components. */
+  static final class OfRecord implements Value<Object> {
+    private final Shape shape;
 
     /** Null until the first is read, for a record may hold others of its kind. */
     private volatile Value<?> @Nullable [] readers;
 
-    OfRecord(Class<?> type) {
-      this.type = type;
+    private OfRecord(Class<?> type) {
       shape = Shape.of(type);
-      shape.names.forEach(name -> places.put(name, places.size()));
     }
 
-    Value<?>[] readers() {
+    private Value<?>[] readers() {
       Value<?>[] known = readers;
       if (known == null) {
         known =
-            Arrays.stream(type.getRecordComponents())
+            Arrays.stream(shape.type.getRecordComponents())
                 .map(each -> of(each.getGenericType()))
                 .toArray(Value<?>[]::new);
         readers = known;
@@ -130,51 +165,50 @@ final class Binding {
       return known;
     }
 
+    /** An array for the components, none of which is read yet. */
+    @Nullable Object[] components() {
+      return new Object[readers().length];
+    }
+
     @Override
     public Object read(JsonReader in) throws IOException {
-      Components components = new Components(this);
+      @Nullable Object[] components = components();
       if (shape.array) {
-        components.readInOrder(present(in));
+        readElements(present(in), components);
       } else {
-        present(in).fields(name -> components.read(name, in));
+        present(in).startObject();
+        readUsualFields(in, components);
+        in.remainingFields(name -> readField(name, in, components));
       }
-      return components.toRecord();
-    }
-  }
-
-  /** A class that refuses a value says in its exception what is wrong. */
-  private static Misfit refused(ReflectiveOperationException e) {
-    return new Misfit(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
-  }
-
-  /** A record's components as they are read. */
-  static final class Components {
-    private final Shape shape;
-    private final Map<String, Integer> places;
-    private final Value<?>[] readers;
-    private final @Nullable Object[] values;
-
-    Components(Class<?> record) {
-      this(RECORDS.get(record));
+      return toRecord(components);
     }
 
-    private Components(OfRecord record) {
-      shape = record.shape;
-      places = record.places;
-      readers = record.readers();
-      values = new Object[readers.length];
+    /** Reads the next fields, as long as they are as this record would be written. */
+    void readUsualFields(JsonReader in, @Nullable Object[] components) throws IOException {
+      Value<?>[] values = readers();
+      for (int i = 0;
+          i < values.length && !shape.sharesNames && in.nextFieldIs(shape.labels[i]);
+          i++) {
+        try {
+          components[i] = Binding.read(values[i], in);
+        } catch (Misfit misfit) {
+          throw misfit.in(shape.names.get(i));
+        }
+      }
     }
 
     /** Reads a field; false, and reads nothing, if no component has this name. */
-    boolean read(String name, JsonReader in) throws IOException {
-      int i = places.getOrDefault(name, -1);
+    boolean readField(String name, JsonReader in, @Nullable Object[] components)
+        throws IOException {
+      int i = shape.names.indexOf(name);
       if (i >= 0) {
-        values[i] = readers[i].read(in);
+        components[i] = readers()[i].read(in);
       }
       return i >= 0;
     }
 
-    private void readInOrder(JsonReader in) throws IOException {
+    private void readElements(JsonReader in, @Nullable Object[] components) throws IOException {
+      Value<?>[] values = readers();
       in.startArray();
       int i = 0;
       try {
@@ -182,27 +216,32 @@ final class Binding {
           if (i == values.length) {
             throw new Misfit("more than " + values.length + " elements");
           }
-          values[i] = readers[i].read(in);
+          components[i] = Binding.read(values[i], in);
         }
       } catch (Misfit misfit) {
         throw misfit.in("[" + i + "]");
       }
     }
 
-    Object toRecord() throws Misfit {
-      for (int i = 0; i < values.length; i++) {
-        if (values[i] == null) {
+    Object toRecord(@Nullable Object[] components) throws Misfit {
+      for (int i = 0; i < components.length; i++) {
+        if (components[i] == null) {
           if (shape.absent[i] == null) {
             throw new Misfit("missing").in(shape.names.get(i));
           }
-          values[i] = shape.absent[i];
+          components[i] = shape.absent[i];
         }
       }
       try {
-        return shape.constructor.newInstance(values);
+        return shape.constructor.newInstance(components);
       } catch (ReflectiveOperationException e) {
         throw refused(e);
       }
     }
+  }
+
+  /** A class that refuses a value says in its exception what is wrong. */
+  private static Misfit refused(ReflectiveOperationException e) {
+    return new Misfit(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
   }
 }

@@ -1,20 +1,21 @@
 package dev.glomers.protocol;
 
+import static dev.glomers.protocol.Message.IN_REPLY_TO;
+import static dev.glomers.protocol.Message.TYPE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.Binding.Components;
+import dev.glomers.protocol.Binding.OfRecord;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes messages as lines, and decodes them. */
 public final class Codec {
   static final byte[] END = "}}\n".getBytes(UTF_8);
-  private static final byte[] SRC = "{\"src\":".getBytes(UTF_8);
-  private static final byte[] TYPE = "{\"type\":".getBytes(UTF_8);
+
+  private static final byte[] MSG_ID = Shape.label("msg_id");
+  private static final byte[] SRC = Shape.label("src");
   private static final byte[] DEST = Shape.label("dest");
   private static final byte[] BODY = Shape.label("body");
-  private static final byte[] MSG_ID = Shape.label("msg_id");
-  private static final byte[] IN_REPLY_TO = Shape.label("in_reply_to");
 
   private Codec() {}
 
@@ -58,11 +59,11 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    out.write(SRC).string(src).write(DEST).string(dest).write(BODY);
+    out.startObject(SRC).string(src).write(DEST).string(dest).write(BODY);
     int start = out.length();
-    out.write(TYPE).string(type);
+    out.startObject(TYPE).string(type);
     if (msgId != null) {
-      out.write(MSG_ID).value(msgId);
+      out.write(MSG_ID).number(msgId);
     }
     if (inReplyTo != null) {
       out.write(IN_REPLY_TO).value(inReplyTo);
@@ -85,7 +86,9 @@ public final class Codec {
     private boolean skippedOwn;
 
     /** The body's own fields; null if they are not read, because the type or record is unknown. */
-    private @Nullable Components own;
+    private @Nullable OfRecord own;
+
+    private @Nullable Object[] components = {};
 
     Envelope(Bodies bodies) {
       this.bodies = bodies;
@@ -98,16 +101,16 @@ public final class Codec {
         return;
       }
       in.startObject();
+      src = in.nextFieldIs(SRC) ? string("src", in) : null;
+      dest = in.nextFieldIs(DEST) ? string("dest", in) : null;
+      if (in.nextFieldIs(BODY)) {
+        readBody(in);
+      }
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
           case "src" -> src = string("src", in);
           case "dest" -> dest = string("dest", in);
-          case "body" -> {
-            int start = in.at;
-            readBody(in);
-            bodyLength = in.finish() - start;
-            bodyOffset = start;
-          }
+          case "body" -> readBody(in);
           default -> {}
         }
       }
@@ -119,6 +122,7 @@ public final class Codec {
     }
 
     private void readBody(JsonReader in) throws IOException {
+      int start = in.at;
       // The last of several bodies counts.
       type = null;
       msgId = null;
@@ -127,29 +131,49 @@ public final class Codec {
       skippedOwn = false;
       if (in.first() == '{') {
         in.startObject();
+        readUsualFields(in);
         for (String field = in.nextField(); field != null; field = in.nextField()) {
           readBody(field, in);
         }
       } else {
         require(false, "body: not an object");
       }
-      body = own == null ? null : own.toRecord();
+      body = own == null ? null : own.toRecord(components);
+      bodyLength = in.finish() - start;
+      bodyOffset = start;
+    }
+
+    private void readUsualFields(JsonReader in) throws IOException {
+      if (in.nextFieldIs(TYPE)) {
+        readType(in);
+      }
+      if (in.nextFieldIs(MSG_ID)) {
+        msgId = number("body.msg_id", in);
+      }
+      if (own != null) {
+        own.readUsualFields(in, components);
+      }
+    }
+
+    private void readType(JsonReader in) throws IOException {
+      type = string("body.type", in);
+      Class<?> record = type == null || skippedOwn ? null : bodies.of(type);
+      own = record == null ? null : Binding.ofRecord(record);
+      if (own != null) {
+        components = own.components();
+      }
     }
 
     private void readBody(String field, JsonReader in) throws IOException {
       switch (field) {
-        case "type" -> {
-          type = string("body.type", in);
-          Class<?> record = type == null || skippedOwn ? null : bodies.of(type);
-          own = record == null ? null : new Components(record);
-        }
+        case "type" -> readType(in);
         case "msg_id" -> msgId = number("body.msg_id", in);
         case "in_reply_to" -> inReplyTo = number("body.in_reply_to", in);
         default -> {
           if (own == null) {
             skippedOwn = true;
           } else {
-            own.read(field, in);
+            own.readField(field, in, components);
           }
         }
       }

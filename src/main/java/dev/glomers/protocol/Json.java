@@ -26,9 +26,13 @@ import org.jspecify.annotations.Nullable;
 public final class Json extends JsonWriter.Writable {
   public static final Json NULL = ofTrustedText("null");
 
-  private static final Recent<Json> SCALARS = new Recent<>(Json::new);
+  /** Recent numbers by their last bits. Threads may race here: what is lost is made again. */
+  private static final @Nullable Json[] NATURALS = new Json[1 << 14];
 
   private final byte[] text;
+
+  /** The value, if it is known to be a natural number, as most keys and values are; else -1. */
+  private final int natural;
 
   /** 0 until it is asked for. */
   private int hash;
@@ -37,13 +41,30 @@ public final class Json extends JsonWriter.Writable {
   private @Nullable Json canonical;
 
   private Json(byte[] text) {
+    this(text, -1);
+  }
+
+  private Json(byte[] text, int natural) {
     this.text = text;
+    this.natural = natural;
+  }
+
+  private static Json ofNatural(int natural) {
+    int slot = natural & (NATURALS.length - 1);
+    Json json = NATURALS[slot];
+    if (json == null || json.natural != natural) {
+      json = new Json(Integer.toString(natural).getBytes(StandardCharsets.UTF_8), natural);
+      NATURALS[slot] = json;
+    }
+    return json;
   }
 
   /** The JSON of a Java value: a record, a collection, a map, a string, a number, a boolean. */
   public static Json of(Object value) {
     if (value instanceof Json json) {
       return json;
+    } else if (value instanceof Integer number && number >= 0) {
+      return ofNatural(number);
     }
     JsonWriter out = new JsonWriter();
     out.value(value);
@@ -60,14 +81,19 @@ public final class Json extends JsonWriter.Writable {
   }
 
   static Json read(JsonReader in) throws IOException {
-    return in.isNumber() || in.isNull()
-        ? SCALARS.get(in.text, in.skipText(), in.at)
-        : new Json(in.copy());
+    if (in.isNull()) {
+      in.finish();
+      return NULL;
+    }
+    int natural = in.natural();
+    return natural < 0 ? new Json(in.copy()) : ofNatural(natural);
   }
 
   /** This value as a Java type; {@link ErrorCode#MALFORMED_REQUEST} if it does not fit. */
   public <T> T as(Class<T> type) {
-    return JsonReader.parse(text, 0, text.length, Binding.of(type));
+    return natural >= 0 && type == Integer.class
+        ? type.cast(natural)
+        : JsonReader.parse(text, 0, text.length, Binding.of(type));
   }
 
   /** The fields of a JSON object that somebody typed; empty if the text is anything else. */
@@ -84,7 +110,7 @@ public final class Json extends JsonWriter.Writable {
   }
 
   public boolean isNull() {
-    return Arrays.equals(text, NULL.text);
+    return this == NULL || (natural < 0 && Arrays.equals(text, NULL.text));
   }
 
   /** The length of the text in bytes. */
@@ -97,15 +123,19 @@ public final class Json extends JsonWriter.Writable {
   }
 
   @Override
-  void writeTo(JsonWriter out) {
+  protected void writeTo(JsonWriter out) {
     out.write(text, 0, text.length);
   }
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof Json json
-        && (Arrays.equals(text, json.text)
-            || Arrays.equals(canonical().text, json.canonical().text));
+    if (!(other instanceof Json json)) {
+      return false;
+    }
+    if (natural >= 0 && json.natural >= 0) {
+      return natural == json.natural;
+    }
+    return Arrays.equals(text, json.text) || Arrays.equals(canonical().text, json.canonical().text);
   }
 
   @Override

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * millions of messages and a node must start fast. {@link AnyJson} reads everything else.
  */
 public final class JsonReader extends JsonScanner {
-  private static final Recent<String> STRINGS = new Recent<>(ascii -> new String(ascii, UTF_8));
 
   /** A number of so many digits is certain to fit 64 bits. */
   private static final int SAFE_DIGITS = 18;
@@ -49,8 +48,12 @@ public final class JsonReader extends JsonScanner {
     try {
       return value.read(new JsonReader(text, offset, length));
     } catch (IOException e) {
-      throw new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+      throw malformed(e);
     }
+  }
+
+  static RpcException malformed(IOException e) {
+    return new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
   }
 
   /** Whether no other value follows this one. */
@@ -90,6 +93,10 @@ public final class JsonReader extends JsonScanner {
 
   public void fields(Field field) throws IOException {
     startObject();
+    remainingFields(field);
+  }
+
+  void remainingFields(Field field) throws IOException {
     for (String name = nextField(); name != null; name = nextField()) {
       try {
         field.read(name);
@@ -128,6 +135,7 @@ public final class JsonReader extends JsonScanner {
       return null;
     }
     try {
+      peek();
       String name = unicode();
       skip(':');
       first = peek();
@@ -135,6 +143,21 @@ public final class JsonReader extends JsonScanner {
     } catch (Misfit misfit) {
       throw new NotJson(misfit.in("a field's name").getMessage());
     }
+  }
+
+  /**
+   * Advances to the next value of an object if this {@linkplain Shape#label label} is before it.
+   * Fields come in their usual order as a rule, and to compare a name is quicker than to look it
+   * up.
+   */
+  boolean nextFieldIs(byte[] label) throws NotJson {
+    finish();
+    if (!skipIf(label, started ? 1 : 0)) {
+      return false;
+    }
+    started = false;
+    first = peek();
+    return true;
   }
 
   /** Advances to the next element of an array that was started; false at its end. */
@@ -146,14 +169,14 @@ public final class JsonReader extends JsonScanner {
 
   private boolean hasMore(char closing) throws NotJson {
     finish();
-    boolean more = peek() != closing;
-    if (!more) {
+    int next = peek();
+    if (next == closing || (next == ',' && !started)) {
       at++;
     } else if (!started) {
-      skip(',');
+      throw unexpected();
     }
     started = false;
-    return more;
+    return next != closing;
   }
 
   /** A string of valid Unicode, so that it can be written again, also as a field's name. */
@@ -163,10 +186,9 @@ public final class JsonReader extends JsonScanner {
   }
 
   private String unicode() throws NotJson, Misfit {
-    peek();
     int start = at;
     if (skipString()) {
-      return STRINGS.get(text, start + 1, at - 1);
+      return Recent.string(text, start + 1, at - 1);
     }
     requireUtf8(start);
     String characters = unescaped(start);
@@ -209,7 +231,18 @@ public final class JsonReader extends JsonScanner {
     return int64("not a 64-bit integer");
   }
 
+  /** Reads a number of up to nine digits alone; -1, and reads nothing, for any other value. */
+  int natural() {
+    int value = isDigit(first) ? skipNatural() : -1;
+    first = value < 0 ? first : END;
+    return value;
+  }
+
   private long int64(String otherwise) throws IOException {
+    int natural = natural();
+    if (natural >= 0) {
+      return natural;
+    }
     int start = skipInteger(otherwise);
     if (at - start > SAFE_DIGITS) {
       try {
@@ -250,16 +283,12 @@ public final class JsonReader extends JsonScanner {
 
   /** The text of this value. */
   public byte[] copy() throws IOException {
-    return Arrays.copyOfRange(text, skipText(), at);
-  }
 
-  /** Skips a value whose text is to be kept; returns where it begins. */
-  int skipText() throws IOException {
     int start = at;
     first = END;
     skipValue();
     requireUtf8(start);
-    return start;
+    return Arrays.copyOfRange(text, start, at);
   }
 
   /** The scanner has only counted each character's bytes. */

@@ -63,8 +63,17 @@ class JsonScanner {
     at++;
   }
 
-  /** Without recursion, so that no line can overflow the stack. */
   final void skipValue() throws NotJson {
+    int first = peek();
+    if (first == '[' || first == '{') {
+      skipNested();
+    } else {
+      skipScalar(first);
+    }
+  }
+
+  /** Without recursion, so that no line can overflow the stack. */
+  private void skipNested() throws NotJson {
     // Which of the open brackets are those of objects; as a rule there are none.
     BitSet objects = null;
     int depth = 0;
@@ -116,6 +125,9 @@ class JsonScanner {
 
   /** Returns whether it is an integer: one without fraction and exponent. */
   final boolean skipNumber() throws NotJson {
+    if (skipNatural() >= 0) {
+      return true;
+    }
     skipIf('-');
     if (!skipIf('0')) {
       skipDigits();
@@ -131,6 +143,42 @@ class JsonScanner {
       skipDigits();
     }
     return at == whole;
+  }
+
+  /** Skips the most usual number, up to nine digits alone, and returns it; -1 for all else. */
+  final int skipNatural() {
+    int end = at;
+    int value = 0;
+    for (; end < limit && isDigit(text[end]); end++) {
+      value = 10 * value + text[end] - '0';
+    }
+    int next = end < limit ? text[end] : END;
+    int digits = end - at;
+    if (digits == 0
+        || digits > 9
+        || (digits > 1 && text[at] == '0')
+        || next == '.'
+        || next == 'e'
+        || next == 'E') {
+      return -1;
+    }
+    at = end;
+    return value;
+  }
+
+  /** Skips these bytes, without the first so many, if they come next. */
+  final boolean skipIf(byte[] optional, int without) {
+    int start = at - without;
+    if (start + optional.length > limit) {
+      return false;
+    }
+    for (int i = without; i < optional.length; i++) {
+      if (text[start + i] != optional[i]) {
+        return false;
+      }
+    }
+    at = start + optional.length;
+    return true;
   }
 
   private boolean skipIf(char optional) {
@@ -161,6 +209,10 @@ class JsonScanner {
       end++;
     }
     at = end;
+    return skipIf('"') || skipRestOfString();
+  }
+
+  private boolean skipRestOfString() throws NotJson {
     boolean plain = true;
     for (int c = here(); c != '"'; c = here()) {
       if (c >= ' ' && c != '\\' && c != END) {
@@ -216,7 +268,7 @@ class JsonScanner {
     return characters.toString();
   }
 
-  private NotJson unexpected() {
+  final NotJson unexpected() {
     int c = here();
     String what = c >= ' ' && c <= '~' ? "'" + (char) c + "'" : "byte " + (c & 0xff);
     return new NotJson(

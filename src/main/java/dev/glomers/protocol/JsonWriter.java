@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.AbstractMap;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -15,6 +16,9 @@ public final class JsonWriter {
 
   private byte[] bytes = new byte[80];
   private int length;
+
+  /** Of the last record: as a rule the next is of the same class. */
+  private @Nullable Shape last;
 
   /** The buffer; only the first {@link #length()} bytes are used. */
   public byte[] bytes() {
@@ -29,9 +33,9 @@ public final class JsonWriter {
     length = 0;
   }
 
-  /** No interface: to tell whether a class is one takes longer. */
-  abstract static class Writable {
-    abstract void writeTo(JsonWriter out);
+  /** What writes itself. No interface: to tell whether a class is one takes longer. */
+  public abstract static class Writable {
+    protected abstract void writeTo(JsonWriter out);
   }
 
   public void write(byte[] source, int offset, int count) {
@@ -45,14 +49,21 @@ public final class JsonWriter {
     return this;
   }
 
-  private JsonWriter put(char ascii) {
+  /** Begins an object with the {@linkplain Shape#label label} of its first field. */
+  JsonWriter startObject(byte[] label) {
+    write(label);
+    bytes[length - label.length] = '{';
+    return this;
+  }
+
+  public JsonWriter put(char ascii) {
     reserve(1);
     bytes[length++] = (byte) ascii;
     return this;
   }
 
   /** Appends a string, a number, a boolean, null, a collection, a map, a record or {@link Json}. */
-  JsonWriter value(@Nullable Object value) {
+  public JsonWriter value(@Nullable Object value) {
     if (value instanceof Integer number) {
       number(number);
     } else if (value instanceof Long number) {
@@ -61,8 +72,21 @@ public final class JsonWriter {
       json.writeTo(this);
     } else if (value instanceof String string) {
       string(string);
-    } else if (value instanceof Record) {
+    } else {
+      composite(value);
+    }
+    return this;
+  }
+
+  private void composite(@Nullable Object value) {
+    if (value instanceof Record) {
       record(value);
+    } else if (value instanceof ArrayList<?> elements) {
+      int start = length;
+      for (int i = 0; i < elements.size(); i++) {
+        put(',').value(elements.get(i));
+      }
+      enclose(start, '[', ']');
     } else if (value == null || value instanceof Boolean || value instanceof BigInteger) {
       // No message here has floating-point numbers, and JSON lacks some of their values.
       write(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
@@ -84,32 +108,39 @@ public final class JsonWriter {
     } else {
       value(Shape.value(value));
     }
-    return this;
   }
 
   private void map(Map<?, ?> map) {
     int start = length;
-    map.forEach((key, value) -> put(',').string(key.toString()).put(':').value(value));
+    for (Map.Entry<?, ?> field : map.entrySet()) {
+      put(',').string(field.getKey().toString()).put(':').value(field.getValue());
+    }
     enclose(start, '{', '}');
   }
 
   /** Most values are numbers, and a string of each would take twice as long. */
-  private void number(long value) {
-    int digits = value < 0 ? 2 : 1;
-    for (long rest = value / 10; rest != 0; rest /= 10) {
+  public JsonWriter number(long value) {
+    if (value < 0 || value >= 1_000_000_000) {
+      return write(Long.toString(value).getBytes(StandardCharsets.UTF_8));
+    }
+    int rest = (int) value;
+    int digits = 1;
+    for (int bound = 10; bound <= rest; bound *= 10) {
       digits++;
     }
     reserve(digits);
-    bytes[length] = '-';
     length += digits;
     int at = length;
-    for (long rest = value; rest != 0 || at == length; rest /= 10) {
-      bytes[--at] = (byte) ('0' + Math.abs(rest % 10));
-    }
+    do {
+      bytes[--at] = (byte) ('0' + rest % 10);
+      rest /= 10;
+    } while (rest > 0);
+    return this;
   }
 
   private void record(Object value) {
-    Shape shape = Shape.of(value.getClass());
+    Shape shape = last != null && last.type == value.getClass() ? last : Shape.of(value.getClass());
+    last = shape;
     int start = length;
     if (shape.replaced) {
       value(Shape.value(value));
@@ -131,18 +162,22 @@ public final class JsonWriter {
     return this;
   }
 
-  JsonWriter string(String value) {
+  public JsonWriter string(String value) {
     int count = value.length();
-    put('"').reserve(count);
+    reserve(count + 2);
+    byte[] to = bytes;
+    int at = length;
+    to[at++] = '"';
     for (int i = 0; i < count; i++) {
       char c = value.charAt(i);
       if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-        return write(escaped(value).getBytes(StandardCharsets.UTF_8)).put('"');
+        return put('"').write(escaped(value).getBytes(StandardCharsets.UTF_8)).put('"');
       }
-      bytes[length + i] = (byte) c;
+      to[at++] = (byte) c;
     }
-    length += count;
-    return put('"');
+    to[at++] = '"';
+    length = at;
+    return this;
   }
 
   private static String escaped(String value) {

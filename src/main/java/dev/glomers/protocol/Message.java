@@ -2,11 +2,9 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.Binding.Components;
+import dev.glomers.protocol.Binding.OfRecord;
 import dev.glomers.protocol.JsonReader.Value;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +29,9 @@ public record Message(
     @Nullable Object read,
     @Nullable String problem) {
 
+  static final byte[] TYPE = Shape.label("type");
+  static final byte[] IN_REPLY_TO = Shape.label("in_reply_to");
+
   /** What stands for a line that was dropped. */
   public static Message unreadable(String problem) {
     return new Message(null, null, null, null, null, new byte[0], 0, 0, null, problem);
@@ -46,47 +47,68 @@ public record Message(
 
   /** The same, but as in Maelstrom's schemas the record names all fields except the common ones. */
   public <R extends Record> R closedBody(Class<R> as) {
+    OfRecord own = Binding.ofRecord(as);
+    @Nullable Object[] components = own.components();
     return parse(
         in -> {
-          Components own = new Components(as);
-          readClosed(in, field -> own.read(field, in));
-          return as.cast(own.toRecord());
+          in.fields(
+              field -> {
+                if (!own.readField(field, in, components)) {
+                  readCommon(field, in);
+                }
+              });
+          requireEnd(in);
+          return as.cast(own.toRecord(components));
         });
   }
 
   /** The value of the only field that such a body has. */
   public <R> R closedBody(String only, Value<R> value) {
-    return parse(
-        in -> {
-          List<R> found = new ArrayList<>();
-          readClosed(in, field -> field.equals(only) && found.add(value.read(in)));
-          if (found.isEmpty()) {
-            throw new Misfit("missing").in(only);
-          }
-          return found.get(found.size() - 1);
-        });
+    try {
+      return readOnly(only, value, new JsonReader(line, bodyOffset, bodyLength));
+    } catch (IOException e) {
+      throw JsonReader.malformed(e);
+    }
+  }
+
+  private static <R> R readOnly(String only, Value<R> value, JsonReader in) throws IOException {
+    in.startObject();
+    // Passes the fields with which most replies begin.
+    in.nextFieldIs(TYPE);
+    in.nextFieldIs(IN_REPLY_TO);
+    R found = null;
+    for (String field = in.nextField(); field != null; field = in.nextField()) {
+      try {
+        if (field.equals(only)) {
+          found = value.read(in);
+        } else {
+          readCommon(field, in);
+        }
+      } catch (Misfit misfit) {
+        throw misfit.in(field);
+      }
+    }
+    requireEnd(in);
+    if (found == null) {
+      throw new Misfit("missing").in(only);
+    }
+    return found;
   }
 
   private <R> R parse(Value<R> value) {
     return JsonReader.parse(line, bodyOffset, bodyLength, value);
   }
 
-  /** Reads one of a body's own fields; false if it is none. */
-  private interface Own {
-    boolean read(String field) throws IOException;
+  private static void readCommon(String field, JsonReader in) throws IOException {
+    if (field.equals("msg_id")) {
+      // Of any size
+      in.integer();
+    } else if (!field.equals("type") && !field.equals("in_reply_to")) {
+      throw new Misfit("not in the protocol");
+    }
   }
 
-  private static void readClosed(JsonReader in, Own own) throws IOException {
-    in.fields(
-        field -> {
-          if (!own.read(field) && !field.equals("type") && !field.equals("in_reply_to")) {
-            if (!field.equals("msg_id")) {
-              throw new Misfit("not in the protocol");
-            }
-            // Of any size
-            in.integer();
-          }
-        });
+  private static void requireEnd(JsonReader in) throws IOException {
     if (!in.atEnd()) {
       throw new Misfit("more than one JSON value");
     }

@@ -1,51 +1,43 @@
 package dev.glomers.protocol;
 
-import java.util.Arrays;
-import java.util.function.Function;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import org.jspecify.annotations.Nullable;
 
 /**
- * What short texts that were read of late stand for. Messages repeat the same few names and values,
- * and one object for each takes less memory, and less time to hash and to compare.
+ * Short strings that were read of late. Messages repeat the same few names, and one object for each
+ * takes less memory, and less time to hash and to compare.
  *
  * <p>Threads share this without a lock: an entry is immutable, and a lost one is made again.
  */
-final class Recent<T> {
-  private static final int LONGEST = 32;
-  private static final int BITS = 14;
+final class Recent {
+  /** So many characters of ASCII fit a long. */
+  private static final int PACKED = 9;
 
-  private final @Nullable Spelt[] entries = new Spelt[1 << BITS];
-  private final Function<byte[], T> meaning;
+  private static final int BITS = 15;
+  private static final @Nullable Spelt[] ENTRIES = new Spelt[1 << BITS];
 
-  /** A text of up to eight bytes is known by its {@code tail} alone. */
-  private record Spelt(long tail, int length, byte[] text, Object meaning) {
-    boolean is(long otherTail, byte[] other, int from, int to) {
-      return tail == otherTail
-          && length == to - from
-          && (length <= Long.BYTES || Arrays.equals(text, 0, length, other, from, to));
+  private record Spelt(long head, long tail, String string) {}
+
+  private Recent() {}
+
+  /** The string of some ASCII without control characters. */
+  static String string(byte[] text, int from, int to) {
+    if (to - from > 2 * PACKED) {
+      return new String(text, from, to - from, UTF_8);
     }
-  }
-
-  Recent(Function<byte[], T> meaning) {
-    this.meaning = meaning;
-  }
-
-  @SuppressWarnings("unchecked") // No array can have a type argument
-  T get(byte[] text, int from, int to) {
-    if (to - from > LONGEST) {
-      return meaning.apply(Arrays.copyOfRange(text, from, to));
-    }
+    long head = 0;
     long tail = 0;
-    for (int i = Math.max(from, to - Long.BYTES); i < to; i++) {
-      tail = tail << 8 | (text[i] & 0xff);
+    for (int i = from; i < to; i++) {
+      head = head << 7 | tail >>> 57;
+      tail = tail << 7 | text[i];
     }
-    int slot = (int) ((tail * 0x9e3779b97f4a7c15L) >>> (Long.SIZE - BITS));
-    Spelt entry = entries[slot];
-    if (entry == null || !entry.is(tail, text, from, to)) {
-      byte[] own = Arrays.copyOfRange(text, from, to);
-      entry = new Spelt(tail, own.length, own, meaning.apply(own));
-      entries[slot] = entry;
+    int slot = (int) (((head + tail) * 0x9e3779b97f4a7c15L) >>> (Long.SIZE - BITS));
+    Spelt entry = ENTRIES[slot];
+    if (entry == null || entry.head != head || entry.tail != tail) {
+      entry = new Spelt(head, tail, new String(text, from, to - from, UTF_8));
+      ENTRIES[slot] = entry;
     }
-    return (T) entry.meaning;
+    return entry.string;
   }
 }

@@ -33,10 +33,14 @@ final class Shape {
 
   private static final Object[] NO_ARGUMENTS = {};
 
+  final Class<?> type;
   final boolean array;
   final List<String> names;
   final byte[][] labels;
   final Method[] accessors;
+
+  /** Whether a component is named as one of the fields that all bodies have. */
+  final boolean sharesNames;
 
   /** Whether it is written as another value. */
   final boolean replaced;
@@ -50,12 +54,15 @@ final class Shape {
     if (!type.isRecord()) {
       throw new IllegalArgumentException("no JSON for " + type);
     }
+    this.type = type;
     JsonFormat format = type.getAnnotation(JsonFormat.class);
     boolean tuple = Tuple.class.isAssignableFrom(type);
     array = tuple || (format != null && format.shape() == JsonFormat.Shape.ARRAY);
     RecordComponent[] components = type.getRecordComponents();
     names = Arrays.stream(components).map(each -> snakeCase(each.getName())).toList();
     labels = names.stream().map(Shape::label).toArray(byte[][]::new);
+    sharesNames =
+        names.contains("type") || names.contains("msg_id") || names.contains("in_reply_to");
     replaced = VALUES.get(type).isPresent();
     accessors = Arrays.stream(components).map(RecordComponent::getAccessor).toArray(Method[]::new);
     AccessibleObject.setAccessible(accessors, true);

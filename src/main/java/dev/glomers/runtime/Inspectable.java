@@ -2,6 +2,7 @@ package dev.glomers.runtime;
 
 import dev.glomers.protocol.Json;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ public interface Inspectable {
     public int compareTo(Version other) {
       int length = Math.min(timestamp.size(), other.timestamp.size());
       int i = 0;
-      while (i < length && timestamp.get(i).equals(other.timestamp.get(i))) {
+      while (i < length && Objects.equals(timestamp.get(i), other.timestamp.get(i))) {
         i++;
       }
       return i < length

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
@@ -62,7 +63,9 @@ public final class Node {
 
   /** Makes the challenge's claims, if it has started. */
   public void invariants(Invariants always) {
-    claims.forEach(each -> each.accept(always));
+    for (int i = 0; i < claims.size(); i++) {
+      claims.get(i).accept(always);
+    }
   }
 
   /** The state that the challenge shows; empty before it has started. */
@@ -106,7 +109,7 @@ public final class Node {
 
   // Maelstrom names its clients c0, c1, ...
   private static boolean isClient(String id) {
-    return id.startsWith("c");
+    return !id.isEmpty() && id.charAt(0) == 'c';
   }
 
   private Duration now() {
@@ -170,7 +173,11 @@ public final class Node {
     }
     try {
       Object result = handler.function().apply(message);
-      if (result instanceof CompletionStage<?> stage) {
+      if (message.msgId() != null
+          && result instanceof CompletableFuture<?> future
+          && succeeded(future)) {
+        reply(request, future.join());
+      } else if (result instanceof CompletionStage<?> stage) {
         answerLater(request, stage);
       } else {
         reply(request, result);
@@ -178,6 +185,13 @@ public final class Node {
     } catch (RuntimeException e) {
       fail(request, e);
     }
+  }
+
+  /** Most stages have at once. One of a subclass may refuse to tell. */
+  private static boolean succeeded(CompletableFuture<?> future) {
+    return future.getClass() == CompletableFuture.class
+        && future.isDone()
+        && !future.isCompletedExceptionally();
   }
 
   private void answerLater(Request request, CompletionStage<?> stage) {

@@ -1,9 +1,13 @@
-package dev.glomers.simulation.workload;
+package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
-import java.util.HashSet;
+import dev.glomers.simulation.workload.Checker;
+import dev.glomers.simulation.workload.EndState;
+import dev.glomers.simulation.workload.Findings;
+import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,30 +19,26 @@ import java.util.TreeMap;
  * unanswered}, a final operation that failed although the faults had ended for its node. There are
  * final operations of every kind. Of final transactions that conflict, one must succeed.
  */
-public final class CommonChecks implements Checker {
+final class CommonChecks implements Checker {
   private final OfficialTest test;
+  private final Outcomes outcomes;
   private final Findings findings = new Findings(Set.of("availability", "never-ok"));
 
-  public CommonChecks(OfficialTest test) {
+  CommonChecks(OfficialTest test, Outcomes outcomes) {
+    this.outcomes = outcomes;
     this.test = test;
   }
 
   @Override
   public Findings check(History history, EndState endState) {
-    List<Operation> asked = history.ofMaelstrom();
-    checkAvailability(asked);
+    List<Operation> failures = outcomes.failed.stream().filter(Operation::isOfMaelstrom).toList();
+    checkAvailability(failures);
     checkFinals(history.operations(), endState);
-    checkEveryKindSucceeds(asked, endState);
+    checkEveryKindSucceeds(failures, endState);
     return findings;
   }
 
-  /** The share of the operations that succeeded; 1 if there were none. */
-  public static double availability(List<Operation> operations) {
-    long ok = operations.stream().filter(Operation::isOk).count();
-    return operations.isEmpty() ? 1 : (double) ok / operations.size();
-  }
-
-  private void checkAvailability(List<Operation> asked) {
+  private void checkAvailability(List<Operation> failures) {
     if (test.availability().isEmpty()) {
       return;
     }
@@ -47,9 +47,9 @@ public final class CommonChecks implements Checker {
       findings.unchecked("availability: nodes were killed or paused");
       return;
     }
-    double share = availability(asked);
+    double share = outcomes.availability();
     if (share < test.share()) {
-      Operation failed = asked.stream().filter(each -> !each.isOk()).findFirst().orElseThrow();
+      Operation failed = failures.get(0);
       findings.add(
           "availability",
           () ->
@@ -69,10 +69,9 @@ public final class CommonChecks implements Checker {
           "unanswered: a latency of %d ms may be the reason".formatted(test.latency()));
       return;
     }
-    boolean any = operations.stream().anyMatch(each -> each.isFinal() && each.isOk());
-    for (Operation operation : operations) {
-      boolean gaveWay = any && operation.failedWith(ErrorCode.TXN_CONFLICT);
-      boolean failed = !operation.isOk() && !operation.isCrash() && !gaveWay;
+    for (Operation operation : outcomes.failed) {
+      boolean gaveWay = outcomes.anyFinalSucceeded && operation.failedWith(ErrorCode.TXN_CONFLICT);
+      boolean failed = !operation.isCrash() && !gaveWay;
       if (failed && operation.isFinal() && !isRepeated(operation, operations)) {
         findings.add(
             "unanswered", () -> operation + "; but all faults had ended, with time to recover");
@@ -88,17 +87,14 @@ public final class CommonChecks implements Checker {
             .anyMatch(later -> later.name().equals(refused.name()));
   }
 
-  private void checkEveryKindSucceeds(List<Operation> asked, EndState endState) {
-    Set<Class<?>> succeeded = new HashSet<>();
+  private void checkEveryKindSucceeds(List<Operation> failures, EndState endState) {
     Map<String, Operation> first = new TreeMap<>();
-    for (Operation each : asked) {
-      if (each.isOk()) {
-        succeeded.add(each.request().getClass());
-      } else if (!each.isCrash()) {
+    for (Operation each : failures) {
+      if (!each.isCrash()) {
         first.putIfAbsent(each.name(), each);
       }
     }
-    succeeded.forEach(kind -> first.remove(Body.type(kind)));
+    outcomes.succeeded.forEach(kind -> first.remove(Body.type(kind)));
     first.forEach(
         (name, failed) -> {
           if (endState.converged() && test.nemesis().isEmpty()) {

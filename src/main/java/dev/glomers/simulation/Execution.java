@@ -8,10 +8,7 @@ import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.CommonChecks;
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.Latency;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
@@ -39,6 +36,7 @@ final class Execution {
   private final Nemesis nemesis;
   private final Interventions interventions;
   private final Set<String> core;
+  private boolean withHistory = true;
 
   Execution(OfficialTest test, Platform platform, boolean marking, long seed, Trace trace) {
     this.test = test;
@@ -77,6 +75,11 @@ final class Execution {
   void intervene(Intervention now) {
     now.requireFit(test.nodeCount());
     clock.post(() -> interventions.carryOut(now));
+  }
+
+  Run runWithoutHistory() {
+    withHistory = false;
+    return run();
   }
 
   Run run() {
@@ -143,15 +146,17 @@ final class Execution {
   }
 
   private Run judge(MessageCounts traffic, Set<String> converging) {
-    CommonChecks common = new CommonChecks(interventions.faulty(test));
+    Outcomes outcomes = new Outcomes(clients.history());
+    CommonChecks common = new CommonChecks(interventions.faulty(test), outcomes);
     Findings ofAll = common.check(clients.history(), servers.endState(core));
-    return result(traffic, List.of(), ofWorkload(converging), ofAll);
+    return result(traffic, outcomes, List.of(), ofWorkload(converging), ofAll);
   }
 
   /** A run that ended too early to check convergence and the outcome of all operations. */
   private Run broken(List<Anomaly> violations) {
     Findings rest = unchecked("everything after that: the run ended there");
-    return result(traffic(), violations, ofWorkload(Set.of()), rest);
+    return result(
+        traffic(), new Outcomes(clients.history()), violations, ofWorkload(Set.of()), rest);
   }
 
   private Findings ofWorkload(Set<String> converging) {
@@ -167,7 +172,11 @@ final class Execution {
   }
 
   private Run result(
-      MessageCounts traffic, List<Anomaly> violations, Findings ofWorkload, Findings ofAll) {
+      MessageCounts traffic,
+      Outcomes outcomes,
+      List<Anomaly> violations,
+      Findings ofWorkload,
+      Findings ofAll) {
     Findings ofLines = world.remarks;
     List<String> unchecked = new ArrayList<>(ofWorkload.unchecked());
     unchecked.addAll(ofAll.unchecked());
@@ -184,7 +193,7 @@ final class Execution {
       figures.put("fully-checked-events", world.invariants.fullChecks());
     }
     clients.history().mark(ofWorkload.clues());
-    List<Operation> asked = clients.history().ofMaelstrom();
+
     return new Run(
         world.random.seed(),
         Stream.of(ofLines.anomalies(), violations, ofWorkload.anomalies(), ofAll.anomalies())
@@ -192,23 +201,15 @@ final class Execution {
             .toList(),
         unchecked,
         figures,
-        ofWorkload.latency().or(() -> latency(asked)),
-        asked.size(),
+        ofWorkload.latency().or(outcomes::latency),
+        outcomes.asked(),
         traffic.all,
         traffic.servers,
-        CommonChecks.availability(asked),
+        outcomes.availability(),
         new TreeMap<>(world.faults.effects()),
         world.invariants.situations(),
         world.log(),
-        Optional.of(clients.history()),
-        Optional.of(new Plan(nemesis.began(), clients.issued())));
-  }
-
-  private static Optional<Latency> latency(List<Operation> operations) {
-    return Latency.of(
-        operations.stream()
-            .filter(Operation::isOk)
-            .mapToLong(operation -> operation.completedAtNanos() - operation.invokedAtNanos())
-            .toArray());
+        withHistory ? Optional.of(clients.history()) : Optional.empty(),
+        withHistory ? Optional.of(new Plan(nemesis.began(), clients.issued())) : Optional.empty());
   }
 }

@@ -161,12 +161,21 @@ public final class Simulation {
   }
 
   public Run run(long seed, Trace trace) {
+    return execution(seed, trace).run();
+  }
+
+  /** The same as a run's {@link Run#withoutHistory}, but sooner. */
+  public Run runWithoutHistory(long seed) {
+    return execution(seed, Trace.NONE).runWithoutHistory();
+  }
+
+  private Execution execution(long seed, Trace trace) {
     Execution execution = new Execution(judged(), platform, marking, seed, trace);
     // What is planned first comes before other events of its time.
     endNanos.ifPresent(execution::endAfter);
     interventions.forEach(execution::plan);
     director.accept(execution::intervene);
-    return execution.run();
+    return execution;
   }
 
   /** The test, with the models that the solution keeps, unless it asks for none. */

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AwaitedReplyTest {
-  private static final AwaitedReply AWAITED = new AwaitedReply("n1", "c2", "read_ok", 5);
+  private static final AwaitedReply AWAITED = new AwaitedReply("n1", "c2", "read_ok");
 
   record ReadOk(List<Integer> messages) {}
 
@@ -41,17 +41,11 @@ class AwaitedReplyTest {
     "n1, c22, read_ok, 5",
     "n1, c2, read, 5",
     "n1, c2, read_ok, 55",
+    "n1, c2, read_ok, -5",
+    "n1, c2, read_ok, 55555555555",
   })
   void anotherLineIsWhatItSays(String src, String dest, String type, long inReplyTo) {
     assertSameAsDecoded(line(src, dest, type, inReplyTo, new ReadOk(List.of(1))));
-  }
-
-  @Test
-  void answersItsRequest() {
-    assertThat(AWAITED.isAnsweredBy(AWAITED.decode(line("n1", "c2", "error", 5, new Nothing()))))
-        .isTrue();
-    assertThat(AWAITED.isAnsweredBy(AWAITED.decode(line("n1", "c2", "read_ok", 4, new Nothing()))))
-        .isFalse();
   }
 
   @ParameterizedTest

@@ -109,24 +109,30 @@ final class MergedLogs {
     log.unstable.add(place);
     unstable++;
     if (item.msg().isPresent()) {
-      log(item.key()).use(item.offset());
-      log(item.key()).waiting.add(place);
+      KeyLog ofKey = log(item.key());
+      ofKey.use(item.offset());
+      ofKey.waiting.add(place);
     }
   }
 
   /** Whether each key's log is shown up to this offset or further. */
   boolean haveShown(Map<String, Long> offsets) {
-    return offsets.entrySet().stream()
-        .allMatch(each -> each.getValue() <= present(each.getKey()).last);
+    for (Map.Entry<String, Long> each : offsets.entrySet()) {
+      if (each.getValue() > present(each.getKey()).last) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether an entry at one of these offsets is here and will be shown. */
   boolean willShow(Map<String, Long> offsets) {
-    return offsets.entrySet().stream()
-        .anyMatch(
-            each ->
-                present(each.getKey()).waiting.stream()
-                    .anyMatch(place -> place.item().offset() == each.getValue()));
+    return !haveShown(offsets)
+        && offsets.entrySet().stream()
+            .anyMatch(
+                each ->
+                    present(each.getKey()).waiting.stream()
+                        .anyMatch(place -> place.item().offset() == each.getValue()));
   }
 
   /** What a commit adds to the committed offsets; of what is not shown, it adds nothing. */
@@ -208,6 +214,7 @@ final class MergedLogs {
   }
 
   private KeyLog log(String key) {
-    return keyLogs.computeIfAbsent(key, any -> new KeyLog());
+    KeyLog known = keyLogs.get(key);
+    return known != null ? known : keyLogs.computeIfAbsent(key, any -> new KeyLog());
   }
 }

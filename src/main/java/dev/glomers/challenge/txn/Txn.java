@@ -17,6 +17,7 @@ import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,7 +153,11 @@ public final class Txn implements Challenge, Inspectable {
     /** How many of the winners it wrote. */
     int standing;
 
-    Commit(long counter, String life, int end) {
+    /** A timestamp without its counter, the same for all commits of a life. */
+    private final Long[] spelt;
+
+    Commit(long counter, String life, int end, @Nullable Commit before) {
+      spelt = before == null ? spell(life) : before.spelt;
       this.counter = counter;
       this.life = life;
       this.end = end;
@@ -162,14 +167,22 @@ public final class Txn implements Challenge, Inspectable {
       return counter == other.counter ? life.compareTo(other.life) < 0 : counter < other.counter;
     }
 
-    /** The timestamp as numbers that compare alike: the counter, then the life's characters. */
+    /**
+     * The timestamp as numbers that compare alike: the counter, then the life, three characters in
+     * each.
+     */
     List<Long> timestamp() {
-      Long[] numbers = new Long[1 + life.length()];
+      Long[] numbers = spelt.clone();
       numbers[0] = counter;
-      for (int i = 1; i < numbers.length; i++) {
-        numbers[i] = (long) life.charAt(i - 1);
-      }
       return List.of(numbers);
+    }
+
+    private static Long[] spell(String life) {
+      long[] numbers = new long[1 + (life.length() + 2) / 3];
+      for (int i = 0; i < life.length(); i++) {
+        numbers[1 + i / 3] |= (long) life.charAt(i) << (Character.SIZE * (2 - i % 3));
+      }
+      return Arrays.stream(numbers).boxed().toArray(Long[]::new);
     }
   }
 
@@ -197,7 +210,7 @@ public final class Txn implements Challenge, Inspectable {
 
     /** Runs a transaction; returns its result once that is as safe as promised. */
     CompletionStage<List<MicroOperation>> run(List<MicroOperation> txn) {
-      Map<Json, Json> writes = new LinkedHashMap<>();
+      Map<Json, Json> writes = new LinkedHashMap<>(4);
       List<MicroOperation> done = new ArrayList<>(txn.size());
       for (MicroOperation operation : txn) {
         Json key = operation.key();
@@ -216,8 +229,10 @@ public final class Txn implements Challenge, Inspectable {
     }
 
     private CompletionStage<Void> commit(Map<Json, Json> values) {
-      List<Assignment> writes = new ArrayList<>();
-      values.forEach((key, value) -> writes.add(new Assignment(key, value)));
+      List<Assignment> writes = new ArrayList<>(values.size());
+      for (Map.Entry<Json, Json> write : values.entrySet()) {
+        writes.add(new Assignment(write.getKey(), write.getValue()));
+      }
       Logged item = new Logged(clock + 1, writes);
       String life = log.origin();
       CompletionStage<Void> safe = log.add(Json.of(item));
@@ -233,7 +248,7 @@ public final class Txn implements Challenge, Inspectable {
     }
 
     private void apply(String life, int end, Logged item) {
-      Commit commit = new Commit(item.counter(), life, end);
+      Commit commit = new Commit(item.counter(), life, end, lasts.get(life));
       clock = Math.max(clock, commit.counter);
       lasts.put(life, commit);
       for (Assignment write : item.writes()) {

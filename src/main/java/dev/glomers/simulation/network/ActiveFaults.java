@@ -54,9 +54,11 @@ public final class ActiveFaults {
     losing.add(src + " to " + dest);
   }
 
-  /** Whether the next message on this link is to be lost; takes the entry out. */
-  boolean losesNext(String src, String dest) {
-    return !losing.isEmpty() && losing.remove(src + " to " + dest);
+  /** Whether this message is to be lost; takes the entry out. */
+  boolean losesNext(Packet packet) {
+    return !losing.isEmpty()
+        && !packet.involvesClient()
+        && losing.remove(packet.src() + " to " + packet.dest());
   }
 
   public void cut(String fault, Map<String, Set<String>> unheard) {

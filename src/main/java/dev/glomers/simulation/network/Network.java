@@ -54,7 +54,7 @@ public final class Network {
   /** Makes a node, a service or a client reachable. */
   public void connect(String id, Consumer<Packet> receiver) {
     known.add(id);
-    inboxes.put(id, new Inbox(receiver));
+    inboxes.put(id, new Inbox(receiver, Packet.isClient(id)));
   }
 
   /** Loses all waiting messages for a receiver, and all later ones. */
@@ -160,7 +160,11 @@ public final class Network {
 
   /** Whether the numbers of arrived, dropped and waiting messages add up to those sent. */
   public boolean isAccountedFor() {
-    return packets == arrived + dropped + inboxes.values().stream().mapToInt(Inbox::size).sum();
+    long waiting = 0;
+    for (Inbox inbox : inboxes.values()) {
+      waiting += inbox.size();
+    }
+    return packets == arrived + dropped + waiting;
   }
 
   /** The number of messages so far. */
@@ -180,11 +184,13 @@ public final class Network {
    */
   private final class Inbox {
     private final Consumer<Packet> receiver;
+    private final boolean ofClient;
     private final PriorityQueue<Packet> waiting = new PriorityQueue<>();
     private @Nullable ScheduledEvent reading;
     private boolean delivering;
 
-    Inbox(Consumer<Packet> receiver) {
+    Inbox(Consumer<Packet> receiver, boolean ofClient) {
+      this.ofClient = ofClient;
       this.receiver = receiver;
     }
 
@@ -218,7 +224,7 @@ public final class Network {
     }
 
     private boolean isCutOff(Packet packet) {
-      String cutter = faults.cutter(packet);
+      String cutter = ofClient || Packet.isClient(packet.src()) ? null : faults.cutter(packet);
       if (cutter != null) {
         drop(packet, cutter);
       }
@@ -234,7 +240,7 @@ public final class Network {
     private void deliver(Packet packet) {
       delivering = true;
       // Even on its receiver's doorstep a message may be lost by hand.
-      if (!packet.involvesClient() && faults.losesNext(packet.src(), packet.dest())) {
+      if (faults.losesNext(packet)) {
         drop(packet, "by hand");
       } else {
         arrived++;

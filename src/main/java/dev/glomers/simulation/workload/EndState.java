@@ -31,6 +31,10 @@ public record EndState(
     return core.size() == nodes.size();
   }
 
+  public boolean anyKilled() {
+    return !killsNanos.values().stream().allMatch(List::isEmpty);
+  }
+
   /** Whether an operation was sent to a node of the core. */
   public boolean atCore(Operation operation) {
     return core.contains(operation.node());

@@ -62,11 +62,6 @@ public final class History {
     return operations.stream().filter(operation -> kind.isInstance(operation.request()));
   }
 
-  /** Those that Maelstrom's clients carry out too. */
-  public List<Operation> ofMaelstrom() {
-    return operations.stream().filter(Operation::isOfMaelstrom).toList();
-  }
-
   /** Adds an operation that a client invokes. */
   public Operation invoke(
       int process, int thread, String node, Record request, Operation.Turn turn, long timeNanos) {

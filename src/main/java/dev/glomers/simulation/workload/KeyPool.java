@@ -1,7 +1,5 @@
 package dev.glomers.simulation.workload;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
@@ -15,7 +13,7 @@ public final class KeyPool {
   private final int[] active;
   private final int maxWrites;
   private final RandomGenerator random;
-  private final Map<Integer, Integer> written = new HashMap<>();
+  private final int[] written;
   private int created;
 
   public KeyPool(Setting setting) {
@@ -24,6 +22,7 @@ public final class KeyPool {
 
   public KeyPool(int size, int maxWrites, RandomGenerator random) {
     this.active = new int[size];
+    this.written = new int[size];
     this.maxWrites = maxWrites;
     this.random = random;
     while (created < size) {
@@ -42,11 +41,11 @@ public final class KeyPool {
       if (!write) {
         return new Access(key, 0);
       }
-      int value = written.merge(key, 1, Integer::sum);
+      int value = ++written[place];
       if (value <= maxWrites) {
         return new Access(key, value);
       }
-      written.remove(key);
+      written[place] = 0;
       active[place] = created++;
     }
   }

@@ -13,6 +13,8 @@ import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Connection;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +31,7 @@ public final class ClientConnection implements Connection {
   private final Supplier<Challenge> peer;
   private final World world;
   private final JsonWriter line = new JsonWriter();
+  private final Map<String, AwaitedReply> replies = new HashMap<>();
   private long lastMsgId;
   private @Nullable PendingCall<?> pending;
   private @Nullable CompletableFuture<?> last;
@@ -89,12 +92,21 @@ public final class ClientConnection implements Connection {
     CompletableFuture<R> result = new CompletableFuture<>();
     last = result;
     ScheduledEvent expiry = world.clock.after(timeout.toNanos(), () -> expire(result));
-    pending = new PendingCall<>(new AwaitedReply(node, id, type, msgId), parser, result, expiry);
+    pending = new PendingCall<>(awaited(type), parser, result, expiry);
     line.clear();
     asked = Body.type(body.getClass());
     Codec.encode(line, id, node, asked, msgId, null, body);
     world.network.send(id, node, line.bytes(), line.length());
     return result;
+  }
+
+  private AwaitedReply awaited(String type) {
+    AwaitedReply awaited = replies.get(type);
+    if (awaited == null) {
+      awaited = new AwaitedReply(node, id, type);
+      replies.put(type, awaited);
+    }
+    return awaited;
   }
 
   /** The type of the last request. */
@@ -128,7 +140,7 @@ public final class ClientConnection implements Connection {
       return;
     }
     Message message = call.awaited.decode(packet.line());
-    if (call.awaited.isAnsweredBy(message)) {
+    if (message.inReplyTo() != null && message.inReplyTo() == lastMsgId) {
       pending = null;
       call.expiry.cancel();
       call.settle(message);

@@ -4,6 +4,7 @@ import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Node;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.world.Claims.Claim;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -53,15 +54,12 @@ public final class InvariantChecker implements Invariants {
    *
    * @param index the node's number
    * @param first whether the node has never been killed
+   * @param situations 1 for those that it is in
    */
   private record LifeClaims(
-      String node,
-      int index,
-      boolean first,
-      Map<String, long[]> numbers,
-      Map<String, Boolean> situations) {
+      String node, int index, boolean first, Claims numbers, Claims situations) {
     LifeClaims(String node, int index, boolean first) {
-      this(node, index, first, new HashMap<>(), new HashMap<>());
+      this(node, index, first, new Claims(), new Claims());
     }
   }
 
@@ -92,7 +90,7 @@ public final class InvariantChecker implements Invariants {
     LifeClaims ended = life(id);
     situations.forEach(
         (name, situation) -> {
-          if (ended.situations.getOrDefault(name, false)) {
+          if (ended.situations.get(name).value == 1) {
             situation.nodes--;
             situation.whenKilled = true;
           }
@@ -117,7 +115,7 @@ public final class InvariantChecker implements Invariants {
     event = what;
     checks++;
     node.invariants(this);
-    if (checks % Math.max(FULL, lives.size()) == 0) {
+    if (lives.size() <= FULL ? inFull() : checks % lives.size() == 0) {
       life = theWorld;
       world.accept(this);
     }
@@ -150,16 +148,13 @@ public final class InvariantChecker implements Invariants {
 
   @Override
   public long grows(String what, long value) {
-    long[] last = life.numbers.get(what);
-    if (last == null) {
-      life.numbers.put(what, new long[] {value});
-      return 0;
-    }
-    long before = last[0];
-    if (value < before) {
+    Claim last = life.numbers.get(what);
+    long before = last.value;
+    if (last.isMade && value < before) {
       throw violation(what + " fell from " + before + " to " + value);
     }
-    last[0] = value;
+    last.isMade = true;
+    last.value = value;
     return before;
   }
 
@@ -173,7 +168,7 @@ public final class InvariantChecker implements Invariants {
     int index = sequence.counts[life.index]++;
     if (index == items.size()) {
       items.add(item);
-    } else if (!items.get(index).equals(item)) {
+    } else if (!Objects.equals(items.get(index), item)) {
       String words = "item %d of %s is %s, but another node has %s there";
       throw violation(words.formatted(index, name, item, items.get(index)));
     }
@@ -202,12 +197,13 @@ public final class InvariantChecker implements Invariants {
     if (!marking) {
       return;
     }
-    boolean now = asked.getAsBoolean();
-    Boolean before = life.situations.get(name);
-    if (before == null || before != now) {
-      life.situations.put(name, now);
+    int now = asked.getAsBoolean() ? 1 : 0;
+    Claim last = life.situations.get(name);
+    if (!last.isMade || last.value != now) {
       Situation situation = situations.computeIfAbsent(name, any -> new Situation());
-      situation.nodes += now ? 1 : before == null ? 0 : -1;
+      situation.nodes += now - (int) last.value;
+      last.isMade = true;
+      last.value = now;
       situation.mostNodes = Math.max(situation.mostNodes, situation.nodes);
     }
   }
@@ -234,7 +230,8 @@ public final class InvariantChecker implements Invariants {
   }
 
   private Sequence sequence(Object name) {
-    return sequences.computeIfAbsent(name, any -> new Sequence());
+    Sequence known = sequences.get(name);
+    return known != null ? known : sequences.computeIfAbsent(name, any -> new Sequence());
   }
 
   private LifeClaims life(String id) {

@@ -173,12 +173,13 @@ public abstract class ServerNode {
    * @param src the node itself, or whoever it claims to be
    */
   protected final void send(String src, String dest, byte[] line, int length) {
-    String why = world.network.whyClosed(dest);
+    boolean reachable = world.network.isKnown(dest);
+    String why = reachable ? null : world.network.whyClosed(dest);
     if (why != null) {
       silence("late-answer", "answered " + dest + ", " + why, "");
-    } else if (!world.network.isKnown(src)) {
+    } else if (!src.equals(id) && !world.network.isKnown(src)) {
       silence("not-a-message", "wrote a message of " + named(src) + ", who is not there", "");
-    } else if (!world.network.isKnown(dest)) {
+    } else if (!reachable) {
       silence("not-a-message", "wrote to " + named(dest) + ", who is not there", "");
     }
     if (!world.silenced.contains(id)) {

@@ -10,7 +10,6 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
-import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
 import dev.glomers.simulation.workload.transaction.LostUpdateCheck;
 import dev.glomers.simulation.workload.transaction.Transactions;
@@ -108,8 +107,7 @@ final class ListAppendChecker implements Checker {
             });
     for (int number : txns.successful()) {
       for (int i : txns.txn(number).reads()) {
-        dependencies.addRead(
-            number, new KeyValue(txns.txn(number).key(i), txns.result(number).last(i)));
+        dependencies.addRead(number, txns.txn(number).key(i), txns.result(number).last(i));
       }
     }
     for (int number = 0; number < txns.size(); number++) {

@@ -65,7 +65,7 @@ public final class CycleCheck {
     } else if (order.contains(SESSION)) {
       Map<Integer, Integer> lasts = new HashMap<>();
       for (int number : txns.successful()) {
-        Integer before = lasts.put(txns.operation(number).process(), number);
+        Integer before = lasts.put(txns.process(number), number);
         if (before != null) {
           graph.add(before, number, SESSION, 0);
         }

@@ -33,15 +33,19 @@ public final class Dependencies {
     this.writers = writers;
   }
 
+  public boolean hasAntidependencies() {
+    return antidependencies;
+  }
+
   public DependencyGraph graph() {
     return graph;
   }
 
   /** A transaction found a value, before it wrote to the key itself. */
-  public void addRead(int reader, KeyValue found) {
-    add(writers.applyAsInt(found.key, found.value), reader, Kind.WRITE_READ, found.key);
+  public void addRead(int reader, int key, int value) {
+    add(writers.applyAsInt(key, value), reader, Kind.WRITE_READ, key);
     if (antidependencies) {
-      readers.computeIfAbsent(found, each -> new ArrayList<>()).add(reader);
+      readers.computeIfAbsent(new KeyValue(key, value), each -> new ArrayList<>()).add(reader);
     }
   }
 

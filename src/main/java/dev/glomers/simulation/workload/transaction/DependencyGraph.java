@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +67,7 @@ public final class DependencyGraph {
    * @param size the number of transactions
    */
   public DependencyGraph(int size) {
-    steps = new int[NUMBERS * (size + 1)];
+    steps = new int[NUMBERS * (2 * size + 1)];
     latest = new int[size];
     Arrays.fill(latest, NONE);
   }
@@ -93,12 +94,21 @@ public final class DependencyGraph {
   }
 
   /** The dependencies of a transaction's dependents, the latest addition first. */
-  public List<Step> after(int transaction) {
+  private List<Step> after(int transaction) {
     List<Step> after = new ArrayList<>();
     for (int at = latest[transaction]; at != NONE; at = steps[at + EARLIER]) {
       after.add(step(at));
     }
     return after;
+  }
+
+  /** Visits the transactions that depend on one in these ways. */
+  public void forEachAfter(int transaction, Set<Kind> kinds, IntConsumer visitor) {
+    for (int at = latest[transaction]; at != NONE; at = steps[at + EARLIER]) {
+      if (kinds.contains(KINDS[steps[at + KIND]])) {
+        visitor.accept(steps[at + TO]);
+      }
+    }
   }
 
   /**

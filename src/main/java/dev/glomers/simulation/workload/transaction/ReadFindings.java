@@ -1,16 +1,16 @@
 package dev.glomers.simulation.workload.transaction;
 
 import dev.glomers.simulation.workload.Findings;
+import java.util.Arrays;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** What is wrong with single reads of registers or lists, regardless of the order of writes. */
 public record ReadFindings(Transactions txns, Findings findings) {
   /** Checks who wrote what operation {@code i} of a transaction found. */
   public void checkWriters(int reader, int i) {
-    Txn txn = txns.txn(reader);
-    int key = txn.key(i);
-    for (int value : txns.result(reader).values(i)) {
+    Touch[] touches = txns.touches(reader);
+    int key = touches[i].key();
+    for (int value : touches[i].found()) {
       int writer = txns.writer(key, value);
       if (writer == Transactions.NOBODY) {
         add("never-written", reader, i, () -> "nobody wrote " + value);
@@ -18,14 +18,14 @@ public record ReadFindings(Transactions txns, Findings findings) {
         String words = "%d was written by a refused transaction: %s";
         add("G1a", reader, i, () -> words.formatted(value, txns.operation(writer)));
       } else if (writer == reader
-          && IntStream.range(i, txn.size())
-              .anyMatch(j -> txn.key(j) == key && txn.value(j) == value)) {
+          && Arrays.stream(touches, i, touches.length)
+              .anyMatch(later -> later.writes() && later.key() == key && later.value() == value)) {
         // Elle looks for it in lists alone.
-        boolean hidden = txn.write().equals(Txn.WRITE);
+        boolean hidden = txns.txn(reader).write().equals(Txn.WRITE);
         add("future-read", hidden, reader, i, () -> "it wrote %d later".formatted(value));
       }
     }
-    int last = txns.result(reader).last(i);
+    int last = touches[i].value();
     int writer = txns.writer(key, last);
     if (writer != reader && txns.isIntermediate(key, last)) {
       String words = "after %d the same transaction wrote another value: %s";

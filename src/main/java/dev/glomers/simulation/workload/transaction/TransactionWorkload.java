@@ -1,6 +1,6 @@
 package dev.glomers.simulation.workload.transaction;
 
-import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonWriter;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.ConsistencyModels;
@@ -53,7 +53,7 @@ public abstract class TransactionWorkload implements Workload {
         : Optional.empty();
   }
 
-  private record TxnBody(Json txn) {}
+  private record TxnBody(JsonWriter.Writable txn) {}
 
   @Override
   public final Client open(Connection connection) {

@@ -5,10 +5,8 @@ import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of a run, numbered from 0 in the order of their invocations; and of each key who
@@ -19,10 +17,8 @@ public final class Transactions {
   public static final int NOBODY = -1;
 
   private final List<Operation> operations;
-  private final Txn[] txns;
+  private final Facts[] facts;
   private final int[] successful;
-  private final Outcome[] outcomes;
-  private final @Nullable TxnOk[] results;
 
   /** By key and value. */
   private final int[][] writers;
@@ -33,29 +29,29 @@ public final class Transactions {
   /** By key. */
   private final int[][] orders;
 
+  /** What is asked often of an operation, beside its touches. */
+  private record Facts(
+      Touch[] touches, Outcome outcome, int process, boolean isFinal, boolean isOfMaelstrom) {}
+
   /**
    * @param order the values of a key in their order; those that nobody wrote do not count
    */
   public Transactions(List<Operation> operations, IntFunction<int[]> order) {
     this.operations = operations;
-    txns = new Txn[size()];
-    outcomes = new Outcome[size()];
-    results = new TxnOk[size()];
-    for (int number = 0; number < size(); number++) {
-      Operation operation = operations.get(number);
-      txns[number] = operation.request(Txn.class);
-      outcomes[number] = operation.outcome();
-      results[number] = (TxnOk) operation.result();
-    }
-    successful = IntStream.range(0, size()).filter(this::isOk).toArray();
+    facts = new Facts[size()];
     int keys = 0;
     int values = 0;
-    for (int number = 0; number < size(); number++) {
-      for (int i = 0; i < txn(number).size(); i++) {
-        keys = Math.max(keys, txn(number).key(i) + 1);
-        values = Math.max(values, txn(number).value(i));
+    for (int number = 0; number < facts.length; number++) {
+      Operation each = operations.get(number);
+      Touch[] touches = Touch.of(each.request(Txn.class), (TxnOk) each.result());
+      facts[number] =
+          new Facts(touches, each.outcome(), each.process(), each.isFinal(), each.isOfMaelstrom());
+      for (Touch touch : touches) {
+        keys = Math.max(keys, touch.key() + 1);
+        values = Math.max(values, touch.writes() ? touch.value() : 0);
       }
     }
+    successful = IntStream.range(0, size()).filter(this::isOk).toArray();
     writers = new int[keys][values + 1];
     intermediate = new boolean[keys][values + 1];
     ranks = new int[keys][values + 1];
@@ -63,26 +59,32 @@ public final class Transactions {
     for (int[] each : writers) {
       Arrays.fill(each, NOBODY);
     }
-    for (int number = 0; number < size(); number++) {
-      Txn txn = txn(number);
-      for (int i = 0; i < txn.size(); i++) {
-        if (txn.writes(i)) {
-          writers[txn.key(i)][txn.value(i)] = number;
-          intermediate[txn.key(i)][txn.value(i)] = txn.isOverwritten(i);
-        }
+    for (int number = 0; number < facts.length; number++) {
+      addWrites(number);
+    }
+    Arrays.setAll(orders, key -> putInOrder(key, order.apply(key)));
+  }
+
+  private void addWrites(int number) {
+    for (Touch touch : touches(number)) {
+      if (touch.writes()) {
+        writers[touch.key()][touch.value()] = number;
+        intermediate[touch.key()][touch.value()] = touch.isOverwritten();
       }
     }
-    for (int key = 0; key < keys; key++) {
-      int each = key;
-      orders[key] =
-          Arrays.stream(order.apply(key))
-              .filter(value -> writer(each, value) != NOBODY)
-              .distinct()
-              .toArray();
-      for (int i = 0; i < orders[key].length; i++) {
-        ranks[key][orders[key][i]] = i + 1;
+  }
+
+  /** Ranks the values that somebody wrote, each where it first comes, and returns them. */
+  private int[] putInOrder(int key, int[] values) {
+    int[] ranked = new int[values.length];
+    int count = 0;
+    for (int value : values) {
+      if (writer(key, value) != NOBODY && ranks[key][value] == 0) {
+        ranked[count++] = value;
+        ranks[key][value] = count;
       }
     }
+    return Arrays.copyOf(ranked, count);
   }
 
   public int size() {
@@ -98,7 +100,23 @@ public final class Transactions {
   }
 
   public Txn txn(int number) {
-    return txns[number];
+    return operation(number).request(Txn.class);
+  }
+
+  public Touch[] touches(int number) {
+    return facts[number].touches;
+  }
+
+  public int process(int number) {
+    return facts[number].process;
+  }
+
+  public boolean isFinal(int number) {
+    return facts[number].isFinal;
+  }
+
+  public boolean isOfMaelstrom(int number) {
+    return facts[number].isOfMaelstrom;
   }
 
   /** The transactions that succeeded; only these have a result. */
@@ -107,15 +125,15 @@ public final class Transactions {
   }
 
   public boolean isOk(int number) {
-    return outcomes[number] == Outcome.OK;
+    return facts[number].outcome == Outcome.OK;
   }
 
   public boolean isRefused(int number) {
-    return outcomes[number] == Outcome.FAIL;
+    return facts[number].outcome == Outcome.FAIL;
   }
 
   public TxnOk result(int number) {
-    return Objects.requireNonNull(results[number]);
+    return operation(number).result(TxnOk.class);
   }
 
   /** How many keys there are; they are numbered from 0. */

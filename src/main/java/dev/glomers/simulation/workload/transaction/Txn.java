@@ -4,11 +4,11 @@ import static us.bpsm.edn.Keyword.newKeyword;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonReader;
+import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.simulation.workload.Schema;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -30,6 +30,12 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
 
   /** The write of a list, which holds all values in the order in which they were written. */
   public static final String APPEND = "append";
+
+  static final int[] NONE = {};
+
+  /** Results share these, which spares a checker a look at each. */
+  private static final int[][] SMALL =
+      IntStream.range(0, 64).mapToObj(value -> new int[] {value}).toArray(int[][]::new);
 
   public int size() {
     return keys.length;
@@ -64,15 +70,11 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
 
   /** The operations that read. */
   public int[] reads() {
-    return reads(false);
+    return IntStream.range(0, size()).filter(i -> !writes(i)).toArray();
   }
 
-  /** The reads of keys that no earlier operation is about. */
-  public int[] firstReads() {
-    return reads(true);
-  }
-
-  private boolean isFirst(int i) {
+  /** Whether no earlier operation is about the same key. */
+  boolean isFirst(int i) {
     for (int j = 0; j < i; j++) {
       if (keys[j] == keys[i]) {
         return false;
@@ -81,30 +83,23 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
     return true;
   }
 
-  private int[] reads(boolean first) {
-    int[] operations = new int[keys.length];
-    int count = 0;
-    for (int i = 0; i < keys.length; i++) {
-      if (!writes(i) && (!first || isFirst(i))) {
-        operations[count++] = i;
-      }
-    }
-    return Arrays.copyOf(operations, count);
-  }
-
   private String name(int i) {
     return writes(i) ? write : "r";
   }
 
   /** The transaction in the request. */
-  Json json() {
-    StringBuilder json = new StringBuilder(16 * keys.length).append('[');
-    for (int i = 0; i < keys.length; i++) {
-      json.append(i == 0 ? "[\"" : ",[\"").append(name(i)).append("\",").append(keys[i]);
-      json.append(',');
-      (writes(i) ? json.append(values[i]) : json.append("null")).append(']');
-    }
-    return Json.ofTrustedText(json.append(']').toString().getBytes(StandardCharsets.UTF_8));
+  JsonWriter.Writable json() {
+    return new JsonWriter.Writable() {
+      @Override
+      protected void writeTo(JsonWriter out) {
+        out.put('[');
+        for (int i = 0; i < keys.length; i++) {
+          (i == 0 ? out : out.put(',')).put('[').string(name(i)).put(',').number(keys[i]).put(',');
+          (writes(i) ? out.number(values[i]) : out.value(Json.NULL)).put(']');
+        }
+        out.put(']');
+      }
+    };
   }
 
   /**
@@ -127,18 +122,22 @@ public record Txn(String write, int[] keys, int[] values) implements JepsenForm 
       expect(in.nextElement(), "an operation without a value");
       if (writes(i)) {
         expect(in.int32() == values[i], "another value written");
-        found[i] = new int[] {values[i]};
+        found[i] = only(values[i]);
       } else if (write.equals(APPEND)) {
         IntStream.Builder list = IntStream.builder();
         Schema.list(in, element -> list.add(in.int32()));
         found[i] = list.build().toArray();
       } else {
-        found[i] = in.isNull() ? new int[0] : new int[] {in.int32()};
+        found[i] = in.isNull() ? NONE : only(in.int32());
       }
       expect(!in.nextElement(), "an operation of more than three elements");
     }
     expect(!in.nextElement(), "an operation too many");
     return new TxnOk(this, found);
+  }
+
+  private static int[] only(int value) {
+    return value >= 0 && value < SMALL.length ? SMALL[value] : new int[] {value};
   }
 
   private static void expect(boolean fits, String otherwise) {

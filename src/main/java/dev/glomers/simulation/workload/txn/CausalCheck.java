@@ -9,10 +9,9 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Step;
+import dev.glomers.simulation.workload.transaction.Touch;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import dev.glomers.simulation.workload.transaction.Txn;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumSet;
@@ -21,9 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds reads of values older than one that comes causally before the read. */
 final class CausalCheck {
@@ -56,28 +54,34 @@ final class CausalCheck {
     this.findings = findings;
     Map<Session, Integer> numbers = new HashMap<>();
     sessions = new int[txns.size()];
-    for (int number = 0; number < sessions.length; number++) {
-      Operation each = txns.operation(number);
-      sessions[number] =
-          numbers.computeIfAbsent(
-              new Session(each.process(), endState.memory(each)), first -> numbers.size());
-    }
+    boolean anyKilled = endState.anyKilled();
+    Arrays.setAll(
+        sessions,
+        number -> {
+          int memory = anyKilled ? endState.memory(txns.operation(number)) : 0;
+          return numbers.computeIfAbsent(
+              new Session(txns.process(number), memory), first -> numbers.size());
+        });
     sessionCount = numbers.size();
     written = new int[txns.keys()][];
     unordered = new int[txns.keys()][];
-    Arrays.setAll(
-        written,
-        key ->
-            IntStream.rangeClosed(1, txns.values())
-                .filter(value -> txns.writer(key, value) != NOBODY)
-                .toArray());
-    Arrays.setAll(
-        unordered,
-        key -> Arrays.stream(written[key]).filter(value -> txns.rank(key, value) == 0).toArray());
+    Arrays.setAll(written, key -> written(key, Integer.MAX_VALUE));
+    Arrays.setAll(unordered, key -> written(key, 0));
     older = new BitSet[txns.keys()][txns.values() + 1];
     for (BitSet[] each : older) {
       Arrays.fill(each, NOTHING);
     }
+  }
+
+  private int[] written(int key, int highestRank) {
+    int[] values = new int[txns.values()];
+    int count = 0;
+    for (int value = 1; value <= values.length; value++) {
+      if (txns.writer(key, value) != NOBODY && txns.rank(key, value) <= highestRank) {
+        values[count++] = value;
+      }
+    }
+    return Arrays.copyOf(values, count);
   }
 
   /** Adds the order of each client's transactions. */
@@ -103,29 +107,31 @@ final class CausalCheck {
     DependencyGraph graph = dependencies.graph();
     int[] order = graph.order(CAUSAL);
     // Vector clocks: of each session a past has the transactions below some number.
-    int[] none = new int[sessionCount];
     int[][] pasts = new int[txns.size()][];
-    Arrays.fill(pasts, none);
+    int checked = 0;
     for (int number : order) {
-      int[] past = pasts[number] == none ? none.clone() : pasts[number];
+      int[] past = pasts[number] == null ? new int[sessionCount] : pasts[number];
       IntPredicate isPast = other -> other < past[sessions[other]];
       learnOrder(number, isPast);
       if (txns.isOk(number)) {
         checkReads(number, isPast);
+        checked++;
       }
       past[sessions[number]] = number + 1;
-      for (Step step : graph.after(number)) {
-        if (CAUSAL.contains(step.kind())) {
-          int[] next = pasts[step.to()] == none ? new int[sessionCount] : pasts[step.to()];
-          for (int i = 0; i < sessionCount; i++) {
-            next[i] = Math.max(next[i], past[i]);
-          }
-          pasts[step.to()] = next;
-        }
-      }
-      pasts[number] = none;
+      graph.forEachAfter(number, CAUSAL, next -> pasts[next] = joined(pasts[next], past));
+      pasts[number] = null;
     }
-    return (int) Arrays.stream(order).filter(txns::isOk).count();
+    return checked;
+  }
+
+  private static int[] joined(int @Nullable [] known, int[] past) {
+    if (known == null) {
+      return past.clone();
+    }
+    for (int i = 0; i < past.length; i++) {
+      known[i] = Math.max(known[i], past[i]);
+    }
+    return known;
   }
 
   /** The same, but only what a transaction reads itself comes before it. */
@@ -137,43 +143,28 @@ final class CausalCheck {
 
   /** What a transaction writes is later than what comes before it, and what it finds not older. */
   private void learnOrder(int number, IntPredicate past) {
-    Txn txn = txns.txn(number);
-    for (int i = 0; i < txn.size(); i++) {
-      if (txn.writesLast(i)) {
-        BitSet[] ofKey = older[txn.key(i)];
-        int value = txn.value(i);
-        forEachUnordered(
-            txn.key(i),
-            value,
-            past,
-            other -> {
-              ofKey[value] = ofKey[value] == NOTHING ? new BitSet() : ofKey[value];
-              ofKey[value].set(other);
-            });
+    for (Touch touch : txns.touches(number)) {
+      if (touch.isLastWrite() || (touch.isFirstRead() && txns.isOk(number))) {
+        int key = touch.key();
+        // The values whose order with this one no versions tell
+        boolean ordered = unordered[key].length == 0 || txns.rank(key, touch.value()) > 0;
+        for (int other : ordered ? unordered[key] : written[key]) {
+          if (past.test(txns.writer(key, other))) {
+            learnOrder(touch, other);
+          }
+        }
       }
-    }
-    for (int i : txns.isOk(number) ? txn.firstReads() : new int[0]) {
-      int key = txn.key(i);
-      int value = txns.result(number).last(i);
-      forEachUnordered(
-          key,
-          value,
-          past,
-          other -> {
-            if (!txns.isRefused(txns.writer(key, other)) && !txns.isIntermediate(key, other)) {
-              dependencies.addOverwrite(key, other, value);
-            }
-          });
     }
   }
 
-  /** Visits the values of past transactions whose order with this one no versions tell. */
-  private void forEachUnordered(int key, int value, IntPredicate past, IntConsumer visitor) {
-    boolean ordered = txns.rank(key, value) > 0 || unordered[key].length == 0;
-    for (int other : ordered ? unordered[key] : written[key]) {
-      if (past.test(txns.writer(key, other))) {
-        visitor.accept(other);
-      }
+  private void learnOrder(Touch touch, int earlier) {
+    int key = touch.key();
+    int value = touch.value();
+    if (touch.writes()) {
+      older[key][value] = older[key][value] == NOTHING ? new BitSet() : older[key][value];
+      older[key][value].set(earlier);
+    } else if (!txns.isIntermediate(key, earlier) && !txns.isRefused(txns.writer(key, earlier))) {
+      dependencies.addOverwrite(key, earlier, value);
     }
   }
 
@@ -189,27 +180,43 @@ final class CausalCheck {
   }
 
   private void checkReads(int reader, IntPredicate isPast) {
-    Txn txn = txns.txn(reader);
-    for (int i : txn.firstReads()) {
-      int key = txn.key(i);
-      int value = txns.result(reader).last(i);
-      List<Integer> missed = new ArrayList<>();
-      for (int other : written[key]) {
-        if (isMissed(key, value, other, isPast)) {
-          missed.add(other);
-        }
-      }
-      if (!missed.isEmpty()) {
-        reportMissed(reader, i, missed);
+    Touch[] touches = txns.touches(reader);
+    for (int i = 0; i < touches.length; i++) {
+      int key = touches[i].key();
+      int value = touches[i].value();
+      if (touches[i].isFirstRead() && missesAny(key, value, isPast)) {
+        reportMissed(
+            reader,
+            i,
+            Arrays.stream(written[key])
+                .filter(other -> isMissed(key, value, other, isPast))
+                .boxed()
+                .toList());
       }
     }
+  }
+
+  /** Only a value after this one in the order can be missed, or one that is not in the order. */
+  private boolean missesAny(int key, int value, IntPredicate isPast) {
+    int[] order = txns.order(key);
+    for (int i = txns.rank(key, value); i < order.length; i++) {
+      if (isMissed(key, value, order[i], isPast)) {
+        return true;
+      }
+    }
+    for (int other : unordered[key]) {
+      if (isMissed(key, value, other, isPast)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a value comes causally before a read that found a value which is certainly older. */
   private boolean isMissed(int key, int value, int other, IntPredicate isPast) {
     int writer = txns.writer(key, other);
-    return (value == 0 || (txns.writer(key, value) != NOBODY && isOlder(key, value, other)))
-        && isPast.test(writer)
+    return isPast.test(writer)
+        && (value == 0 || (txns.writer(key, value) != NOBODY && isOlder(key, value, other)))
         && !txns.isRefused(writer);
   }
 

@@ -24,6 +24,7 @@ final class EndCheck {
   private final CausalCheck causality;
   private final EndState endState;
   private final Findings findings;
+  private final boolean anyKilled;
 
   /** Values read at nodes that were not killed afterwards: no kill can have lost them. */
   private final Set<KeyValue> remembered = new HashSet<>();
@@ -39,18 +40,19 @@ final class EndCheck {
     this.causality = causality;
     this.endState = endState;
     this.findings = findings;
+    anyKilled = endState.anyKilled();
   }
 
   /** At the end all nodes of the core must have the same value of each key, the latest of all. */
   void check() {
     Map<Integer, Map<Integer, Operation>> found = new TreeMap<>();
-    boolean anyKilled = !endState.killsNanos().values().stream().allMatch(List::isEmpty);
+
     for (int number : txns.successful()) {
-      Txn txn = txns.txn(number);
-      Operation operation = txns.operation(number);
-      if (!anyKilled && !operation.isFinal()) {
+      if (!anyKilled && !txns.isFinal(number)) {
         continue;
       }
+      Txn txn = txns.txn(number);
+      Operation operation = txns.operation(number);
       for (int i : txn.reads()) {
         int value = txns.result(number).last(i);
         if (!endState.forgot(operation)) {
@@ -121,9 +123,10 @@ final class EndCheck {
     int number = txns.writer(key, value);
     return number != Transactions.NOBODY
         && txns.isOk(number)
-        && endState.atCore(txns.operation(number))
+        && (endState.isWhole() || endState.atCore(txns.operation(number)))
         && !txns.isIntermediate(key, value)
-        && (!endState.forgot(txns.operation(number))
+        && (!anyKilled
+            || !endState.forgot(txns.operation(number))
             || remembered.contains(new KeyValue(key, value)));
   }
 }

@@ -12,7 +12,6 @@ import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.LostUpdateCheck;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import dev.glomers.simulation.workload.transaction.Txn;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntPredicate;
 
@@ -67,10 +66,12 @@ final class TxnChecker implements Checker {
       findings.unchecked("the whole order of each key's versions: the nodes do not show it");
     }
     endState.nodes().forEach(versions::seeAll);
-    Transactions txns = new Transactions(history.of(Txn.class).toList(), versions::order);
-    IntPredicate isOfMaelstrom = number -> txns.operation(number).isOfMaelstrom();
+    Transactions txns = new Transactions(history.operations(), versions::order);
+    IntPredicate isOfMaelstrom = txns::isOfMaelstrom;
     new ValueCheck(txns, findings).check(isOfMaelstrom);
-    LostUpdateCheck.check(txns, findings);
+    if (!models.allows("lost-update")) {
+      LostUpdateCheck.check(txns, findings);
+    }
     VersionOrder order = new VersionOrder(txns, findings);
     checkAsElle(txns, order.infer(models, isOfMaelstrom, lastWriters(txns)), findings);
     Findings ours = new Findings(kind -> false, models.inSessions()::allows);

@@ -2,9 +2,8 @@ package dev.glomers.simulation.workload.txn;
 
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.transaction.ReadFindings;
+import dev.glomers.simulation.workload.transaction.Touch;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import dev.glomers.simulation.workload.transaction.Txn;
-import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
 import java.util.function.IntPredicate;
 
 /** Checks each value that was read, regardless of the order of transactions. */
@@ -18,8 +17,9 @@ record ValueCheck(Transactions txns, ReadFindings findings) {
    */
   void check(IntPredicate readers) {
     for (int number : txns.successful()) {
-      for (int i : readers.test(number) ? txns.txn(number).reads() : new int[0]) {
-        if (!isRepeated(number, i)) {
+      Touch[] touches = txns.touches(number);
+      for (int i = 0; i < touches.length && readers.test(number); i++) {
+        if (!touches[i].writes() && (touches[i].isFirst() || !isRepeated(number, i))) {
           findings.checkWriters(number, i);
         }
       }
@@ -28,19 +28,15 @@ record ValueCheck(Transactions txns, ReadFindings findings) {
 
   /** Whether the transaction itself had left this value; it must not have left another. */
   private boolean isRepeated(int number, int i) {
-    Txn txn = txns.txn(number);
-    TxnOk ok = txns.result(number);
+    Touch[] touches = txns.touches(number);
     int before = i - 1;
-    while (before >= 0 && txn.key(before) != txn.key(i)) {
+    while (touches[before].key() != touches[i].key()) {
       before--;
     }
-    if (before < 0) {
-      return false;
-    }
-    if (ok.last(i) == ok.last(before)) {
+    if (touches[i].value() == touches[before].value()) {
       return true;
     }
-    Object expected = ok.found(before);
+    Object expected = txns.result(number).found(before);
     // For elle a key without a value may have got one since.
     findings.add(
         "internal",

@@ -4,8 +4,8 @@ import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
+import dev.glomers.simulation.workload.transaction.Touch;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import dev.glomers.simulation.workload.transaction.Txn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -22,25 +22,15 @@ import org.jspecify.annotations.Nullable;
 final class VersionOrder {
   private final Transactions txns;
 
-  /** What each successful transaction found of a key before it wrote to it. */
-  private final List<Read> reads = new ArrayList<>();
-
   /** For values the one that their writer had read. */
   private final Map<KeyValue, KeyValue> before = new LinkedHashMap<>();
-
-  private record Read(int reader, KeyValue found) {}
 
   VersionOrder(Transactions txns, Findings findings) {
     this.txns = txns;
     for (int number : txns.successful()) {
-      Txn txn = txns.txn(number);
-      for (int i : txn.firstReads()) {
-        KeyValue read = new KeyValue(txn.key(i), txns.result(number).last(i));
-        reads.add(new Read(number, read));
-        for (int j = 0; j < txn.size() && read.value() != 0; j++) {
-          if (txn.key(j) == read.key() && txn.writesLast(j) && txn.value(j) != read.value()) {
-            before.put(new KeyValue(read.key(), txn.value(j)), read);
-          }
+      for (Touch read : txns.touches(number)) {
+        if (read.isFirstRead() && read.isOverwritten() && read.value() != 0) {
+          addUpdate(read, txns.touches(number));
         }
       }
     }
@@ -48,6 +38,14 @@ final class VersionOrder {
     if (!circle.isEmpty()) {
       findings.add("cyclic-versions", () -> describe(circle));
       before.clear();
+    }
+  }
+
+  private void addUpdate(Touch read, Touch[] touches) {
+    for (Touch write : touches) {
+      if (write.key() == read.key() && write.isLastWrite() && write.value() != read.value()) {
+        before.put(new KeyValue(read.key(), write.value()), new KeyValue(read.key(), read.value()));
+      }
     }
   }
 
@@ -59,22 +57,30 @@ final class VersionOrder {
    */
   Dependencies infer(ConsistencyModels models, IntPredicate readers, IntBinaryOperator writers) {
     Dependencies dependencies = new Dependencies(txns.size(), models, writers);
-    for (Read read : reads) {
-      if (readers.test(read.reader)) {
-        dependencies.addRead(read.reader, read.found);
+    for (int number : txns.successful()) {
+      for (Touch read : txns.touches(number)) {
+        if (read.isFirstRead() && readers.test(number)) {
+          dependencies.addRead(number, read.key(), read.value());
+        }
       }
     }
     before.forEach(
         (later, read) -> dependencies.addOrder(later.key(), read.value(), later.value()));
+    if (dependencies.hasAntidependencies()) {
+      addFirstVersions(dependencies);
+    }
+    return dependencies;
+  }
+
+  /** Whoever found nothing comes before all who wrote. */
+  private void addFirstVersions(Dependencies dependencies) {
     for (int number : txns.successful()) {
-      Txn txn = txns.txn(number);
-      for (int i = 0; i < txn.size(); i++) {
-        if (txn.writesLast(i)) {
-          dependencies.addOrder(txn.key(i), 0, txn.value(i));
+      for (Touch write : txns.touches(number)) {
+        if (write.isLastWrite()) {
+          dependencies.addOrder(write.key(), 0, write.value());
         }
       }
     }
-    return dependencies;
   }
 
   /** Values of which each was read by the writer of the one before; empty if there are none. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The versions of keys that were seen by inspecting the nodes. */
@@ -28,12 +29,10 @@ final class Versions {
    */
   record Superseded(int key, int value, int by) {}
 
-  private record Seen(int value, Version version) {}
-
   private static final class OfKey {
     final Json name;
     final Map<Integer, Version> seen = new HashMap<>();
-    final List<Seen> inOrder = new ArrayList<>();
+    final List<Integer> inOrder = new ArrayList<>();
 
     // By identity: a restarted node has forgotten its versions, and may go back.
     final Map<Inspectable, Version> lastAt = new IdentityHashMap<>(2);
@@ -41,10 +40,15 @@ final class Versions {
     OfKey(int key) {
       name = Json.of(key);
     }
+
+    Version at(int place) {
+      return Objects.requireNonNull(seen.get(inOrder.get(place)));
+    }
   }
 
   private OfKey of(int key) {
-    return keys.computeIfAbsent(key, OfKey::new);
+    OfKey known = keys.get(key);
+    return known != null ? known : keys.computeIfAbsent(key, OfKey::new);
   }
 
   /** Inspects a node that has just answered. */
@@ -99,14 +103,13 @@ final class Versions {
     if (before == null) {
       // As a rule it is among the latest.
       int place = others.inOrder.size();
-      while (place > 0 && others.inOrder.get(place - 1).version.compareTo(version) > 0) {
+      while (place > 0 && others.at(place - 1).compareTo(version) > 0) {
         place--;
       }
       if (place > 0) {
-        Seen other = others.inOrder.get(place - 1);
-        requireApart(key, other.value, value, other.version, version);
+        requireApart(key, others.inOrder.get(place - 1), value, others.at(place - 1), version);
       }
-      others.inOrder.add(place, new Seen(value, version));
+      others.inOrder.add(place, value);
     }
     if (before != null && before.compareTo(version) != 0) {
       strange.add(
@@ -136,7 +139,7 @@ final class Versions {
 
   /** The values of a key in the order of their versions. */
   int[] order(int key) {
-    return of(key).inOrder.stream().mapToInt(Seen::value).toArray();
+    return of(key).inOrder.stream().mapToInt(Integer::intValue).toArray();
   }
 
   /** Writes that lost to others at once. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static us.bpsm.edn.Keyword.newKeyword;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
@@ -79,7 +80,8 @@ class TxnTest {
 
   @Test
   void aRequestNamesWhatToWrite() {
-    assertThat(TXN.json()).hasToString("[[\"r\",7,null],[\"w\",8,1],[\"w\",8,2],[\"r\",8,null]]");
+    assertThat(Json.of(TXN.json()))
+        .hasToString("[[\"r\",7,null],[\"w\",8,1],[\"w\",8,2],[\"r\",8,null]]");
     assertThat(TXN).hasToString("[r 7, w 8=1, w 8=2, r 8]");
   }
 
@@ -90,7 +92,9 @@ class TxnTest {
     assertThat(TXN.writesLast(2)).isTrue();
     assertThat(TXN.writesLast(3)).isFalse();
     assertThat(TXN.reads()).containsExactly(0, 3);
-    assertThat(TXN.firstReads()).containsExactly(0);
+    assertThat(Touch.of(TXN, null))
+        .extracting(Touch::isFirstRead)
+        .containsExactly(true, false, false, false);
   }
 
   @Test
