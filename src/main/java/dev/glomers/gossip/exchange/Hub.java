@@ -1,10 +1,19 @@
 package dev.glomers.gossip.exchange;
 
+import dev.glomers.gossip.peers.Batch;
+import dev.glomers.gossip.peers.Peer;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Gathers the leaves' items and sends them to all leaves, once an interval. */
 final class Hub extends Role {
   private Duration last;
+
+  /** The leaves that have answered a batch, and whether one has done so first in this interval. */
+  private final Set<Peer> answering = new HashSet<>();
+
+  private boolean guessed;
 
   Hub(String self, ExchangeConfig config, Duration now) {
     super(self, config);
@@ -13,9 +22,12 @@ final class Hub extends Role {
 
   @Override
   Duration due(Duration deadline, Duration now) {
-    Duration next = last.plus(config.interval());
-    // An item that is late by a little can wait for the interval's batch.
-    return deadline.plusNanos(4 * config.guard().toNanos()).compareTo(next) < 0 ? deadline : next;
+    return unlessLate(last.plus(config.interval()), deadline);
+  }
+
+  @Override
+  public void heard(Peer from, Batch batch, Duration now) {
+    guessed |= shortensAfterGuess() && batch.echo() > 0 && answering.add(from);
   }
 
   @Override
@@ -27,7 +39,8 @@ final class Hub extends Role {
   @Override
   void flushed(Duration now) {
     if (next(now).compareTo(Duration.ZERO) <= 0) {
-      last = now;
+      last = guessed ? now.minus(UNKNOWN_TRIP) : now;
+      guessed = false;
     }
   }
 }

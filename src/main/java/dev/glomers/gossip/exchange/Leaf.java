@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * hub, and all items of an interval share a message.
  */
 final class Leaf extends Role {
-  private static final Duration UNKNOWN = Duration.ofMillis(500);
 
   private final Peer hub;
 
@@ -26,6 +25,9 @@ final class Leaf extends Role {
 
   private @Nullable Duration last;
 
+  /** When this leaf first sent since it last heard the hub; null if it has not. */
+  private @Nullable Duration unansweredSince;
+
   /**
    * The round trip until one is measured: a guess, less with each batch, so that few of the items
    * that come before the hub sends are late, however far away it is.
@@ -36,7 +38,7 @@ final class Leaf extends Role {
     super(self, config);
     this.hub = hub;
     longestSilence = quarters(6, config.interval());
-    assumed = earlier(UNKNOWN, quarters(3, config.interval()));
+    assumed = earlier(UNKNOWN_TRIP, quarters(3, config.interval()));
   }
 
   /** In nanoseconds: Duration multiplies and divides with slow BigDecimals. */
@@ -58,8 +60,14 @@ final class Leaf extends Role {
   @Override
   public void heard(Peer from, Batch batch, Duration now) {
     if (from == hub) {
+      unansweredSince = null;
       next = hub.timing().arrival(batch.at() + batch.next());
     }
+  }
+
+  @Override
+  boolean measures(Peer peer) {
+    return peer == hub && shortensAfterGuess() && hub.timing().trip().isEmpty();
   }
 
   @Override
@@ -70,14 +78,18 @@ final class Leaf extends Role {
     }
     Optional<Duration> trip = hub.timing().trip();
     Duration lead = trip.orElse(assumed).plus(config.guard());
-    if (next == null || now.compareTo(next.plus(lead)) > 0) {
+    // A hub that owes an acknowledgement is cut off, not idle: sooner batches would not help.
+    if (next == null || (now.compareTo(next.plus(lead)) > 0 && hub.knowledge().isConfirmed())) {
       // The hub is idle and sends as soon as it has something, or it is not there.
       return soonest(deadline, now);
     }
     Duration slot = next.minus(lead);
     if (now.compareTo(slot) <= 0) {
-      // The slot is after the deadline only if the hub's clock was misread.
-      return earlier(slot, deadline);
+      return unlessLate(slot, deadline);
+    }
+    if (measures(hub) && unansweredSince != null) {
+      // The hub's next batch will name a slot that is early enough.
+      return deadline;
     }
     // The items can wait for the next slot, if the round trip that the slot rests on is measured.
     Duration following = after(slot, now);
@@ -86,17 +98,22 @@ final class Leaf extends Role {
         : soonest(deadline, now);
   }
 
-  /** At once; but a hub that does not answer must not be sent a message for each item. */
+  /** At once; but a hub that does not answer is sent messages ever more rarely. */
   private Duration soonest(Duration deadline, Duration now) {
-    return last == null
-        ? now
-        : earlier(deadline, later(now, last.plus(quarters(1, config.interval()))));
+    if (last == null) {
+      return now;
+    }
+    Duration silence = unansweredSince == null ? Duration.ZERO : last.minus(unansweredSince);
+    Duration pause =
+        later(quarters(1, config.interval()), silence.plus(silence).minus(UNKNOWN_TRIP));
+    return earlier(deadline, later(now, last.plus(pause)));
   }
 
   @Override
   void flushed(Duration now) {
     last = now;
-    assumed = next == null ? assumed : quarters(3, assumed);
+    unansweredSince = unansweredSince == null ? now : unansweredSince;
+    assumed = next == null || shortensAfterGuess() ? assumed : quarters(3, assumed);
   }
 
   /** The first slot that is not over. A leaf far from the hub skips several intervals. */

@@ -58,7 +58,7 @@ public final class Outbox {
       owingSince = owingSince == null ? now() : owingSince;
       acknowledgeBy =
           earlier(now().plus(config.ackDelay()), owingSince.plus(members.role().longestAckDelay));
-      if (urgent) {
+      if (urgent || members.role().measures(peer)) {
         offer();
       }
     }

@@ -12,6 +12,9 @@ public class Role {
   /** While batches keep coming, an acknowledgement waits at most so many delays. */
   private static final int LONGEST_ACK_DELAYS = 4;
 
+  /** What a leaf takes for the round trip to its hub until it has measured one. */
+  static final Duration UNKNOWN_TRIP = Duration.ofMillis(500);
+
   final ExchangeConfig config;
   final Duration longestAckDelay;
   private final String self;
@@ -37,6 +40,27 @@ public class Role {
   /** Whether this node brings the peer everything that it has. */
   boolean guards(Peer peer) {
     return true;
+  }
+
+  /**
+   * A leaf that guesses the round trip sends early, so its next items would be late. Where
+   * intervals are long enough, the hub makes up for that by a shorter one, which costs no extra
+   * batches.
+   */
+  final boolean shortensAfterGuess() {
+    return config.interval().toNanos() >= 3 * UNKNOWN_TRIP.toNanos();
+  }
+
+  /** Whether to send this peer the next batch even without items, to measure the round trip. */
+  boolean measures(Peer peer) {
+    return false;
+  }
+
+  /** An item that is late by a little can wait for the interval's batch. */
+  final Duration unlessLate(Duration regular, Duration deadline) {
+    return deadline.plusNanos(4 * config.guard().toNanos()).compareTo(regular) < 0
+        ? deadline
+        : regular;
   }
 
   /** When to send the new items, which should not wait beyond the deadline. */

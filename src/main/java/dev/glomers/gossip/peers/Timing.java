@@ -169,7 +169,7 @@ public final class Timing {
   /** Whether the message that came now shows that the peer missed the last one sent to it. */
   public boolean missed(Duration now, Duration margin) {
     return echo < sentAt.toMillis()
-        && trip.filter(way -> sentAt.plus(way).plus(margin).compareTo(now) < 0).isPresent();
+        && sentAt.plus(trip.orElseGet(this::timeout)).plus(margin).compareTo(now) < 0;
   }
 
   /** Whether the peer was silent for that long and a round trip, although it should have spoken. */

@@ -11,6 +11,7 @@ import dev.glomers.gossip.logs.Logs;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.Timing;
+import dev.glomers.protocol.Json;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -60,15 +61,44 @@ class LeafTest {
   }
 
   @Test
-  void noBatchIsSentAfterItsDeadline() {
+  void aBatchIsSentBeforeItsSlotOnlyIfTheHubWouldNotLetItWait() {
+    hearHub(leaf, 1010, 990, 200);
+    assertThat(due(1089, 1020)).isEqualTo(ms(1089));
+    assertThat(due(1090, 1020)).isEqualTo(ms(1170));
+  }
+
+  @Test
+  void inALongIntervalAGuessCostsOneBatch() {
+    Leaf slow = leaf(2000);
+    hearHub(slow, 1010, 0, 2000);
+    assertThat(slow.measures(hub)).isTrue();
+    slow.flushed(ms(2490));
+    assertThat(slow.due(ms(4500), ms(2500))).isEqualTo(ms(4500));
+    hearHub(slow, 3010, 2990, 1500);
+    assertThat(slow.measures(hub)).isFalse();
+    assertThat(slow.due(ms(4500), ms(3010))).isEqualTo(ms(4470));
+  }
+
+  @Test
+  void aHubThatStaysSilentIsSentEverFewerMessages() {
+    Leaf slow = leaf(2000);
+    slow.flushed(ms(1000));
+    slow.flushed(ms(2000));
+    assertThat(slow.due(ms(4010), ms(2010))).isEqualTo(ms(3500));
+  }
+
+  @Test
+  void aHubThatOwesAnAcknowledgementIsNotIdle() {
     hearHub(leaf, 1010, 990, 100);
-    assertThat(due(1050, 1020)).isEqualTo(ms(1050));
+    logs.add(Json.of(1));
+    hub.batch("n0", ms(1070), ms(0), ms(0));
+    assertThat(due(1251, 1151)).isEqualTo(ms(1170));
   }
 
   @Test
   void whatIsLateByAGuardIsSentAtOnce() {
     hearHub(leaf, 1010, 990, 100);
-    assertThat(due(1041, 1060)).isEqualTo(ms(1041));
+    assertThat(due(1041, 1060)).isEqualTo(ms(1070));
     assertThat(due(1040, 1060)).isEqualTo(ms(1060));
     assertThat(due(900, 1060)).isEqualTo(ms(1060));
   }

@@ -129,6 +129,14 @@ class TimingTest {
   }
 
   @Test
+  void oneThatNeverEchoedAnythingHasMissedAMessageAfterTheTimeout() {
+    timing.sent(ms(2000), true);
+    timing.received(sentAt(8000, 0, 0), ms(2100));
+    assertThat(timing.missed(ms(3020), ms(20))).isFalse();
+    assertThat(timing.missed(ms(3021), ms(20))).isTrue();
+  }
+
+  @Test
   void oneIsSilentThatShouldHaveSpokenAndHasNot() {
     timing.received(sentAt(7000, 1000, 0), ms(1100));
     Duration patience = ms(500).plus(timing.likelyTimeout());
