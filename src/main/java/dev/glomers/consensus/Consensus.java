@@ -69,6 +69,7 @@ public final class Consensus {
     this.storage = storage;
     this.config = config;
     Range.atLeast(Duration.ZERO, config.interval(), "glomers.consensus.interval");
+    Range.atLeast(Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
     if (config.durability().compareTo(Durability.DISK) > 0) {
       throw new IllegalArgumentException(
           "glomers.durability: not for consensus: " + config.durability());
@@ -97,7 +98,8 @@ public final class Consensus {
         };
     Agreement<R> agreement =
         new Agreement<>(machine, state, session, config.snapshotBytes(), submitted);
-    Raft raft = new Raft(cluster, bus, scheduler, agreement, new Pace(config.interval()));
+    Pace pace = new Pace(config.interval(), config.shortInterval(), cluster.size());
+    Raft raft = new Raft(cluster, bus, scheduler, agreement, pace);
     on.observe(new Figure3(raft));
     on.message(RequestVote.class, open, Raft::requestVote);
     on.message(Vote.class, open, Raft::vote);

@@ -15,6 +15,13 @@ public interface ConsensusConfig {
   @WithDefault("200ms")
   Duration interval();
 
+  /**
+   * A shorter interval for where an operation may take more than two: with more than three nodes,
+   * or a round trip above a third of the interval. For clients that give up soon.
+   */
+  @WithDefault("${glomers.consensus.interval}")
+  Duration shortInterval();
+
   /** The least total size, in bytes, of the commands that a snapshot replaces. */
   @WithDefault("16384")
   long snapshotBytes();

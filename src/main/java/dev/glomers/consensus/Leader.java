@@ -60,7 +60,7 @@ final class Leader {
 
     /** Spreads the messages to the nodes, and with them the commits, evenly over an interval. */
     final Duration turn =
-        pace.interval.multipliedBy(others.size()).dividedBy(raft.cluster.size() - 1);
+        pace.interval().multipliedBy(others.size()).dividedBy(raft.cluster.size() - 1);
 
     Duration sentAt = heardAt.minus(pace.heartbeat).plus(turn);
 
@@ -69,7 +69,7 @@ final class Leader {
     }
 
     Duration due() {
-      return sentAt.plus(hasNews() ? pace.interval : pace.heartbeat);
+      return sentAt.plus(hasNews() ? pace.interval() : pace.heartbeat);
     }
   }
 

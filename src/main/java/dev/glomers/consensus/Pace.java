@@ -12,9 +12,10 @@ final class Pace {
   /** A pause or a full disk can delay an answer, which says nothing about the next one. */
   private static final Duration LONGEST_TRIP = Duration.ofSeconds(2);
 
-  /** The leader sends news at most once an interval, and something at least once a heartbeat. */
-  final Duration interval;
+  final Duration usual;
+  private final Duration shorter;
 
+  /** The leader sends something at least so often. */
   final Duration heartbeat;
 
   private final RoundTrip roundTrip;
@@ -22,15 +23,30 @@ final class Pace {
   /** How long a round trip may take, as measured here or told by the leader. */
   Duration trip = Duration.ZERO;
 
-  Pace(Duration interval) {
-    this.interval = interval;
+  private Duration latestTrip = Duration.ZERO;
+
+  Pace(Duration interval, Duration shortInterval, int nodes) {
+    shorter = Collections.min(List.of(interval, shortInterval));
+    // Among three, a follower and the leader are a majority, which saves a round.
+    usual = nodes <= 3 ? interval : shorter;
     heartbeat = Collections.max(List.of(interval, HEARTBEAT));
     roundTrip = new RoundTrip(interval.dividedBy(10), LONGEST_TRIP);
+  }
+
+  /** The leader sends news at most so often. */
+  Duration interval() {
+    // One late answer, as of a node that starts, inflates the estimate for seconds.
+    return 10 * latestTrip.toNanos() < usual.toNanos() ? usual : intervalForTrip();
+  }
+
+  private Duration intervalForTrip() {
+    return 3 * trip.toNanos() > usual.toNanos() ? shorter : usual;
   }
 
   void measured(Duration one) {
     // An answer to a former life, whose clock was ahead, measures nothing.
     if (!one.isNegative()) {
+      latestTrip = one;
       roundTrip.measured(one);
       trip = Collections.min(List.of(roundTrip.timeout(), LONGEST_TRIP));
     }
@@ -41,8 +57,8 @@ final class Pace {
    * Earlier answers serve the leader's own clients sooner, but bring fewer requests of others.
    */
   Duration within() {
-    long ahead = trip.plus(interval.multipliedBy(2).dividedBy(3)).toNanos();
-    long each = interval.toNanos();
+    long each = intervalForTrip().toNanos();
+    long ahead = trip.toNanos() + each * 2 / 3;
     return Duration.ofNanos(each == 0 ? 0 : each - 1 - (ahead - 1) % each);
   }
 

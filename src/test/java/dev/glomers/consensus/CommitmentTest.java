@@ -64,7 +64,13 @@ class CommitmentTest {
             "n1.0",
             Long.MAX_VALUE,
             () -> {});
-    Raft begun = new Raft(cluster, new Bus(), scheduler, agreement, new Pace(Duration.ZERO));
+    Raft begun =
+        new Raft(
+            cluster,
+            new Bus(),
+            scheduler,
+            agreement,
+            new Pace(Duration.ZERO, Duration.ZERO, cluster.size()));
     from.open("n1").thenRun(begun::begin);
     return begun;
   }
