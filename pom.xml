@@ -21,8 +21,7 @@
          C2 compiler inlines little: otherwise it would cost them more than it saves. -->
     <argLine>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
 
-    <!-- These orders begin with the longest classes, so that the JVMs end together -->
-    <forkCount>2</forkCount>
+    <!-- These orders begin with the longest classes, so that all cores end together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
 
@@ -31,7 +30,7 @@
 
     <!-- Error Prone checks that we turn off: we compare identity on purpose, handle some futures'
          failures elsewhere, use short names, and write Javadoc that is only a @param -->
-    <deviations>-Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:JavaLangClash:OFF -Xep:MissingSummary:OFF -Xep:NonCanonicalType:OFF -Xep:NullablePrimitiveArray:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</deviations>
+    <deviations>-Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JavaLangClash:OFF -Xep:MissingSummary:OFF -Xep:NonCanonicalType:OFF -Xep:NullablePrimitiveArray:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</deviations>
     <errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} ${deviations} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</errorprone>
     <checked>true</checked>
   </properties>
@@ -266,9 +265,21 @@
       </plugin>
 
       <plugin>
+        <!-- Classes side by side in one JVM: two would each compile the whole simulation -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>${surefire.version}</version>
         <configuration>
+          <forkCount>2</forkCount>
           <argLine>${argLine} -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <build.version>${project.version}</build.version>

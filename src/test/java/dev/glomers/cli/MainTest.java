@@ -6,8 +6,10 @@ import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.Isolated;
 
 @ExtendWith(InProcess.class)
+@Isolated("replaces stdout")
 class MainTest {
   @Test
   @Launch("parts")

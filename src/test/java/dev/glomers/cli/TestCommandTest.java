@@ -12,11 +12,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Maelstrom's command line, as somebody pastes it. */
 @ExtendWith(InProcess.class)
+@Isolated("replaces stdout")
 class TestCommandTest {
   private static LaunchResult test(QuarkusMainLauncher launcher, String options) {
     List<String> words = new ArrayList<>(List.of("test", "-w", "echo", "--node-count", "1"));

@@ -24,8 +24,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 @Timeout(30)
+@ResourceLock("child processes")
 class FileStorageTest {
   private final Path directory;
   private final FaultyDisk disk = new FaultyDisk();

@@ -19,11 +19,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that keep to Maelstrom's protocol, and programs that break each of its rules. */
+@ResourceLock("child processes")
 class ProcessesTest {
   private static final OfficialTest ECHO =
       OfficialTest.of("echo").nodeCount(1).timeLimit(1).rate(20).build();

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.EnumSet;
-import java.util.LinkedList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
@@ -198,12 +197,12 @@ public final class DependencyGraph {
         }
       }
     }
-    LinkedList<Step> cycle = new LinkedList<>();
+    Deque<Step> cycle = new ArrayDeque<>();
     for (Step step = into[start]; step != null; step = into[step.from]) {
       cycle.addFirst(step);
       into[step.to] = null;
     }
-    return cycle;
+    return List.copyOf(cycle);
   }
 
   /**
