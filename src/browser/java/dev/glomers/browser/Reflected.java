@@ -32,7 +32,7 @@ public final class Reflected extends SimpleReflectionPolicy {
   /** A record with a function or a working object in it is no message, and would only take room. */
   private static boolean isData(IntrospectClass<?> type) {
     return isOurs(type)
-        ? type.isRecord() || type.name().endsWith(".Json")
+        ? type.isRecord() || type.name().matches(".*\\.Json(Writer.Writable)?")
         : !type.name().matches("java.(time|util.function|util.concurrent).*");
   }
 

@@ -50,6 +50,7 @@ final class Clients {
   private final Optional<Set<Integer>> planned;
 
   private final History history = new History();
+  final Outcomes outcomes = new Outcomes();
   private final BitSet issued = new BitSet();
   private final int concurrency;
   private final List<JepsenThread> threads = new ArrayList<>();
@@ -196,6 +197,7 @@ final class Clients {
     ClientConnection at = by.connection;
     Operation operation =
         history.invoke(at.process(), thread, at.node(), request, turn, clock.nowNanos());
+    outcomes.invoked(operation);
     world.trace.invoked(clock.nowNanos(), operation);
     by.client
         .invoke(request)
@@ -221,6 +223,7 @@ final class Clients {
       outcome = workload.failed(operation.request(), RpcException.from(cause));
     }
     history.complete(operation, outcome, result, cause, clock.nowNanos());
+    outcomes.completed(operation);
     world.trace.completed(clock.nowNanos(), operation);
   }
 

@@ -146,17 +146,16 @@ final class Execution {
   }
 
   private Run judge(MessageCounts traffic, Set<String> converging) {
-    Outcomes outcomes = new Outcomes(clients.history());
-    CommonChecks common = new CommonChecks(interventions.faulty(test), outcomes);
+
+    CommonChecks common = new CommonChecks(interventions.faulty(test), clients.outcomes);
     Findings ofAll = common.check(clients.history(), servers.endState(core));
-    return result(traffic, outcomes, List.of(), ofWorkload(converging), ofAll);
+    return result(traffic, List.of(), ofWorkload(converging), ofAll);
   }
 
   /** A run that ended too early to check convergence and the outcome of all operations. */
   private Run broken(List<Anomaly> violations) {
     Findings rest = unchecked("everything after that: the run ended there");
-    return result(
-        traffic(), new Outcomes(clients.history()), violations, ofWorkload(Set.of()), rest);
+    return result(traffic(), violations, ofWorkload(Set.of()), rest);
   }
 
   private Findings ofWorkload(Set<String> converging) {
@@ -172,11 +171,8 @@ final class Execution {
   }
 
   private Run result(
-      MessageCounts traffic,
-      Outcomes outcomes,
-      List<Anomaly> violations,
-      Findings ofWorkload,
-      Findings ofAll) {
+      MessageCounts traffic, List<Anomaly> violations, Findings ofWorkload, Findings ofAll) {
+
     Findings ofLines = world.remarks;
     List<String> unchecked = new ArrayList<>(ofWorkload.unchecked());
     unchecked.addAll(ofAll.unchecked());
@@ -194,6 +190,7 @@ final class Execution {
     }
     clients.history().mark(ofWorkload.clues());
 
+    Outcomes outcomes = clients.outcomes;
     return new Run(
         world.random.seed(),
         Stream.of(ofLines.anomalies(), violations, ofWorkload.anomalies(), ofAll.anomalies())

@@ -1,6 +1,5 @@
 package dev.glomers.simulation;
 
-import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
@@ -10,11 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * How the operations of a run ended. They lie scattered in memory, so they are visited only once.
- */
+/** How the operations of a run end, counted at once: later they lie scattered in memory. */
 final class Outcomes {
-  /** The operations that did not succeed, with the probes among them. */
+  /** The operations that have not succeeded, in their order, with the probes among them. */
   final List<Operation> failed = new ArrayList<>();
 
   /** The kinds of requests that succeeded for Maelstrom's clients. */
@@ -22,24 +19,25 @@ final class Outcomes {
 
   boolean anyFinalSucceeded;
 
-  private final long[] latenciesNanos;
+  private long[] latenciesNanos = new long[64];
   private int asked;
   private int ok;
 
-  Outcomes(History history) {
-    List<Operation> operations = history.operations();
-    latenciesNanos = new long[operations.size()];
-    for (int i = 0; i < latenciesNanos.length; i++) {
-      add(operations.get(i));
-    }
+  void invoked(Operation operation) {
+    asked += operation.isOfMaelstrom() ? 1 : 0;
+    failed.add(operation);
   }
 
-  private void add(Operation operation) {
-    asked += operation.isOfMaelstrom() ? 1 : 0;
-    anyFinalSucceeded |= operation.isOk() && operation.isFinal();
+  void completed(Operation operation) {
     if (!operation.isOk()) {
-      failed.add(operation);
-    } else if (operation.isOfMaelstrom()) {
+      return;
+    }
+    failed.remove(failed.lastIndexOf(operation));
+    anyFinalSucceeded |= operation.isFinal();
+    if (operation.isOfMaelstrom()) {
+      if (ok == latenciesNanos.length) {
+        latenciesNanos = Arrays.copyOf(latenciesNanos, 2 * ok);
+      }
       succeeded.add(operation.request().getClass());
       latenciesNanos[ok++] = operation.completedAtNanos() - operation.invokedAtNanos();
     }

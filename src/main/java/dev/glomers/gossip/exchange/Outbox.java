@@ -118,7 +118,7 @@ public final class Outbox {
   }
 
   private void sync(Peer peer, boolean asks, Batch batch) {
-    bus.send(peer.id(), new Sync(asks, logs.durable().ends(), batch));
+    bus.send(peer.id(), new Sync(asks, logs.durableEnds(), batch));
   }
 
   private Duration now() {

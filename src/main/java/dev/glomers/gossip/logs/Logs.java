@@ -6,6 +6,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,10 @@ public final class Logs {
   /** Whether items are ever dropped. */
   private final BooleanSupplier dropping;
 
+  /** The names of the logs, and of all arrivals, in the order in which each first came. */
   private final List<String> names = new ArrayList<>();
+
+  private final List<String> arrived = new ArrayList<>();
 
   /** How much of each life's log is stable. */
   private final VersionVector stable;
@@ -87,6 +91,9 @@ public final class Logs {
 
   private void arrive(String name, int end, @Nullable Json item) {
     int number = lives.names.number(name);
+    if (present.end(number) == 0) {
+      arrived.add(name);
+    }
     present.raise(number, end);
     arrivals.add(number, end, item);
     if (durable == present) {
@@ -153,6 +160,17 @@ public final class Logs {
   /** What others may be told. */
   public VersionVector durable() {
     return durable;
+  }
+
+  /** The same as messages have it: in the order of arrival. */
+  public Map<String, Integer> durableEnds() {
+    Map<String, Integer> ends = new LinkedHashMap<>();
+    for (String name : arrived) {
+      if (durable.length(name) > 0) {
+        ends.put(name, durable.length(name));
+      }
+    }
+    return ends;
   }
 
   public int durableCount() {

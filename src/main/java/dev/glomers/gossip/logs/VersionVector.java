@@ -21,7 +21,7 @@ public final class VersionVector {
     ends.forEach((name, end) -> raise(names.number(name), end));
   }
 
-  /** As messages have it: by the names of {@link Arrival}s. */
+  /** By the names of {@link Arrival}s. */
   public Map<String, Integer> ends() {
     Map<String, Integer> named = new LinkedHashMap<>();
     for (int i = 0; i < ends.length; i++) {

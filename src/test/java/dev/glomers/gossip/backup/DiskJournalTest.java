@@ -161,7 +161,7 @@ class DiskJournalTest {
             run("n1.0", 0, 1), run("n2.4", 0, 10), run("n1.0", 1, 2), run("n2.4", 1, 11));
     assertThat(next.logs.stable("n2.4")).isEqualTo(1);
     assertThat(next.logs.stable("n1.0")).isZero();
-    assertThat(next.logs.durable().ends()).isEqualTo(life.logs.durable().ends());
+    assertThat(next.logs.durableEnds()).isEqualTo(life.logs.durable().ends());
   }
 
   @Test

@@ -27,7 +27,7 @@ class LogsTest {
         .containsExactly(new Arrival("n1.1", 1), new Arrival("n2.1", 1), new Arrival("n1.1", 2));
     assertThat(logs.length("n1.1")).isEqualTo(2);
     assertThat(logs.length("n3.1")).isZero();
-    assertThat(logs.durable().ends()).isEqualTo(Map.of("n1.1", 2, "n2.1", 1));
+    assertThat(logs.durableEnds()).isEqualTo(Map.of("n1.1", 2, "n2.1", 1));
     assertThat(logs.names()).containsExactly("n1.1", "n2.1");
   }
 
@@ -88,11 +88,11 @@ class LogsTest {
     written.take("n2.1", A);
     written.add(A);
     written.take("n2.1", B);
-    assertThat(written.durable().ends()).isEmpty();
+    assertThat(written.durableEnds()).isEmpty();
     assertThat(written.durable(2)).isTrue();
     assertThat(written.durable(2)).isFalse();
     assertThat(written.durable(1)).isFalse();
-    assertThat(written.durable().ends()).isEqualTo(Map.of("n2.1", 1, "n1.1", 1));
+    assertThat(written.durableEnds()).isEqualTo(Map.of("n2.1", 1, "n1.1", 1));
     assertThat(written.lacking(written.version(Map.of()), 0))
         .containsExactly(new Extent("n2.1", 0, List.of(A)), new Extent("n1.1", 0, List.of(A)));
     assertThat(written.durableCount()).isEqualTo(2);

@@ -9,7 +9,6 @@ import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import dev.glomers.simulation.workload.kafka.Log.Sent;
 import java.util.ArrayDeque;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -109,25 +108,25 @@ record ClientCheck(Evidence evidence, Findings findings) {
   }
 
   /** A client's last send to each key, and the keys with one since it assigned itself the key. */
-  private record Sends(Map<Integer, Append> last, BitSet since) {}
+  private record Sends(Map<Integer, Append> last, Set<Integer> since) {}
 
   void checkSends() {
     Map<Integer, Sends> clients = new HashMap<>();
-    Queue<Operation> assigns = new ArrayDeque<>(evidence.digest().consuming);
-    assigns.removeIf(each -> !(each.request() instanceof Assign));
+    Queue<Operation> assigns = new ArrayDeque<>();
+    evidence.digest().consuming.stream()
+        .filter(each -> each.request() instanceof Assign)
+        .forEach(assigns::add);
     for (Append send : evidence.digest().appends) {
       while (!assigns.isEmpty() && assigns.element().invocation() < send.invocation()) {
         Operation assign = assigns.remove();
-        BitSet keys = new BitSet();
-        assign.request(Assign.class).keys().forEach(keys::set);
-        sends(clients, assign.process()).since.and(keys);
+        sends(clients, assign.process()).since.retainAll(assign.request(Assign.class).keys());
       }
       checkSend(send, sends(clients, send.process()));
     }
   }
 
   private static Sends sends(Map<Integer, Sends> clients, int process) {
-    return clients.computeIfAbsent(process, first -> new Sends(new HashMap<>(), new BitSet()));
+    return clients.computeIfAbsent(process, first -> new Sends(new HashMap<>(), new HashSet<>()));
   }
 
   private void checkSend(Append send, Sends sends) {
@@ -136,10 +135,10 @@ record ClientCheck(Evidence evidence, Findings findings) {
       place.ifPresent(known -> checkRefused(send, known));
     } else if (place.isPresent()) {
       Append before = sends.last.put(send.key(), send);
+      boolean isFirst = sends.since.add(send.key());
       if (before != null) {
-        checkOrder(send, place.get().offset(), before, !sends.since.get(send.key()));
+        checkOrder(send, place.get().offset(), before, isFirst);
       }
-      sends.since.set(send.key());
     }
   }
 
