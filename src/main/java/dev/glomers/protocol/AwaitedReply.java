@@ -23,9 +23,10 @@ public final class AwaitedReply {
     this.dest = dest;
     this.type = type;
 
-    JsonWriter line = new JsonWriter();
-    bodyOffset = Codec.encode(line, src, dest, type, null, 0, new Nothing());
-    head = Arrays.copyOf(line.bytes(), line.length() - "0".length() - Codec.END.length);
+    Heading heading = new Heading(src, dest, type, Nothing.class, null);
+    bodyOffset = heading.bodyOffset;
+    JsonWriter line = new JsonWriter().write(heading.text).write(Message.IN_REPLY_TO);
+    head = Arrays.copyOf(line.bytes(), line.length());
   }
 
   public String type() {

@@ -1,7 +1,10 @@
 package dev.glomers.protocol;
 
+import static dev.glomers.protocol.Heading.BODY;
+import static dev.glomers.protocol.Heading.DEST;
+import static dev.glomers.protocol.Heading.SRC;
+import static dev.glomers.protocol.Heading.TYPE;
 import static dev.glomers.protocol.Message.IN_REPLY_TO;
-import static dev.glomers.protocol.Message.TYPE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.protocol.Binding.OfRecord;
@@ -10,12 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Encodes messages as lines, and decodes them. */
 public final class Codec {
-  static final byte[] END = "}}\n".getBytes(UTF_8);
+  private static final byte[] END = "}}\n".getBytes(UTF_8);
 
   private static final byte[] MSG_ID = Shape.label("msg_id");
-  private static final byte[] SRC = Shape.label("src");
-  private static final byte[] DEST = Shape.label("dest");
-  private static final byte[] BODY = Shape.label("body");
 
   private Codec() {}
 
@@ -33,9 +33,19 @@ public final class Codec {
 
   /** The same; but a body whose type comes first is read at once, not when it is requested. */
   public static Message decode(byte[] line, int offset, int length, Bodies bodies) {
+    return decode(line, offset, length, bodies, null);
+  }
+
+  /** The same for a whole array, and quicker if the line names this sender and this receiver. */
+  public static Message decode(byte[] line, String src, String dest, Bodies bodies) {
+    return decode(line, 0, line.length, bodies, Heading.of(src, dest, line));
+  }
+
+  private static Message decode(
+      byte[] line, int offset, int length, Bodies bodies, @Nullable Heading heading) {
     Envelope envelope = new Envelope(bodies);
     try {
-      envelope.read(new JsonReader(line, offset, length));
+      envelope.read(new JsonReader(line, offset, length), heading);
     } catch (Misfit e) {
       // Read the envelope alone; a request for the body will fail with this misfit.
       return decode(line, offset, length);
@@ -46,12 +56,23 @@ public final class Codec {
   }
 
   /**
-   * Appends the line of a message, with its line end; returns where the body begins.
+   * Appends the line of a message, with its line end. The body's record names its type.
    *
    * @param msgId the number of a request; null if no reply is wanted
    * @param inReplyTo what the request had as its number; null if this is not a reply
    */
-  public static int encode(
+  public static void encode(
+      JsonWriter out,
+      String src,
+      String dest,
+      @Nullable Long msgId,
+      @Nullable Object inReplyTo,
+      Object body) {
+    encode(out, Heading.of(src, dest, body.getClass()), msgId, inReplyTo, body);
+  }
+
+  /** The same, with any type. */
+  public static void encode(
       JsonWriter out,
       String src,
       String dest,
@@ -59,17 +80,23 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    out.startObject(SRC).string(src).write(DEST).string(dest).write(BODY);
-    int start = out.length();
-    out.startObject(TYPE).string(type);
+    encode(out, new Heading(src, dest, type, body.getClass(), null), msgId, inReplyTo, body);
+  }
+
+  private static void encode(
+      JsonWriter out,
+      Heading heading,
+      @Nullable Long msgId,
+      @Nullable Object inReplyTo,
+      Object body) {
+    out.write(heading.text);
     if (msgId != null) {
       out.write(MSG_ID).number(msgId);
     }
     if (inReplyTo != null) {
       out.write(IN_REPLY_TO).value(inReplyTo);
     }
-    out.components(Shape.of(body.getClass()), body, true).write(END);
-    return start;
+    out.components(heading.shape, body, true).write(END);
   }
 
   private static final class Envelope {
@@ -94,17 +121,26 @@ public final class Codec {
       this.bodies = bodies;
     }
 
-    void read(JsonReader in) throws IOException {
+    void read(JsonReader in, @Nullable Heading heading) throws IOException {
       if (in.first() != '{') {
         problem = in.first() == JsonScanner.END ? "an empty line" : "not a JSON object";
         in.finish();
         return;
       }
-      in.startObject();
-      src = in.nextFieldIs(SRC) ? string("src", in) : null;
-      dest = in.nextFieldIs(DEST) ? string("dest", in) : null;
-      if (in.nextFieldIs(BODY)) {
-        readBody(in);
+      if (heading == null) {
+        in.startObject();
+        src = in.nextFieldIs(SRC) ? string("src", in) : null;
+        dest = in.nextFieldIs(DEST) ? string("dest", in) : null;
+        if (in.nextFieldIs(BODY)) {
+          readBody(in);
+        }
+      } else {
+        src = heading.src;
+        dest = heading.dest;
+        setType(heading.type);
+        in.continueAfter(heading.text.length);
+        readFields(in);
+        endBody(in, heading.bodyOffset);
       }
       for (String field = in.nextField(); field != null; field = in.nextField()) {
         switch (field) {
@@ -131,32 +167,37 @@ public final class Codec {
       skippedOwn = false;
       if (in.first() == '{') {
         in.startObject();
-        readUsualFields(in);
-        for (String field = in.nextField(); field != null; field = in.nextField()) {
-          readBody(field, in);
+        if (in.nextFieldIs(TYPE)) {
+          setType(string("body.type", in));
         }
+        readFields(in);
       } else {
         require(false, "body: not an object");
       }
+      endBody(in, start);
+    }
+
+    private void endBody(JsonReader in, int start) throws IOException {
       body = own == null ? null : own.toRecord(components);
       bodyLength = in.finish() - start;
       bodyOffset = start;
     }
 
-    private void readUsualFields(JsonReader in) throws IOException {
-      if (in.nextFieldIs(TYPE)) {
-        readType(in);
-      }
+    /** Reads the rest of the body: first those fields that come in their usual order. */
+    private void readFields(JsonReader in) throws IOException {
       if (in.nextFieldIs(MSG_ID)) {
         msgId = number("body.msg_id", in);
       }
       if (own != null) {
         own.readUsualFields(in, components);
       }
+      for (String field = in.nextField(); field != null; field = in.nextField()) {
+        readBody(field, in);
+      }
     }
 
-    private void readType(JsonReader in) throws IOException {
-      type = string("body.type", in);
+    private void setType(@Nullable String name) {
+      type = name;
       Class<?> record = type == null || skippedOwn ? null : bodies.of(type);
       own = record == null ? null : Binding.ofRecord(record);
       if (own != null) {
@@ -166,7 +207,7 @@ public final class Codec {
 
     private void readBody(String field, JsonReader in) throws IOException {
       switch (field) {
-        case "type" -> readType(in);
+        case "type" -> setType(string("body.type", in));
         case "msg_id" -> msgId = number("body.msg_id", in);
         case "in_reply_to" -> inReplyTo = number("body.in_reply_to", in);
         default -> {

@@ -123,6 +123,12 @@ public final class JsonReader extends JsonScanner {
     started = true;
   }
 
+  /** Goes on as if it had read so far, up to the end of a field's value. */
+  void continueAfter(int read) {
+    at = read;
+    first = END;
+  }
+
   public void startArray() throws IOException {
     take(first == '[', "not an array");
     at++;

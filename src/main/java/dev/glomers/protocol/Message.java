@@ -29,7 +29,6 @@ public record Message(
     @Nullable Object read,
     @Nullable String problem) {
 
-  static final byte[] TYPE = Shape.label("type");
   static final byte[] IN_REPLY_TO = Shape.label("in_reply_to");
 
   /** What stands for a line that was dropped. */
@@ -51,7 +50,9 @@ public record Message(
     @Nullable Object[] components = own.components();
     return parse(
         in -> {
-          in.fields(
+          startReply(in);
+          own.readUsualFields(in, components);
+          in.remainingFields(
               field -> {
                 if (!own.readField(field, in, components)) {
                   readCommon(field, in);
@@ -72,10 +73,7 @@ public record Message(
   }
 
   private static <R> R readOnly(String only, Value<R> value, JsonReader in) throws IOException {
-    in.startObject();
-    // Passes the fields with which most replies begin.
-    in.nextFieldIs(TYPE);
-    in.nextFieldIs(IN_REPLY_TO);
+    startReply(in);
     R found = null;
     for (String field = in.nextField(); field != null; field = in.nextField()) {
       try {
@@ -93,6 +91,13 @@ public record Message(
       throw new Misfit("missing").in(only);
     }
     return found;
+  }
+
+  /** Passes the fields with which most replies begin. */
+  private static void startReply(JsonReader in) throws IOException {
+    in.startObject();
+    in.nextFieldIs(Heading.TYPE);
+    in.nextFieldIs(IN_REPLY_TO);
   }
 
   private <R> R parse(Value<R> value) {

@@ -122,7 +122,7 @@ public final class Messenger implements MessageBus {
   void transmit(
       String src, String dest, @Nullable Long msgId, @Nullable Long inReplyTo, Object body) {
     line.clear();
-    Codec.encode(line, src, dest, Body.type(body.getClass()), msgId, inReplyTo, body);
+    Codec.encode(line, src, dest, msgId, inReplyTo, body);
     transport.send(dest, line.bytes(), line.length());
   }
 

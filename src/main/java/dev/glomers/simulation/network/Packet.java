@@ -26,7 +26,7 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
   }
 
   public Message message(Bodies bodies) {
-    return Codec.decode(line, 0, line.length, bodies);
+    return Codec.decode(line, src, dest, bodies);
   }
 
   /** The body, as it was sent. */

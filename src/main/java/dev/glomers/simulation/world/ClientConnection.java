@@ -36,7 +36,7 @@ public final class ClientConnection implements Connection {
   private @Nullable PendingCall<?> pending;
   private @Nullable CompletableFuture<?> last;
   private boolean gaveUp;
-  private String asked = "";
+  private @Nullable Class<?> asked;
 
   ClientConnection(
       World world, int process, String node, Supplier<Challenge> peer, Duration timeout) {
@@ -60,7 +60,7 @@ public final class ClientConnection implements Connection {
    */
   public void close() {
     String late = "which had given up after " + timeout.toMillis() + " ms";
-    world.network.close(id, gaveUp ? late : "which had its answer to " + asked + " already");
+    world.network.close(id, gaveUp ? late : "which had its answer to " + asked() + " already");
   }
 
   @Override
@@ -94,8 +94,8 @@ public final class ClientConnection implements Connection {
     ScheduledEvent expiry = world.clock.after(timeout.toNanos(), () -> expire(result));
     pending = new PendingCall<>(awaited(type), parser, result, expiry);
     line.clear();
-    asked = Body.type(body.getClass());
-    Codec.encode(line, id, node, asked, msgId, null, body);
+    asked = body.getClass();
+    Codec.encode(line, id, node, msgId, null, body);
     world.network.send(id, node, line.bytes(), line.length());
     return result;
   }
@@ -111,7 +111,7 @@ public final class ClientConnection implements Connection {
 
   /** The type of the last request. */
   public String asked() {
-    return asked;
+    return asked == null ? "" : Body.type(asked);
   }
 
   /** Whether no reply is awaited. */

@@ -1,6 +1,5 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
@@ -61,7 +60,7 @@ final class SimulatedService {
               ? request.msgId()
               : request.body(Numbered.class).msgId().orElse(Json.NULL);
       line.clear();
-      Codec.encode(line, id, dest, Body.type(body.getClass()), null, number, body);
+      Codec.encode(line, id, dest, null, number, body);
       world.network.send(id, dest, line.bytes(), line.length());
     }
   }
