@@ -141,7 +141,7 @@ public final class Gossip {
       Cluster cluster, Handlers on, Function<Replication, I> items) {
     if (config.durability() == Durability.MEMORY) {
       long life = Lives.number(scheduler.wallClock(), scheduler.random());
-      return start(cluster, on, CompletableFuture.completedStage(life), items);
+      return start(cluster, on, CompletableFuture.completedFuture(life), items);
     }
     Supplier<CompletionStage<Opened>> backup = backup(cluster);
     CompletableFuture<Opened> opened = new CompletableFuture<>();

@@ -1,7 +1,6 @@
 package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
@@ -34,7 +33,7 @@ final class CommonChecks implements Checker {
     List<Operation> failures = outcomes.failed.stream().filter(Operation::isOfMaelstrom).toList();
     checkAvailability(failures);
     checkFinals(history.operations(), endState);
-    checkEveryKindSucceeds(failures, endState);
+    checkEveryKindSucceeds(failures, history, endState);
     return findings;
   }
 
@@ -87,14 +86,21 @@ final class CommonChecks implements Checker {
             .anyMatch(later -> later.name().equals(refused.name()));
   }
 
-  private void checkEveryKindSucceeds(List<Operation> failures, EndState endState) {
+  private void checkEveryKindSucceeds(
+      List<Operation> failures, History history, EndState endState) {
     Map<String, Operation> first = new TreeMap<>();
     for (Operation each : failures) {
       if (!each.isCrash()) {
         first.putIfAbsent(each.name(), each);
       }
     }
-    outcomes.succeeded.forEach(kind -> first.remove(Body.type(kind)));
+    first
+        .values()
+        .removeIf(
+            failed ->
+                history
+                    .of(failed.request().getClass())
+                    .anyMatch(each -> each.isOk() && each.isOfMaelstrom()));
     first.forEach(
         (name, failed) -> {
           if (endState.converged() && test.nemesis().isEmpty()) {

@@ -4,18 +4,13 @@ import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** How the operations of a run end, counted at once: later they lie scattered in memory. */
 final class Outcomes {
   /** The operations that have not succeeded, in their order, with the probes among them. */
   final List<Operation> failed = new ArrayList<>();
-
-  /** The kinds of requests that succeeded for Maelstrom's clients. */
-  final Set<Class<?>> succeeded = new HashSet<>();
 
   boolean anyFinalSucceeded;
 
@@ -38,7 +33,6 @@ final class Outcomes {
       if (ok == latenciesNanos.length) {
         latenciesNanos = Arrays.copyOf(latenciesNanos, 2 * ok);
       }
-      succeeded.add(operation.request().getClass());
       latenciesNanos[ok++] = operation.completedAtNanos() - operation.invokedAtNanos();
     }
   }

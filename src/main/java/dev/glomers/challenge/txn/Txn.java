@@ -138,7 +138,7 @@ public final class Txn implements Challenge, Inspectable {
   @Override
   public @Nullable Version version(Json key) {
     Winner winner = registers == null ? null : registers.winners.get(key);
-    return winner == null ? null : new Version(winner.value(), winner.commit().timestamp());
+    return winner == null ? null : new Version(winner.value, winner.commit.timestamp());
   }
 
   /**
@@ -186,7 +186,15 @@ public final class Txn implements Challenge, Inspectable {
     }
   }
 
-  private record Winner(Commit commit, Json value) {}
+  private static final class Winner {
+    Commit commit;
+    Json value;
+
+    Winner(Commit commit, Json value) {
+      this.commit = commit;
+      this.value = value;
+    }
+  }
 
   /** A commit in its log: {@code [counter, [[key, value], ...]]}. */
   private record Logged(long counter, List<Assignment> writes) implements Tuple {}
@@ -215,9 +223,8 @@ public final class Txn implements Challenge, Inspectable {
       for (MicroOperation operation : txn) {
         Json key = operation.key();
         if (operation.reads()) {
-          Winner winner = winners.get(key);
-          Json committed = winner == null ? Json.NULL : winner.value();
-          done.add(operation.found(writes.getOrDefault(key, committed)));
+          Json own = writes.get(key);
+          done.add(operation.found(own != null ? own : committed(key)));
         } else {
           writes.put(key, operation.value());
           done.add(operation);
@@ -226,6 +233,11 @@ public final class Txn implements Challenge, Inspectable {
       // A transaction that only reads may have read a commit that is not safe yet.
       CompletionStage<Void> safe = writes.isEmpty() ? log.safe() : commit(writes);
       return safe.thenApply(all -> done);
+    }
+
+    private Json committed(Json key) {
+      Winner winner = winners.get(key);
+      return winner == null ? Json.NULL : winner.value;
     }
 
     private CompletionStage<Void> commit(Map<Json, Json> values) {
@@ -252,14 +264,17 @@ public final class Txn implements Challenge, Inspectable {
       clock = Math.max(clock, commit.counter);
       lasts.put(life, commit);
       for (Assignment write : item.writes()) {
-        Winner before = winners.get(write.key());
-        if (before == null || before.commit().isBefore(commit)) {
+        Winner winner = winners.get(write.key());
+        if (winner == null) {
           winners.put(write.key(), new Winner(commit, write.value()));
           commit.standing++;
-          if (before != null) {
-            before.commit().standing--;
-            dropIfOverwritten(before.commit());
-          }
+        } else if (winner.commit.isBefore(commit)) {
+          Commit before = winner.commit;
+          winner.commit = commit;
+          winner.value = write.value();
+          commit.standing++;
+          before.standing--;
+          dropIfOverwritten(before);
         }
       }
       dropIfOverwritten(commit);

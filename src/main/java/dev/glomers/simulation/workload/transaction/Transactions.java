@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The transactions of a run, numbered from 0 in the order of their invocations; and of each key who
@@ -17,8 +18,15 @@ public final class Transactions {
   public static final int NOBODY = -1;
 
   private final List<Operation> operations;
-  private final Facts[] facts;
   private final int[] successful;
+
+  /** By transaction what is asked often: the operations lie scattered in memory. */
+  private final Touch[][] touches;
+
+  private final Outcome[] outcomes;
+  private final int[] processes;
+  private final boolean[] finals;
+  private final boolean[] ofMaelstrom;
 
   /** By key and value. */
   private final int[][] writers;
@@ -29,24 +37,34 @@ public final class Transactions {
   /** By key. */
   private final int[][] orders;
 
-  /** What is asked often of an operation, beside its touches. */
-  private record Facts(
-      Touch[] touches, Outcome outcome, int process, boolean isFinal, boolean isOfMaelstrom) {}
-
   /**
    * @param order the values of a key in their order; those that nobody wrote do not count
    */
   public Transactions(List<Operation> operations, IntFunction<int[]> order) {
     this.operations = operations;
-    facts = new Facts[size()];
+    int size = operations.size();
+    touches = new Touch[size][];
+    outcomes = new Outcome[size];
+    processes = new int[size];
+    finals = new boolean[size];
+    ofMaelstrom = new boolean[size];
+    Txn[] requests = new Txn[size];
+    @Nullable TxnOk[] results = new TxnOk[size];
+    // In a loop without branches the processor fetches many operations at once.
+    for (int number = 0; number < size; number++) {
+      Operation each = operations.get(number);
+      requests[number] = (Txn) each.request();
+      results[number] = (TxnOk) each.result();
+      outcomes[number] = each.outcome();
+      processes[number] = each.process();
+      finals[number] = each.isFinal();
+      ofMaelstrom[number] = each.isOfMaelstrom();
+    }
     int keys = 0;
     int values = 0;
-    for (int number = 0; number < facts.length; number++) {
-      Operation each = operations.get(number);
-      Touch[] touches = Touch.of(each.request(Txn.class), (TxnOk) each.result());
-      facts[number] =
-          new Facts(touches, each.outcome(), each.process(), each.isFinal(), each.isOfMaelstrom());
-      for (Touch touch : touches) {
+    for (int number = 0; number < size; number++) {
+      touches[number] = Touch.of(requests[number], results[number]);
+      for (Touch touch : touches[number]) {
         keys = Math.max(keys, touch.key() + 1);
         values = Math.max(values, touch.writes() ? touch.value() : 0);
       }
@@ -59,7 +77,7 @@ public final class Transactions {
     for (int[] each : writers) {
       Arrays.fill(each, NOBODY);
     }
-    for (int number = 0; number < facts.length; number++) {
+    for (int number = 0; number < size; number++) {
       addWrites(number);
     }
     Arrays.setAll(orders, key -> putInOrder(key, order.apply(key)));
@@ -104,19 +122,19 @@ public final class Transactions {
   }
 
   public Touch[] touches(int number) {
-    return facts[number].touches;
+    return touches[number];
   }
 
   public int process(int number) {
-    return facts[number].process;
+    return processes[number];
   }
 
   public boolean isFinal(int number) {
-    return facts[number].isFinal;
+    return finals[number];
   }
 
   public boolean isOfMaelstrom(int number) {
-    return facts[number].isOfMaelstrom;
+    return ofMaelstrom[number];
   }
 
   /** The transactions that succeeded; only these have a result. */
@@ -125,11 +143,11 @@ public final class Transactions {
   }
 
   public boolean isOk(int number) {
-    return facts[number].outcome == Outcome.OK;
+    return outcomes[number] == Outcome.OK;
   }
 
   public boolean isRefused(int number) {
-    return facts[number].outcome == Outcome.FAIL;
+    return outcomes[number] == Outcome.FAIL;
   }
 
   public TxnOk result(int number) {

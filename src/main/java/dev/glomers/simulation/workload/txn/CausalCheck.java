@@ -5,6 +5,7 @@ import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
+import dev.glomers.simulation.workload.IntMap;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
@@ -15,9 +16,7 @@ import dev.glomers.simulation.workload.transaction.Txn;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -32,7 +31,7 @@ final class CausalCheck {
   private final Dependencies dependencies;
   private final Findings findings;
 
-  /** By transaction the number of its session. */
+  /** By transaction the number of its session: a client, until its node forgets all. */
   private final int[] sessions;
 
   private final int sessionCount;
@@ -45,24 +44,23 @@ final class CausalCheck {
   /** For values those whose writers come causally before their own, if no versions tell. */
   private final BitSet[][] older;
 
-  /** A client, until its node forgets all. */
-  private record Session(int process, int memory) {}
-
   CausalCheck(Transactions txns, Dependencies dependencies, EndState endState, Findings findings) {
     this.txns = txns;
     this.dependencies = dependencies;
     this.findings = findings;
-    Map<Session, Integer> numbers = new HashMap<>();
+    IntMap<IntMap<Integer>> numbers = new IntMap<>();
     sessions = new int[txns.size()];
     boolean anyKilled = endState.anyKilled();
-    Arrays.setAll(
-        sessions,
-        number -> {
-          int memory = anyKilled ? endState.memory(txns.operation(number)) : 0;
-          return numbers.computeIfAbsent(
-              new Session(txns.process(number), memory), first -> numbers.size());
-        });
-    sessionCount = numbers.size();
+    int count = 0;
+    for (int number = 0; number < sessions.length; number++) {
+      int memory = anyKilled ? endState.memory(txns.operation(number)) : 0;
+      IntMap<Integer> ofClient =
+          numbers.computeIfAbsent(txns.process(number), any -> new IntMap<>());
+      int next = count;
+      sessions[number] = ofClient.computeIfAbsent(memory, first -> next);
+      count = Math.max(count, sessions[number] + 1);
+    }
+    sessionCount = count;
     written = new int[txns.keys()][];
     unordered = new int[txns.keys()][];
     Arrays.setAll(written, key -> written(key, Integer.MAX_VALUE));

@@ -5,19 +5,18 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Inspectable;
 import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.IntMap;
 import dev.glomers.simulation.workload.transaction.Txn;
 import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The versions of keys that were seen by inspecting the nodes. */
 final class Versions {
-  private final Map<Integer, OfKey> keys = new HashMap<>();
+  private final IntMap<OfKey> keys = new IntMap<>();
   private final List<Superseded> superseded = new ArrayList<>();
   private final List<Anomaly> strange = new ArrayList<>();
 
@@ -31,8 +30,8 @@ final class Versions {
 
   private static final class OfKey {
     final Json name;
-    final Map<Integer, Version> seen = new HashMap<>();
-    final List<Integer> inOrder = new ArrayList<>();
+    final IntMap<Version> seen = new IntMap<>();
+    final List<Version> inOrder = new ArrayList<>();
 
     // By identity: a restarted node has forgotten its versions, and may go back.
     final Map<Inspectable, Version> lastAt = new IdentityHashMap<>(2);
@@ -40,15 +39,10 @@ final class Versions {
     OfKey(int key) {
       name = Json.of(key);
     }
-
-    Version at(int place) {
-      return Objects.requireNonNull(seen.get(inOrder.get(place)));
-    }
   }
 
   private OfKey of(int key) {
-    OfKey known = keys.get(key);
-    return known != null ? known : keys.computeIfAbsent(key, OfKey::new);
+    return keys.computeIfAbsent(key, OfKey::new);
   }
 
   /** Inspects a node that has just answered. */
@@ -80,7 +74,7 @@ final class Versions {
   }
 
   private boolean isKnown(int key, int value) {
-    return value == 0 || of(key).seen.containsKey(value);
+    return value == 0 || of(key).seen.get(value) != null;
   }
 
   /** Inspects all versions that a node has, if it shows them. */
@@ -99,17 +93,18 @@ final class Versions {
   void see(Inspectable node, String id, int key, Version version) {
     int value = value(version);
     OfKey others = of(key);
-    Version before = others.seen.putIfAbsent(value, version);
+    Version before = others.seen.get(value);
     if (before == null) {
+      others.seen.put(value, version);
       // As a rule it is among the latest.
       int place = others.inOrder.size();
-      while (place > 0 && others.at(place - 1).compareTo(version) > 0) {
+      while (place > 0 && others.inOrder.get(place - 1).compareTo(version) > 0) {
         place--;
       }
       if (place > 0) {
-        requireApart(key, others.inOrder.get(place - 1), value, others.at(place - 1), version);
+        requireApart(key, others.inOrder.get(place - 1), version);
       }
-      others.inOrder.add(place, value);
+      others.inOrder.add(place, version);
     }
     if (before != null && before.compareTo(version) != 0) {
       strange.add(
@@ -127,19 +122,19 @@ final class Versions {
     }
   }
 
-  private void requireApart(int key, int one, int other, Version first, Version second) {
+  private void requireApart(int key, Version first, Version second) {
     if (first.compareTo(second) == 0) {
       strange.add(
           new Anomaly(
               "reused-version",
               "key %d = %d and key %d = %d both have the timestamp %s"
-                  .formatted(key, one, key, other, first.timestamp())));
+                  .formatted(key, value(first), key, value(second), first.timestamp())));
     }
   }
 
   /** The values of a key in the order of their versions. */
   int[] order(int key) {
-    return of(key).inOrder.stream().mapToInt(Integer::intValue).toArray();
+    return of(key).inOrder.stream().mapToInt(Versions::value).toArray();
   }
 
   /** Writes that lost to others at once. */
