@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Official tests without their partitions, in which refused operations would lower the cost. */
 class PartsCostTest {
   @ParameterizedTest
-  @CsvSource({"g-set, 0.05", "lin-kv, 0.4", "txn-list-append, 0.3"})
+  @CsvSource({"g-set, 0.04", "lin-kv, 0.4", "txn-list-append, 0.3"})
   void anOperationCostsAtMost(String name, double messages) {
     Part part = Parts.find().matching(name).get(0);
     OfficialTest test = part.tests().get(0).but().nemesis(List.of()).build();
