@@ -25,6 +25,8 @@ public final class Lives {
   /** The lives of nodes that are not in {@link #latest} yet: a leaf asks for few of a thousand. */
   private final BitSet unsorted = new BitSet();
 
+  private final BitSet heardOf = new BitSet();
+  private int count;
   private String own;
 
   public Lives(String own) {
@@ -92,11 +94,22 @@ public final class Lives {
   }
 
   public void born(String life) {
+    int number = names.number(life);
+    if (heardOf.get(number)) {
+      return;
+    }
+    heardOf.set(number);
+    count++;
     if (latest.containsKey(node(life))) {
       sort(life);
     } else {
-      unsorted.set(names.number(life));
+      unsorted.set(number);
     }
+  }
+
+  /** How many lives it has heard of; while this stays, so do the latest. */
+  public int count() {
+    return count;
   }
 
   private void sort() {
