@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that keep to Maelstrom's protocol, and programs that break each of its rules. */
 @ResourceLock("child processes")
+@Order(1) // It mostly waits, so others should run meanwhile
 class ProcessesTest {
   private static final OfficialTest ECHO =
       OfficialTest.of("echo").nodeCount(1).timeLimit(1).rate(20).build();
