@@ -23,7 +23,6 @@ final class MergedLogs {
   private final int nodes;
   private final Map<String, NodeLog> nodeLogs = new HashMap<>();
   private final Map<String, KeyLog> keyLogs = new HashMap<>();
-  private final Map<String, Long> committed = new HashMap<>();
 
   /** The entries that are shown, in the order in which that began. */
   private final List<Item> shown = new ArrayList<>();
@@ -47,8 +46,8 @@ final class MergedLogs {
     int stable;
   }
 
-  /** Item number {@code end} of a node's log. */
-  private record Placed(Item item, NodeLog log, int end) {}
+  /** Item number {@code end} of a node's log, with the log of its key. */
+  private record Placed(Item item, NodeLog log, int end, KeyLog ofKey) {}
 
   /** One key's entries by offset: those that are shown, then those that wait. */
   private static final class KeyLog {
@@ -61,6 +60,9 @@ final class MergedLogs {
 
     /** The offset of the last entry that is shown; -1 if there is none. */
     long last = -1;
+
+    /** The committed offset; -1 if there is none. */
+    long committed = -1;
 
     void use(long offset) {
       clock = Math.max(clock, offset + 1);
@@ -104,12 +106,12 @@ final class MergedLogs {
 
   /** Appends an item to a node's log, as number {@code end}. */
   void add(String life, int end, Item item) {
-    NodeLog log = nodeLogs.computeIfAbsent(life, any -> new NodeLog());
-    Placed place = new Placed(item, log, end);
+    NodeLog log = ofNode(life);
+    KeyLog ofKey = log(item.key());
+    Placed place = new Placed(item, log, end, ofKey);
     log.unstable.add(place);
     unstable++;
     if (item.msg().isPresent()) {
-      KeyLog ofKey = log(item.key());
       ofKey.use(item.offset());
       ofKey.waiting.add(place);
     }
@@ -140,8 +142,9 @@ final class MergedLogs {
     List<Item> raised = new ArrayList<>();
     offsets.forEach(
         (key, offset) -> {
-          long end = Math.min(offset, present(key).last);
-          if (end > committed.getOrDefault(key, -1L)) {
+          KeyLog log = present(key);
+          long end = Math.min(offset, log.last);
+          if (end > log.committed) {
             raised.add(new Item(key, end, Optional.empty()));
           }
         });
@@ -151,24 +154,27 @@ final class MergedLogs {
   /** Shows a commit to clients. A higher offset stays. */
   void commit(Item item) {
     if (item.msg().isEmpty()) {
-      committed.merge(item.key(), item.offset(), Math::max);
+      KeyLog log = log(item.key());
+      log.committed = Math.max(log.committed, item.offset());
     }
   }
 
   /** Every node has the first {@code end} items of this log, so its entries may be shown. */
   void stable(String life, int end) {
-    NodeLog log = nodeLogs.computeIfAbsent(life, any -> new NodeLog());
+    NodeLog log = ofNode(life);
     log.stable = Math.max(log.stable, end);
-    for (Item item = nextStable(log.unstable); item != null; item = nextStable(log.unstable)) {
+    while (isStable(log.unstable.peek())) {
+      Placed next = log.unstable.remove();
       unstable--;
-      commit(item);
-      show(log(item.key()));
+      commit(next.item);
+      show(next.ofKey);
     }
   }
 
   /** Shows a key's next entries, up to one that some node may lack. */
   private void show(KeyLog log) {
-    for (Item item = nextStable(log.waiting); item != null; item = nextStable(log.waiting)) {
+    while (isStable(log.waiting.peek())) {
+      Item item = log.waiting.remove().item;
       if (item.offset() <= log.last) {
         throw new IllegalStateException(item + " is below what is shown");
       }
@@ -178,9 +184,8 @@ final class MergedLogs {
     }
   }
 
-  private static @Nullable Item nextStable(Queue<Placed> queue) {
-    Placed next = queue.peek();
-    return next != null && next.end() <= next.log().stable ? queue.remove().item() : null;
+  private static boolean isStable(@Nullable Placed placed) {
+    return placed != null && placed.end <= placed.log.stable;
   }
 
   /** Each key's first entries at an offset or above; leaves out keys that have none. */
@@ -205,8 +210,18 @@ final class MergedLogs {
   /** The committed offsets of these keys; leaves out keys that have none. */
   Map<String, Long> committed(List<String> keys) {
     Map<String, Long> known = new LinkedHashMap<>();
-    keys.forEach(key -> known.computeIfAbsent(key, committed::get));
+    for (String key : keys) {
+      long offset = present(key).committed;
+      if (offset >= 0) {
+        known.put(key, offset);
+      }
+    }
     return known;
+  }
+
+  private NodeLog ofNode(String life) {
+    NodeLog known = nodeLogs.get(life);
+    return known != null ? known : nodeLogs.computeIfAbsent(life, any -> new NodeLog());
   }
 
   private KeyLog present(String key) {

@@ -16,7 +16,7 @@ public final class IntMap<V> {
   private @Nullable Object[] small = {};
 
   /** A broken node may name any number. */
-  private @Nullable Map<Integer, V> others;
+  private @Nullable Map<Integer, @Nullable V> others;
 
   @SuppressWarnings("unchecked") // Only values are put there
   public @Nullable V get(int number) {
@@ -26,7 +26,8 @@ public final class IntMap<V> {
     return others == null ? null : others.get(number);
   }
 
-  public void put(int number, V value) {
+  /** Null removes the value. */
+  public void put(int number, @Nullable V value) {
     if (number < 0 || number >= SMALL) {
       others = others == null ? new HashMap<>() : others;
       others.put(number, value);

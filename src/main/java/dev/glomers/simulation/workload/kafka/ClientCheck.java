@@ -2,6 +2,7 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
+import dev.glomers.simulation.workload.IntMap;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.kafka.Digest.Append;
@@ -9,6 +10,7 @@ import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import dev.glomers.simulation.workload.kafka.Log.Sent;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,14 +26,14 @@ import org.jspecify.annotations.Nullable;
  */
 record ClientCheck(Evidence evidence, Findings findings) {
   void checkPolls() {
-    Set<Integer> succeeded = new HashSet<>();
-    Map<Integer, Map<Integer, Long>> ends = new HashMap<>();
+    BitSet succeeded = new BitSet();
+    IntMap<Map<Integer, Long>> ends = new IntMap<>();
     for (Operation operation : evidence.digest().consuming) {
       Map<Integer, Long> last = ends.computeIfAbsent(operation.process(), each -> new HashMap<>());
       if (operation.request() instanceof Assign assign) {
         last.keySet().retainAll(assign.keys());
       } else if (operation.result() instanceof Polled poll && !poll.logs().isEmpty()) {
-        succeeded.add(poll.number());
+        succeeded.set(poll.number());
         poll.logs().forEach(log -> checkTime(log, operation));
         for (Polled.Entries log : poll.logs()) {
           Long end = last.put(log.key(), log.places().get(log.places().size() - 1).offset());
@@ -40,7 +42,7 @@ record ClientCheck(Evidence evidence, Findings findings) {
       }
     }
     for (Polled poll : evidence.polls()) {
-      if (!succeeded.contains(poll.number())) {
+      if (!succeeded.get(poll.number())) {
         poll.logs().forEach(log -> checkPoll(poll, log, null, null));
       }
     }
@@ -111,7 +113,7 @@ record ClientCheck(Evidence evidence, Findings findings) {
   private record Sends(Map<Integer, Append> last, Set<Integer> since) {}
 
   void checkSends() {
-    Map<Integer, Sends> clients = new HashMap<>();
+    IntMap<Sends> clients = new IntMap<>();
     Queue<Operation> assigns = new ArrayDeque<>();
     evidence.digest().consuming.stream()
         .filter(each -> each.request() instanceof Assign)
@@ -125,7 +127,7 @@ record ClientCheck(Evidence evidence, Findings findings) {
     }
   }
 
-  private static Sends sends(Map<Integer, Sends> clients, int process) {
+  private static Sends sends(IntMap<Sends> clients, int process) {
     return clients.computeIfAbsent(process, first -> new Sends(new HashMap<>(), new HashSet<>()));
   }
 

@@ -1,6 +1,7 @@
 package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.IntMap;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
@@ -9,9 +10,7 @@ import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
 import dev.glomers.simulation.workload.kafka.Log.Place;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +30,7 @@ final class Digest {
   final List<Operation> finals = new ArrayList<>();
 
   /** By process, where its last one is among the consuming, if that is an empty poll. */
-  private final Map<Integer, Integer> emptyPolls = new HashMap<>();
+  private final IntMap<Integer> emptyPolls = new IntMap<>();
 
   /** A send, and the place that it was told; null if it did not succeed. */
   record Append(
@@ -60,7 +59,7 @@ final class Digest {
     } else if (operation.result() instanceof Polled polled) {
       addPoll(operation, polled);
     } else if (operation.isOk() && operation.request() instanceof Assign) {
-      emptyPolls.remove(operation.process());
+      emptyPolls.put(operation.process(), null);
       consuming.add(operation);
     } else if (operation.isOk() && operation.request() instanceof ListCommitted) {
       lists.add(operation);
@@ -77,12 +76,13 @@ final class Digest {
   }
 
   private void addPoll(Operation by, Polled polled) {
+    Integer empty = emptyPolls.get(by.process());
     if (!polled.logs().isEmpty()) {
       polled.logs().forEach(log -> addReach(by, log.key(), log.last()));
-      emptyPolls.remove(by.process());
+      emptyPolls.put(by.process(), null);
       consuming.add(by);
-    } else if (emptyPolls.containsKey(by.process())) {
-      consuming.set(emptyPolls.get(by.process()), by);
+    } else if (empty != null) {
+      consuming.set(empty, by);
     } else {
       emptyPolls.put(by.process(), consuming.size());
       consuming.add(by);

@@ -1,5 +1,6 @@
 package dev.glomers.simulation.workload.kafka;
 
+import dev.glomers.simulation.workload.IntMap;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.Digest.Reach;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * How far polls are behind. The lag at the begin of a poll is the time since its client's last
@@ -15,7 +17,7 @@ import java.util.Map;
  */
 final class RealtimeLag {
   /** By key, what first showed that its log had grown, in the order of times and offsets. */
-  private final Map<Integer, List<Reach>> grown = new HashMap<>();
+  private final IntMap<List<Reach>> grown = new IntMap<>();
 
   /** The worst lag of all polls, in nanoseconds. */
   static long worstNanos(Digest digest) {
@@ -36,7 +38,7 @@ final class RealtimeLag {
   private long measure(List<Operation> answered) {
     long worstNanos = 0;
     // By process and key, since when there is something that the client has not seen
-    Map<Integer, Map<Integer, Long>> ofProcesses = new HashMap<>();
+    IntMap<Map<Integer, Long>> ofProcesses = new IntMap<>();
     for (Operation operation : answered) {
       Map<Integer, Long> unseen =
           ofProcesses.computeIfAbsent(operation.process(), process -> new HashMap<>());
@@ -57,7 +59,7 @@ final class RealtimeLag {
 
   /** Since when there is a message from that offset on; the end of time if there is none. */
   private long sinceNanos(int key, long offset) {
-    List<Reach> reaches = grown.getOrDefault(key, List.of());
+    List<Reach> reaches = Objects.requireNonNullElse(grown.get(key), List.of());
     int first = Log.countUpTo(reaches, Reach::offset, offset - 1);
     return first == reaches.size() ? Long.MAX_VALUE : reaches.get(first).knownAtNanos();
   }
