@@ -10,8 +10,7 @@
  * looks for its configuration in {@code config/} alone. Its classes come from an archive (AppCDS)
  * that the build records in a training run. The archive fits that JDK and that path only (on 17, a
  * path without spaces); without it a node starts slower. The launcher {@code exec}s java with the
- * C1 compiler alone and the serial collector. So 25 nodes start at once in 3 s on two cores. {@code
- * ./mvnw -Pbenchmark verify -Dbaseline=<launcher>} measures start, memory and speed beside another
- * echo node.
+ * C1 compiler alone and the serial collector. {@code ./mvnw -Pbenchmark verify
+ * -Dbaseline=<launcher>} measures start, memory and speed beside another echo node.
  */
 package dev.glomers.node;
