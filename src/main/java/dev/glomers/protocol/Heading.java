@@ -77,6 +77,7 @@ final class Heading {
   }
 
   private static int slot(String src, String dest) {
-    return (src.hashCode() * 0x9e3779b9 + dest.hashCode()) * 0x85ebca6b >>> (Integer.SIZE - BITS);
+    int hash = (src.hashCode() * 0x9e3779b9 + dest.hashCode()) * 0x85ebca6b;
+    return hash >>> (Integer.SIZE - BITS);
   }
 }
