@@ -71,8 +71,8 @@ public final class Codec {
     encode(out, Heading.of(src, dest, body.getClass()), msgId, inReplyTo, body);
   }
 
-  /** The same, with any type. */
-  public static void encode(
+  /** The same, with any type, and slower; returns where the body begins. */
+  public static int encode(
       JsonWriter out,
       String src,
       String dest,
@@ -80,7 +80,10 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    encode(out, new Heading(src, dest, type, body.getClass(), null), msgId, inReplyTo, body);
+    Heading heading = new Heading(src, dest, type, body.getClass(), null);
+    int start = out.length() + heading.bodyOffset;
+    encode(out, heading, msgId, inReplyTo, body);
+    return start;
   }
 
   private static void encode(

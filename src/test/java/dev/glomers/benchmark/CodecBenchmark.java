@@ -61,7 +61,7 @@ public class CodecBenchmark {
   public JsonWriter answerEcho() {
     Echo request = Codec.decode(echo, 0, echo.length).body(Echo.class);
     line.clear();
-    Codec.encode(line, "n0", "c1", "echo_ok", null, 7L, request);
+    Codec.encode(line, "n0", "c1", null, 7L, request);
     return line;
   }
 
@@ -73,7 +73,7 @@ public class CodecBenchmark {
   @Benchmark
   public JsonWriter encodeBatch() {
     line.clear();
-    Codec.encode(line, "n1", "n0", "batch", null, null, entries);
+    Codec.encode(line, "n1", "n0", null, null, entries);
     return line;
   }
 
