@@ -7,30 +7,21 @@ import java.util.Arrays;
  * begins so is read only from the body's own fields on, and these once, when the body is requested.
  */
 public final class AwaitedReply {
-  private final String src;
-  private final String dest;
-  private final String type;
+  private final Heading heading;
 
   /** Up to the number of the request. */
   private final byte[] head;
 
-  private final int bodyOffset;
-
   private record Nothing() {}
 
   public AwaitedReply(String src, String dest, String type) {
-    this.src = src;
-    this.dest = dest;
-    this.type = type;
-
-    Heading heading = new Heading(src, dest, type, Nothing.class, null);
-    bodyOffset = heading.bodyOffset;
+    heading = new Heading(src, dest, type, Nothing.class, null);
     JsonWriter line = new JsonWriter().write(heading.text).write(Message.IN_REPLY_TO);
     head = Arrays.copyOf(line.bytes(), line.length());
   }
 
   public String type() {
-    return type;
+    return heading.type;
   }
 
   /**
@@ -45,7 +36,17 @@ public final class AwaitedReply {
       return Codec.decode(line, 0, line.length);
     }
     // The envelope's brace comes after the body.
-    int bodyLength = line.length - 1 - bodyOffset;
-    return new Message(src, dest, type, null, inReplyTo, line, bodyOffset, bodyLength, null, null);
+    int bodyLength = line.length - 1 - heading.bodyOffset;
+    return new Message(
+        heading.src,
+        heading.dest,
+        heading.type,
+        null,
+        inReplyTo,
+        line,
+        heading.bodyOffset,
+        bodyLength,
+        null,
+        null);
   }
 }

@@ -88,7 +88,7 @@ public final class Kafka implements Challenge {
   /** How often a commit looks whether what it waits for is shown. */
   static final Duration PAUSE = Duration.ofMillis(20);
 
-  private static final CompletionStage<Void> DONE = CompletableFuture.completedFuture(null);
+  private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
   private final KafkaConfig config;
   private final Gossip gossip;
