@@ -56,6 +56,11 @@ public final class UniqueIds implements Challenge, Observed {
   record GenerateOk(String id) {}
 
   @Override
+  public boolean mayReplyLate() {
+    return true;
+  }
+
+  @Override
   public void start(Cluster cluster, Handlers on) {
     String life = HEX.toHexDigits(scheduler.random().nextLong());
     String node = HEX.toHexDigits((short) cluster.index());

@@ -10,4 +10,13 @@ package dev.glomers.runtime;
 public interface Challenge {
   /** Registers the handlers; called once, before any message but {@code init} is delivered. */
   void start(Cluster cluster, Handlers on);
+
+  /**
+   * Whether the node may reply to a client that has probably timed out. By default it withholds
+   * such a reply: in most workloads Maelstrom closes the client, and stops reading from a node that
+   * writes to it. Clients stay open in the workloads for unique ids, transactions and lin-kv.
+   */
+  default boolean mayReplyLate() {
+    return false;
+  }
 }

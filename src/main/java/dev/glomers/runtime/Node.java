@@ -75,6 +75,11 @@ public final class Node {
     return shown;
   }
 
+  /** Whether the node has accepted an {@code init} message. */
+  public boolean isInitialised() {
+    return cluster != null;
+  }
+
   /** The number of requests that a handler has yet to answer. */
   public int unanswered() {
     return unanswered;
@@ -246,12 +251,20 @@ public final class Node {
     String client = message.src();
     // Before init, it answers under the name that the message is addressed to.
     String self = messenger.self == null ? message.dest() : messenger.self;
-    if (client != null
-        && message.msgId() != null
-        && message.inReplyTo() == null
-        && self != null
-        && (!isClient(client) || WaitingClients.wait(request.since(), now()))) {
+    if (client == null || message.msgId() == null || message.inReplyTo() != null || self == null) {
+      return;
+    }
+    if (!isClient(client)
+        || WaitingClients.wait(request.since(), now())
+        || challenge.mayReplyLate()) {
       messenger.transmit(self, client, null, message.msgId(), body);
+    } else {
+      long waitedMillis = now().minus(request.since()).toMillis();
+      log.accept(
+          "withheld a reply, because the client may have timed out after waiting up to "
+              + waitedMillis
+              + " ms: "
+              + brief(message));
     }
   }
 

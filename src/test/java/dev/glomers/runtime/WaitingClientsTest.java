@@ -86,6 +86,33 @@ class WaitingClientsTest {
   }
 
   @Test
+  void aWithheldReplyIsLogged() {
+    start();
+    pass(10_000);
+    ask(scheduler.now().minusSeconds(6));
+    assertThat(node.logged()).singleElement().asString().contains("withheld a reply", "6000 ms");
+  }
+
+  @Test
+  void aChallengeWhoseClientsStayOpenRepliesLate() {
+    node.started(
+        new Challenge() {
+          @Override
+          public void start(Cluster cluster, Handlers on) {
+            on.request(Ask.class, ask -> new AskOk());
+          }
+
+          @Override
+          public boolean mayReplyLate() {
+            return true;
+          }
+        });
+    pass(10_000);
+    ask(scheduler.now().minusSeconds(6));
+    assertThat(isAnswered()).isTrue();
+  }
+
+  @Test
   void aPeerIsAnsweredAtAnyTime() {
     start();
     node.receive("n2", "'type':'ask_slowly','msg_id':1");

@@ -111,6 +111,11 @@ public final class Txn implements Challenge, Inspectable {
   record TxnOk(List<MicroOperation> txn) {}
 
   @Override
+  public boolean mayReplyLate() {
+    return true;
+  }
+
+  @Override
   public void start(Cluster cluster, Handlers on) {
     CompletableFuture<Registers> ready = new CompletableFuture<>();
     gossip
