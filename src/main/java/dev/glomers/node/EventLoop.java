@@ -1,6 +1,7 @@
 package dev.glomers.node;
 
 import dev.glomers.node.LineReader.ReadLines;
+import dev.glomers.protocol.Message;
 import dev.glomers.runtime.Node;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
@@ -15,19 +16,28 @@ final class EventLoop {
   private final LineQueue inbox;
   private final LineWriter writer;
   private final Consumer<String> log;
+  private final Consumer<String> onNewTest;
   private final Backlog backlog;
 
+  /** No client has waited since before this time, however long its request lay in the pipe. */
+  private long clientsWaitFromNanos = Long.MIN_VALUE;
+
+  /**
+   * @param onNewTest is given the node's name when Maelstrom begins a test, before the node starts
+   */
   EventLoop(
       Node node,
       RealScheduler scheduler,
       LineQueue inbox,
       LineWriter writer,
-      Consumer<String> log) {
+      Consumer<String> log,
+      Consumer<String> onNewTest) {
     this.node = node;
     this.scheduler = scheduler;
     this.inbox = inbox;
     this.writer = writer;
     this.log = log;
+    this.onNewTest = onNewTest;
     backlog = new Backlog(scheduler.now().toNanos());
   }
 
@@ -90,8 +100,27 @@ final class EventLoop {
 
   private void receive(ReadLines arrival) {
     backlog.running(scheduler.now().toNanos());
-    Duration came = Duration.ofNanos(backlog.since(scheduler.nanos(arrival.sinceNanos())));
-    arrival.messages().forEach(message -> node.receive(message, came));
+    long cameNanos = backlog.since(scheduler.nanos(arrival.sinceNanos()));
+    for (Message message : arrival.messages()) {
+      Duration came = Duration.ofNanos(Math.max(cameNanos, clientsWaitFromNanos));
+      if (!node.isInitialised() && "init".equals(message.type())) {
+        initialise(message, came);
+      } else {
+        node.receive(message, came);
+      }
+    }
+  }
+
+  private void initialise(Message init, Duration came) {
+    NodeStart start = NodeStart.of(init).orElse(null);
+    if (start != null && start.reason() == NodeStart.Reason.NEW_TEST) {
+      onNewTest.accept(start.nodeId());
+    }
+    node.receive(init, came);
+    // Clients begin only after init_ok, except when the node is restarted during a test.
+    if (start == null || start.reason() != NodeStart.Reason.RESTART) {
+      clientsWaitFromNanos = scheduler.now().toNanos();
+    }
   }
 
   private @Nullable Runnable task() {

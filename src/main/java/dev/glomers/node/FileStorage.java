@@ -7,9 +7,9 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,16 +68,13 @@ final class FileStorage implements Storage {
 
   private void run(String node, Consumer<Json> record, CompletableFuture<Void> opened) {
     try {
-      TemporaryDirectories temporary =
-          new TemporaryDirectories(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath());
-      long parent = ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L);
+      TemporaryDirectories temporary = TemporaryDirectories.ofSystem();
       Path path =
           directory.isPresent()
-              ? Path.of(directory.get()).toAbsolutePath()
-              : temporary.open(parent);
-      // Every id gives a valid file name, and different ids give different names.
-      String name = URLEncoder.encode(node, StandardCharsets.UTF_8);
-      Path locked = path.resolve(name + ".lock");
+              ? create(Path.of(directory.get()).toAbsolutePath())
+              : temporary.open(TemporaryDirectories.parentProcess());
+      NodeFiles files = new NodeFiles(path, node);
+      Path locked = files.lock();
       try (FileChannel lock = disk.open(locked, CREATE, WRITE)) {
         for (int attempt = 1; !disk.lock(lock); attempt++) {
           // A process that is killed during a sync keeps its locks until the sync ends.
@@ -86,8 +83,7 @@ final class FileStorage implements Storage {
           }
           disk.pause();
         }
-        JournalFile journal =
-            new JournalFile(disk, path.resolve(name + ".journal"), challenge, record);
+        JournalFile journal = new JournalFile(disk, files.journal(), challenge, record);
         loop.accept(() -> opened.complete(null));
         if (directory.isEmpty()) {
           temporary.clean();
@@ -107,6 +103,22 @@ final class FileStorage implements Storage {
             throw failure;
           });
     }
+  }
+
+  /** Creates a directory and its missing ancestors, durably. */
+  private Path create(Path path) throws IOException {
+    Path parent = path.getParent();
+    if (parent != null && !Files.isDirectory(path)) {
+      create(parent);
+      try {
+        // Unlike createDirectory, this succeeds if another node has just created the directory.
+        Files.createDirectories(path);
+      } catch (FileAlreadyExistsException e) {
+        throw new StorageException("glomers.data-dir: " + path + " is not a directory");
+      }
+      disk.syncDirectory(parent);
+    }
+    return path;
   }
 
   /** Waits for work and takes all that may share one write. */

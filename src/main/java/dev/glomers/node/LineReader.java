@@ -49,7 +49,8 @@ final class LineReader {
       int fresh = length;
       int count = in.read(block, length, block.length - length);
       if (count < 0) {
-        ReadLines last = length == 0 || skipping ? null : decode(block, length, bodies);
+        ReadLines last =
+            length == 0 || skipping ? null : decode(Arrays.copyOf(block, length), bodies);
         length = 0;
         return last;
       }
@@ -84,10 +85,11 @@ final class LineReader {
     block = block.length == BLOCK ? block : new byte[Math.max(BLOCK, length - end)];
     System.arraycopy(whole, end, block, 0, length - end);
     length -= end;
-    return start == end ? null : decode(lines, lines.length, bodies);
+    return start == end ? null : decode(lines, bodies);
   }
 
-  private static ReadLines decode(byte[] lines, int end, Bodies bodies) {
+  private static ReadLines decode(byte[] lines, Bodies bodies) {
+    int end = lines.length;
     long readNanos = System.nanoTime();
     List<Message> messages = new ArrayList<>();
     for (int from = 0, to; from < end; from = to + 1) {

@@ -22,8 +22,8 @@ public interface NodeConfig {
   Duration drainTimeout();
 
   /**
-   * The directory for journals. If there is none, the nodes of one test share a temporary
-   * directory, which is deleted some time after the test.
+   * The directory for journals, which is created if needed and never emptied. Without it, the nodes
+   * share a temporary directory, in which every test of Maelstrom starts without journals.
    */
   Optional<String> dataDir();
 }

@@ -80,7 +80,18 @@ public final class StdioNode {
     }
     // Maelstrom keeps each node's stderr in a file.
     Node node = new Node(named.get(), messenger, System.err::println);
-    new EventLoop(node, scheduler, stdin(), writer, System.err::println).run(config.drainTimeout());
+    new EventLoop(node, scheduler, stdin(), writer, System.err::println, this::beginTest)
+        .run(config.drainTimeout());
+  }
+
+  /**
+   * Deletes the journal of an earlier test. This happens before the node answers init, because
+   * Maelstrom may kill it at once after that. A directory that the user chose is left alone.
+   */
+  private void beginTest(String nodeId) {
+    if (config.dataDir().isEmpty()) {
+      TemporaryDirectories.ofSystem().deleteJournal(TemporaryDirectories.parentProcess(), nodeId);
+    }
   }
 
   static LineQueue stdin() {

@@ -16,10 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The default directories for journals: one for each test, readable by its owner alone. All nodes
- * of a test are children of one Maelstrom process (the launcher execs java), so the directory is
- * named after the parent's process id and start: new for each test, the same after a kill. A later
- * node deletes the directories whose parent has ended.
+ * The default directories for journals: one for each Maelstrom process, readable by its owner
+ * alone. All nodes are children of that process (the launcher execs java), so the directory is
+ * named after the parent's process id and start time, and a restarted node finds it again. When the
+ * same process begins another test, each node deletes its journal ({@link NodeStart}). A later node
+ * deletes the directories whose parent has ended.
  */
 final class TemporaryDirectories {
   private static final String OWNER_ONLY = "rwx------";
@@ -31,13 +32,25 @@ final class TemporaryDirectories {
     this.temporary = temporary;
   }
 
+  static TemporaryDirectories ofSystem() {
+    return new TemporaryDirectories(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath());
+  }
+
+  /** The id of this process's parent; negative if no parent is visible. */
+  static long parentProcess() {
+    return ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(-1L);
+  }
+
+  private Optional<Path> locate(long parent) {
+    return start(parent).map(start -> temporary.resolve("glomers-" + parent + "-" + start));
+  }
+
   /** The directory for the children of a process, created if needed. */
   Path open(long parent) throws IOException {
-    String start =
-        start(parent)
+    Path path =
+        locate(parent)
             .orElseThrow(
                 () -> new StorageException("glomers.data-dir: needed, as no parent is visible"));
-    Path path = temporary.resolve("glomers-" + parent + "-" + start);
     try {
       Files.createDirectory(
           path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
@@ -48,6 +61,18 @@ final class TemporaryDirectories {
       }
     }
     return path;
+  }
+
+  /** Deletes a node's journal from the directory of a process's children, if there is one. */
+  void deleteJournal(long parent, String node) {
+    Path directory = locate(parent).orElse(null);
+    try {
+      if (directory != null && Files.exists(directory) && isOurs(directory)) {
+        Files.deleteIfExists(new NodeFiles(directory, node).journal());
+      }
+    } catch (IOException e) {
+      throw new StorageException("cannot delete the journal of an earlier test: " + e);
+    }
   }
 
   void clean() {
@@ -97,9 +122,12 @@ final class TemporaryDirectories {
   /**
    * When a process started, in the system's own unit; empty if there is no such process. Linux
    * counts from its boot. Java's instant moves when the clock is set, and a test would lose its
-   * directory.
+   * directory. Systems without /proc, such as macOS, record an instant that does not move.
    */
   private static Optional<String> start(long process) {
+    if (process < 0) {
+      return Optional.empty();
+    }
     Path stat = Path.of("/proc", String.valueOf(process), "stat");
     try {
       String text = Files.readString(stat, StandardCharsets.ISO_8859_1);

@@ -210,6 +210,27 @@ class KillIT {
     assertThat(client.count()).isPositive();
   }
 
+  /** This JVM stands in for a Maelstrom that runs two tests and restarts a node in the first. */
+  @Test
+  void theDefaultJournalSurvivesAKillButNotTheStartOfAnotherTest() throws IOException {
+    String read = "\"type\":\"read\",\"key\":1";
+    assertThat(startAndAsk(0, "c0", "\"type\":\"write\",\"key\":1,\"value\":7").type())
+        .isEqualTo("write_ok");
+    assertThat(startAndAsk(4, "c2", read).type()).isEqualTo("read_ok");
+    assertThat(startAndAsk(0, "c0", read).body(Failure.class).code())
+        .isEqualTo(ErrorCode.KEY_DOES_NOT_EXIST.code());
+  }
+
+  /** Starts lin-kv with its default directory, returns its reply to one request, and kills it. */
+  private Message startAndAsk(long initId, String initClient, String request) throws IOException {
+    ProcessBuilder command = node("lin-kv");
+    command.environment().remove("GLOMERS_DATA_DIR");
+    try (NodeProcess node = new NodeProcess(command, initId, initClient)) {
+      List<Message> replies = node.ask(request);
+      return replies.get(replies.size() - 1);
+    }
+  }
+
   private record Failure(int code) {}
 
   @Test

@@ -35,6 +35,7 @@ class EventLoopTest {
 
   private final RealScheduler scheduler = new RealScheduler();
   private final List<String> log = new CopyOnWriteArrayList<>();
+  private final List<String> newTests = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private LongSupplier created = System::nanoTime;
   private LineQueue inbox = queue(InputStream.nullInputStream());
@@ -64,7 +65,7 @@ class EventLoopTest {
     Node node = new Node(challenge, new Messenger(scheduler, writer), log::add);
     inbox = queue(in);
     EventLoop.start("reader", inbox::read);
-    new EventLoop(node, scheduler, inbox, writer, log::add).run(drainTimeout);
+    new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add).run(drainTimeout);
   }
 
   private static final Challenge ANSWERING =
@@ -82,13 +83,32 @@ class EventLoopTest {
   }
 
   @Test
-  void whatWaitsAtTheBeginningMayBeAsOldAsTheProcessAndInitIsAnsweredAtAnyAge() {
+  void answersRequestsThatWaitedDuringASlowStart() {
     created = () -> System.nanoTime() - LONG.toNanos();
-    run(ANSWERING, input(INIT, ask(2)), out, LONG);
+    run(ANSWERING, input(INIT, ask(2), ask(3)), out, LONG);
+    assertThat(out.toString(StandardCharsets.UTF_8).lines()).hasSize(3);
+  }
+
+  @Test
+  void withholdsRepliesToClientsThatTimedOutDuringASlowRestart() {
+    created = () -> System.nanoTime() - LONG.toNanos();
+    run(ANSWERING, input(initNumbered(700), ask(2)), out, LONG);
     assertThat(out.toString(StandardCharsets.UTF_8).lines())
         .singleElement()
         .asString()
         .contains("init_ok");
+    assertThat(log).singleElement().asString().contains("withheld a reply");
+  }
+
+  @Test
+  void announcesANewTestOnceAndBeforeTheChallengeStarts() {
+    Challenge recording = (cluster, on) -> newTests.add("started");
+    run(recording, input(initNumbered(0), initNumbered(1)), out, LONG);
+    assertThat(newTests).containsExactly("n1", "started");
+  }
+
+  private static String initNumbered(int id) {
+    return "{\"id\":" + id + "," + INIT.substring(1);
   }
 
   @Test

@@ -264,9 +264,20 @@ class FileStorageTest {
   }
 
   @Test
-  void aDirectoryThatIsNotThereEndsTheNode() throws Exception {
+  void aMissingDirectoryIsCreatedWithItsAncestors() throws Exception {
+    Path nested = directory.resolve("new/dir");
+    await(
+        new FileStorage(Optional.of(nested.toString()), "kafka", disk, loop::add)
+            .open("n1", found::add));
+    assertThat(nested.resolve("n1.journal")).exists();
+  }
+
+  @Test
+  void aFileInPlaceOfTheDirectoryEndsTheNode() throws Exception {
     Files.delete(directory);
-    refused(directory.toString());
+    Files.createFile(directory);
+    refused(directory + " is not a directory");
+    Files.delete(directory);
     Files.createDirectory(directory);
   }
 

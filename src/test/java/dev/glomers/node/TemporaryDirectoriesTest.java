@@ -61,9 +61,25 @@ class TemporaryDirectoriesTest {
 
   @Test
   void withoutAParentThePropertyIsAskedFor() {
-    assertThatThrownBy(() -> directories.open(0))
+    assertThatThrownBy(() -> directories.open(-1))
         .isInstanceOf(StorageException.class)
         .hasMessageStartingWith("glomers.data-dir: ");
+  }
+
+  @Test
+  void deletingAJournalLeavesThoseOfOtherNodes() throws Exception {
+    Path own = directories.open(self);
+    Files.createFile(own.resolve("n0.journal"));
+    Files.createFile(own.resolve("n1.journal"));
+    directories.deleteJournal(self, "n0");
+    assertThat(own.resolve("n0.journal")).doesNotExist();
+    assertThat(own.resolve("n1.journal")).exists();
+  }
+
+  @Test
+  void deletingAJournalCreatesNoDirectory() {
+    directories.deleteJournal(self, "n0");
+    assertThat(temporary).isEmptyDirectory();
   }
 
   @Test
