@@ -46,11 +46,19 @@ public final class LinKv implements Challenge {
   private record Command(Json key, Optional<Json> value, Optional<Json> from, Optional<Json> to) {}
 
   @Override
+  public boolean mayReplyLate() {
+    return true;
+  }
+
+  @Override
   public void start(Cluster cluster, Handlers on) {
     Agreement<Json> store = consensus.start(cluster, on, LinKv::apply);
-    on.request(Read.class, read -> store.submit(read).thenApply(ReadOk::new));
-    on.request(Write.class, write -> store.submit(write).thenApply(written -> new WriteOk()));
-    on.request(Cas.class, cas -> store.submit(cas).thenApply(set -> new CasOk()));
+    on.request(Read.class, (client, read) -> store.submitFor(client, read).thenApply(ReadOk::new));
+    on.request(
+        Write.class,
+        (client, write) -> store.submitFor(client, write).thenApply(written -> new WriteOk()));
+    on.request(
+        Cas.class, (client, cas) -> store.submitFor(client, cas).thenApply(set -> new CasOk()));
   }
 
   /** Carries out a request; returns the value that the key has afterwards. */

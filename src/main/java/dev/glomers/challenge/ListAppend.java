@@ -41,9 +41,14 @@ public final class ListAppend implements Challenge {
   record TxnOk(List<MicroOperation> txn) {}
 
   @Override
+  public boolean mayReplyLate() {
+    return true;
+  }
+
+  @Override
   public void start(Cluster cluster, Handlers on) {
     Agreement<TxnOk> lists = consensus.start(cluster, on, ListAppend::apply);
-    on.request(Txn.class, lists::submit);
+    on.request(Txn.class, lists::submitFor);
   }
 
   private record Contents(List<Json> items) {

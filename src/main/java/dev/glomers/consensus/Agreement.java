@@ -22,6 +22,7 @@ import java.util.function.BiFunction;
  */
 public final class Agreement<R> {
   final PersistentState state;
+  final ActiveClients clients;
   private final BiFunction<Map<Json, Json>, Json, R> machine;
 
   /** Unique: used by no other node and by no earlier life of this one. */
@@ -60,11 +61,13 @@ public final class Agreement<R> {
   Agreement(
       BiFunction<Map<Json, Json>, Json, R> machine,
       PersistentState state,
+      ActiveClients clients,
       String session,
       long snapshotBytes,
       Runnable submitted) {
     this.machine = machine;
     this.state = state;
+    this.clients = clients;
     taken = state.base;
     this.session = session;
     this.snapshotBytes = snapshotBytes;
@@ -85,6 +88,17 @@ public final class Agreement<R> {
     untold.add(submission);
     submitted.run();
     return submission.result();
+  }
+
+  /**
+   * Like {@link #submit(Object)}, for a client that has one request in flight at a time. Once all
+   * such clients of this node are waiting, the node sends its batch without further delay.
+   *
+   * @param client the sender of the request
+   */
+  public CompletionStage<R> submitFor(String client, Object command) {
+    Runnable answered = clients.beginRequest(client);
+    return submit(command).whenComplete((result, failure) -> answered.run());
   }
 
   /** This session, and the number of its last request. */

@@ -32,9 +32,13 @@ import java.util.function.BiFunction;
  * commands and answers. {@link Figure3} claims the invariants.
  *
  * <p><b>When messages are sent.</b> Once an interval the leader sends every other node the new
- * entries and the commit index, each node at its own time. A follower answers a third of an
- * interval later: it acknowledges the entries and adds its clients' requests. Everything together
- * costs 2(n - 1) messages an interval, and the leader commits n - 1 times.
+ * entries and the commit index, each node at its own time. A follower answers shortly before the
+ * next message is due: it acknowledges the entries and adds its clients' requests. Everything
+ * together costs 2(n - 1) messages an interval, and the leader commits n - 1 times.
+ *
+ * <p>Batching gives way in two cases. Under load, a node sends as soon as all of its clients are
+ * waiting ({@link Agreement#submitFor}), so the interval does not limit the throughput. On a slow
+ * network, the interval shrinks if {@link ConsensusConfig#shortInterval} is set.
  *
  * <p>Reads are commands too, which cost no message of their own. A read index (thesis, 6.4) would
  * take as long, and a lease would rely on clocks that run at one speed: safety relies on none here.
@@ -97,7 +101,13 @@ public final class Consensus {
           }
         };
     Agreement<R> agreement =
-        new Agreement<>(machine, state, session, config.snapshotBytes(), submitted);
+        new Agreement<>(
+            machine,
+            state,
+            new ActiveClients(scheduler),
+            session,
+            config.snapshotBytes(),
+            submitted);
     Pace pace = new Pace(config.interval(), config.shortInterval(), cluster.size());
     Raft raft = new Raft(cluster, bus, scheduler, agreement, pace);
     on.observe(new Figure3(raft));

@@ -9,15 +9,18 @@ import java.time.Duration;
 @ConfigMapping(prefix = "glomers.consensus")
 public interface ConsensusConfig {
   /**
-   * The shortest time between two batches from the leader to a node. With n nodes an interval costs
-   * 2(n - 1) messages. Most operations take less than one, few more than two. At zero none waits.
+   * How long the leader collects entries for a follower before it sends them, unless all clients
+   * are already waiting. With n nodes an interval costs 2(n - 1) messages. Most operations take
+   * less than one interval, and few more than two. Zero turns batching off.
    */
   @WithDefault("200ms")
   Duration interval();
 
   /**
-   * A shorter interval for where an operation may take more than two: with more than three nodes,
-   * or a round trip above a third of the interval. For clients that give up soon.
+   * A shorter interval, for clients that time out soon. It applies where an operation may take more
+   * than two intervals: with more than three nodes, or when a round trip takes more than a third of
+   * the interval. If it is below {@link #interval}, batching also stops altogether while a round
+   * trip takes longer than that interval.
    */
   @WithDefault("${glomers.consensus.interval}")
   Duration shortInterval();

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies the log of one term's leader (§5.3). It answers just before the leader sends again, so
- * that the answer carries its clients' requests up to then.
+ * that the answer carries its clients' requests up to then. It answers earlier once all of its
+ * clients are waiting, because no further request can arrive.
  */
 final class Follower {
   final String leader;
@@ -37,9 +38,16 @@ final class Follower {
    * @param waitedNanos the time since that message arrived
    * @param matches whether the log matched at that message's {@code prevIndex}
    * @param index if so, the log matches and is durable up to here; if not, the commit index
+   * @param allClientsWait whether every client of the follower is waiting for a reply
    */
   record Appended(
-      long term, long atNanos, long waitedNanos, boolean matches, long index, Requests requests) {}
+      long term,
+      long atNanos,
+      long waitedNanos,
+      boolean matches,
+      long index,
+      Requests requests,
+      boolean allClientsWait) {}
 
   Follower(Raft raft, String leader) {
     this.raft = raft;
@@ -52,16 +60,19 @@ final class Follower {
 
   /** A client's request goes with the pending answer; without one, the last answer is repeated. */
   void submitted() {
-    if (pendingAnswer == null && !repeats) {
+    Duration interval = raft.pace.intervalForTrip();
+    if (interval.isZero() || raft.agreement.clients.allWaiting()) {
+      answer();
+    } else if (pendingAnswer == null && !repeats) {
       // A busy leader's next message arrives before then.
-      Duration next = heardAt.plus(raft.pace.usual.multipliedBy(3).dividedBy(2));
+      Duration next = heardAt.plus(interval.multipliedBy(3).dividedBy(2));
       repeats = true;
       answer(next.minus(raft.scheduler.now()));
     }
   }
 
   void appendEntries(AppendEntries message) {
-    raft.pace.trip = Duration.ofNanos(message.tripNanos());
+    raft.pace.adoptTrip(Duration.ofNanos(message.tripNanos()));
     if (repeats) {
       cancel();
       repeats = false;
@@ -84,6 +95,14 @@ final class Follower {
     }
     boolean waits = matches && message.snapshot().isEmpty();
     answer(waits ? raft.pace.within() : Duration.ZERO);
+    // This runs after the commit above, which may free clients to send further requests.
+    raft.whenDurable(this::answerEarlyIfAllClientsWait);
+  }
+
+  private void answerEarlyIfAllClientsWait() {
+    if (pendingAnswer != null && raft.agreement.clients.allWaiting()) {
+      answer();
+    }
   }
 
   /** Figure 13, 6: a log with the snapshot's last entry stays; its rest may be acknowledged. */
@@ -112,7 +131,9 @@ final class Follower {
           long term = raft.state.term;
           long waitedNanos = raft.scheduler.now().minus(heardAt).toNanos();
           Requests requests = raft.agreement.tell();
-          Appended answer = new Appended(term, atNanos, waitedNanos, success, index, requests);
+          boolean allClientsWait = raft.agreement.clients.allWaiting();
+          Appended answer =
+              new Appended(term, atNanos, waitedNanos, success, index, requests, allClientsWait);
           raft.send(leader, answer, repeats ? "its clients wait" : "it answers its leader");
         });
   }

@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
  * one (batching) and does not wait for its acknowledgement (pipelining; thesis, 10.2).
  */
 final class Leader {
+  /**
+   * A message repeats up to this many entries that the follower has not acknowledged. The follower
+   * can then accept it even if the previous message is late or lost, which saves a round trip.
+   */
+  private static final int MAX_REPEATED_ENTRIES = 32;
+
   private final Raft raft;
   private final PersistentState state;
   private final Pace pace;
@@ -62,14 +68,22 @@ final class Leader {
     final Duration turn =
         pace.interval().multipliedBy(others.size()).dividedBy(raft.cluster.size() - 1);
 
-    Duration sentAt = heardAt.minus(pace.heartbeat).plus(turn);
+    Duration sentAt = heardAt.minus(pace.heartbeat()).plus(turn);
+
+    /**
+     * Whether the follower has reported, since the last message to it, that all its clients wait.
+     */
+    boolean allClientsWait;
 
     boolean hasNews() {
       return next <= state.last() || told < raft.agreement.commit;
     }
 
     Duration due() {
-      return sentAt.plus(hasNews() ? pace.interval() : pace.heartbeat);
+      if (!hasNews()) {
+        return sentAt.plus(pace.heartbeat());
+      }
+      return allClientsWait && isBatchComplete() ? sentAt : sentAt.plus(pace.interval());
     }
   }
 
@@ -105,6 +119,7 @@ final class Leader {
     RemoteLog other = Objects.requireNonNull(others.get(src));
     Duration now = raft.scheduler.now();
     other.heardAt = now;
+    other.allClientsWait = answer.allClientsWait();
     pace.measured(now.minusNanos(answer.atNanos()).minusNanos(answer.waitedNanos()));
     if (answer.matches()) {
       other.match = Math.max(other.match, answer.index());
@@ -135,6 +150,11 @@ final class Leader {
     return index > commit && state.term(index) == state.term ? index : commit;
   }
 
+  /** Whether this node's clients can add no more requests, and the log is ready to be committed. */
+  private boolean isBatchComplete() {
+    return durable == state.last() && raft.agreement.clients.allWaiting();
+  }
+
   private void schedule() {
     others.values().stream()
         .map(RemoteLog::due)
@@ -151,7 +171,8 @@ final class Leader {
           (node, other) -> {
             if (other.due().compareTo(now) <= 0) {
               other.sentAt = now;
-              send(node, other, other.hasNews() ? "an interval is over" : "a heartbeat is due");
+              other.allClientsWait = false;
+              send(node, other, other.hasNews() ? "a batch is due" : "a heartbeat is due");
             }
           });
       schedule();
@@ -166,10 +187,11 @@ final class Leader {
     Snapshot base = state.base;
     // §7: the entries that it lacks may be in the snapshot only.
     List<Snapshot> snapshot = other.next <= base.index() ? List.of(base) : List.of();
-    long prev = Math.max(other.next - 1, base.index());
+    long skipped = Math.max(other.match, other.next - 1 - MAX_REPEATED_ENTRIES);
+    long prev = Math.max(skipped, base.index());
     long prevTerm = state.term(prev);
     List<LogEntry> entries = state.from(prev + 1);
-    long trip = pace.trip.toNanos();
+    long trip = pace.trip().toNanos();
     // 10.2.2: assumes that they arrive.
     other.next = state.last() + 1;
     other.told = commit(other);

@@ -144,14 +144,33 @@ final class Raft {
     if (term < state.term) {
       return;
     }
+    supporters.clear();
+    bus.because(trial ? "it hears no leader: could it win an election?" : "an election began");
+    support(requestMissingVotes(term, trial), cluster.self());
+  }
+
+  /** Sends a request to every peer that has not granted it yet, and returns that request. */
+  private RequestVote requestMissingVotes(long term, boolean trial) {
     long now = scheduler.now().toNanos();
     long last = state.last();
     RequestVote ask = new RequestVote(term, now, trial, last, state.term(last));
     asked = ask;
-    supporters.clear();
-    bus.because(trial ? "it hears no leader: could it win an election?" : "an election began");
-    cluster.peers().forEach(peer -> bus.send(peer, ask));
-    support(ask, cluster.self());
+    cluster.peers().stream()
+        .filter(peer -> !supporters.contains(peer))
+        .forEach(peer -> bus.send(peer, ask));
+    scheduler.after(pace.maxHeartbeat, () -> retry(ask));
+    return ask;
+  }
+
+  /**
+   * §5.1: retries a request that is still open, since it may be lost or its receiver may not have
+   * started. A node that keeps failing elections is probably partitioned, and saves the messages.
+   */
+  private void retry(RequestVote ask) {
+    if (ask.equals(asked) && elections < HOPELESS_ELECTIONS) {
+      bus.because("votes are still missing");
+      requestMissingVotes(ask.term(), ask.trial());
+    }
   }
 
   private void support(RequestVote ask, String node) {
@@ -206,7 +225,7 @@ final class Raft {
     if (message.term() < state.term) {
       // §5.1: the sender's term is over.
       Requests none = new Requests("", 0, List.of());
-      Appended refusal = new Appended(state.term, message.atNanos(), 0, false, 0, none);
+      Appended refusal = new Appended(state.term, message.atNanos(), 0, false, 0, none, false);
       state.journal.whenDurable(() -> send(src, refusal, "the peer's term is over"));
       return;
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** One of five servers. The test sends the messages of the others. */
 class CommitmentTest {
-  private static final Duration ELECTION = Duration.ofSeconds(2);
+  private static final Duration ELECTION = Duration.ofSeconds(3);
 
   private final TestScheduler scheduler = new TestScheduler();
   private final List<Record> sent = new ArrayList<>();
@@ -61,6 +61,7 @@ class CommitmentTest {
               return command;
             },
             from,
+            new ActiveClients(scheduler),
             "n1.0",
             Long.MAX_VALUE,
             () -> {});
@@ -104,7 +105,7 @@ class CommitmentTest {
 
   private void acknowledge(String node, long index) {
     long at = scheduler.now().toNanos();
-    raft.appended(node, new Appended(4, at, 0, true, index, new Requests("", 0, List.of())));
+    raft.appended(node, new Appended(4, at, 0, true, index, new Requests("", 0, List.of()), false));
   }
 
   @Test
@@ -136,6 +137,32 @@ class CommitmentTest {
         .map(AppendEntries.class::cast)
         .map(AppendEntries::commit)
         .toList();
+  }
+
+  @Test
+  void anAppendRepeatsTheEntriesThatTheFollowerHasNotAcknowledged() {
+    lead();
+    acknowledge("n2", 2);
+    scheduler.advance(Duration.ofMillis(200));
+    sent.clear();
+    scheduler.advance(Duration.ofMillis(250));
+    assertThat(sent)
+        .hasSize(4)
+        .allSatisfy(body -> assertThat(((AppendEntries) body).entries()).contains(state.entry(3)));
+  }
+
+  @Test
+  void aCandidateRetriesOnlyThePeersWhoseVoteIsMissing() {
+    raft(new PersistentState(null, scheduler)).vote("n2", firstVote());
+    sent.clear();
+    scheduler.advance(Duration.ofMillis(250));
+    assertThat(sent)
+        .filteredOn(body -> body instanceof RequestVote ask && ask.term() == 1)
+        .hasSize(3);
+  }
+
+  private Vote firstVote() {
+    return new Vote((RequestVote) sent.get(0), 0, true);
   }
 
   @Test

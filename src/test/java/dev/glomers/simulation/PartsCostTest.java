@@ -12,12 +12,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Official tests without their partitions, in which refused operations would lower the cost. */
 class PartsCostTest {
   @ParameterizedTest
-  @CsvSource({"g-set, 0.04", "lin-kv, 0.4", "txn-list-append, 0.3"})
+  @CsvSource({"g-set, 0.04", "lin-kv, 0.48", "txn-list-append, 0.36"})
   void anOperationCostsAtMost(String name, double messages) {
-    Part part = Parts.find().matching(name).get(0);
-    OfficialTest test = part.tests().get(0).but().nemesis(List.of()).build();
-    Run run = Simulation.of(part, test).run(1);
+    Run run = runWithoutFaults(name);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(messages);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lin-kv, 1800", "txn-list-append, 2000"})
+  void consensusKeepsUpWithTheOfferedLoad(String name, int offeredOperations) {
+    assertThat((double) runWithoutFaults(name).operations())
+        .isGreaterThan(0.95 * offeredOperations);
+  }
+
+  private static Run runWithoutFaults(String name) {
+    Part part = Parts.find().matching(name).get(0);
+    OfficialTest test = part.tests().get(0).but().nemesis(List.of()).build();
+    return Simulation.of(part, test).run(1);
   }
 }
