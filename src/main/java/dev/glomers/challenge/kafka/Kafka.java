@@ -20,6 +20,7 @@ import dev.glomers.runtime.Store;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,7 +141,8 @@ public final class Kafka implements Challenge {
     boolean remembers = gossip.isDurable() || cluster.size() == 1;
     OffsetReservation offsets = new OffsetReservation(linKv, scheduler, config.offsetBlock());
     MergedLogs logs = new MergedLogs(cluster.index(), cluster.size());
-    Function<Replication, OwnLog> items = own -> new OwnLog(gossip, scheduler, own, offsets, logs);
+    Function<Replication, OwnLog> items =
+        own -> new OwnLog(gossip, scheduler, own, offsets, logs, new HashMap<>());
     CompletionStage<OwnLog> begun =
         remembers
             ? gossip.start(cluster, on, items)
@@ -174,13 +176,18 @@ public final class Kafka implements Challenge {
         });
   }
 
-  /** Adds this node's appends and commits to its log, and takes those of the others. */
+  /**
+   * Adds this node's appends and commits to its log, and takes those of the others.
+   *
+   * @param addedCommits for each key, the highest commit in this node's log, safe or not
+   */
   private record OwnLog(
       Gossip gossip,
       Scheduler scheduler,
       Replication own,
       OffsetReservation offsets,
-      MergedLogs logs)
+      MergedLogs logs,
+      Map<String, Long> addedCommits)
       implements Items {
     /** Done once this node knows every committed offset that a former life may have told. */
     CompletionStage<OwnLog> informed() {
@@ -208,18 +215,23 @@ public final class Kafka implements Challenge {
         return later.thenCompose(done -> commit(processed));
       }
       List<Item> raised = logs.raised(processed);
-      // Items become safe in this order, so the last is enough.
-      CompletionStage<Void> safe = DONE;
       try {
-        for (Item commit : raised) {
-          safe = add(commit);
-        }
+        raised.forEach(this::addCommit);
       } catch (RpcException full) {
         // The error is indefinite: after a refused commit Maelstrom's client has moved on past its
         // poll, while its checker takes the poll back.
         throw new RpcException(ErrorCode.CRASH, String.valueOf(full.getMessage()));
       }
+      CompletionStage<Void> safe = raised.isEmpty() ? DONE : own.safe();
       return safe.thenRun(() -> raised.forEach(logs::commit));
+    }
+
+    /** Skips a commit that an earlier one covers, so that its client waits for no second write. */
+    private void addCommit(Item commit) {
+      if (commit.offset() > addedCommits.getOrDefault(commit.key(), -1L)) {
+        add(commit);
+        addedCommits.put(commit.key(), commit.offset());
+      }
     }
 
     private CompletionStage<Void> add(Item item) {

@@ -65,6 +65,21 @@ class KafkaClusterTest {
   }
 
   @Test
+  void aRepeatedCommitIsAcknowledgedTogetherWithTheFirst() {
+    KafkaCluster cluster = new KafkaCluster("replicated");
+    cluster.send();
+    cluster.run(SETTLED);
+    TestReply first = cluster.commit(0, 0);
+    cluster.run(LATENCY);
+    TestReply repeated = cluster.commit(0, 0);
+    assertThat(repeated.arrived()).isFalse();
+    while (!first.arrived()) {
+      cluster.run(Duration.ofMillis(1));
+    }
+    assertThat(repeated.isOk()).isTrue();
+  }
+
+  @Test
   void aCommitOfAnEntryThatIsNotShownYetWaitsUntilItIs() {
     KafkaCluster cluster = new KafkaCluster("received");
     cluster.send();
