@@ -7,8 +7,11 @@ import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.Workload;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -17,15 +20,22 @@ import java.util.TreeMap;
  * {@code never-ok}, as Jepsen's statistics check it, if no fault can be the reason; and {@code
  * unanswered}, a final operation that failed although the faults had ended for its node. There are
  * final operations of every kind. Of final transactions that conflict, one must succeed.
+ *
+ * <p>A failure that no algorithm could have avoided is reported as not checked: a timeout that the
+ * {@link RoundTripBound} explains, or a kind of operation whose correct result was always an error.
  */
 final class CommonChecks implements Checker {
   private final OfficialTest test;
+  private final Workload workload;
   private final Outcomes outcomes;
+  private final RoundTripBound bound;
   private final Findings findings = new Findings(Set.of("availability", "never-ok"));
 
-  CommonChecks(OfficialTest test, Outcomes outcomes) {
-    this.outcomes = outcomes;
+  CommonChecks(OfficialTest test, Workload workload, Outcomes outcomes, RoundTripBound bound) {
     this.test = test;
+    this.workload = workload;
+    this.outcomes = outcomes;
+    this.bound = bound;
   }
 
   @Override
@@ -72,9 +82,20 @@ final class CommonChecks implements Checker {
       boolean gaveWay = outcomes.anyFinalSucceeded && operation.failedWith(ErrorCode.TXN_CONFLICT);
       boolean failed = !operation.isCrash() && !gaveWay;
       if (failed && operation.isFinal() && !isRepeated(operation, operations)) {
-        findings.add(
-            "unanswered", () -> operation + "; but all faults had ended, with time to recover");
+        reportUnanswered(operation);
       }
+    }
+  }
+
+  private void reportUnanswered(Operation operation) {
+    Optional<String> excuse = bound.explain(operation);
+    if (excuse.isPresent()) {
+      findings.unchecked(
+          "unanswered: a %s at %s timed out while %s"
+              .formatted(operation.name(), operation.node(), excuse.get()));
+    } else {
+      findings.add(
+          "unanswered", () -> operation + "; but all faults had ended, with time to recover");
     }
   }
 
@@ -88,28 +109,38 @@ final class CommonChecks implements Checker {
 
   private void checkEveryKindSucceeds(
       List<Operation> failures, History history, EndState endState) {
-    Map<String, Operation> first = new TreeMap<>();
-    for (Operation each : failures) {
-      if (!each.isCrash()) {
-        first.putIfAbsent(each.name(), each);
+    Map<String, List<Operation>> byKind = new TreeMap<>();
+    for (Operation failure : failures) {
+      if (!failure.isCrash()) {
+        byKind.computeIfAbsent(failure.name(), name -> new ArrayList<>()).add(failure);
       }
     }
-    first
-        .values()
-        .removeIf(
-            failed ->
-                history
-                    .of(failed.request().getClass())
-                    .anyMatch(each -> each.isOk() && each.isOfMaelstrom()));
-    first.forEach(
-        (name, failed) -> {
-          if (endState.converged() && test.nemesis().isEmpty()) {
-            findings.add("never-ok", () -> "no " + name + " ever succeeded; first: " + failed);
-          } else {
-            findings.unchecked(
-                "never-ok: no %s succeeded, which Maelstrom calls invalid, but faults may be the reason"
-                    .formatted(name));
-          }
-        });
+    byKind.forEach((name, ofKind) -> checkKindSucceeds(name, ofKind, history, endState));
+  }
+
+  private void checkKindSucceeds(
+      String name, List<Operation> failures, History history, EndState endState) {
+    Class<? extends Record> kind = failures.get(0).request().getClass();
+    if (history.of(kind).anyMatch(each -> each.isOk() && each.isOfMaelstrom())) {
+      return;
+    }
+    String note = "never-ok: no %s succeeded, which Maelstrom calls invalid, but %s";
+    if (!endState.converged() || !test.nemesis().isEmpty()) {
+      findings.unchecked(note.formatted(name, "faults may be the reason"));
+      return;
+    }
+    List<Operation> irregular =
+        failures.stream().filter(failure -> !workload.isRegularFailure(failure)).toList();
+    Optional<Operation> avoidable =
+        irregular.stream().filter(failure -> bound.explain(failure).isEmpty()).findFirst();
+    boolean probeSucceeded = history.of(kind).anyMatch(Operation::isOk);
+    if (avoidable.isPresent() || !probeSucceeded) {
+      Operation example = avoidable.orElse(failures.get(0));
+      findings.add("never-ok", () -> "no " + name + " ever succeeded; for example: " + example);
+    } else if (irregular.isEmpty()) {
+      findings.unchecked(note.formatted(name, "none of them found the value that it needed"));
+    } else {
+      findings.unchecked(note.formatted(name, bound.explain(irregular.get(0)).orElseThrow()));
+    }
   }
 }

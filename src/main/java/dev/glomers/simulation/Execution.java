@@ -33,6 +33,7 @@ final class Execution {
   private final World world;
   private final Servers servers;
   private final Clients clients;
+  private final RoundTripBound bound;
   private final Nemesis nemesis;
   private final Interventions interventions;
   private final Set<String> core;
@@ -47,6 +48,7 @@ final class Execution {
     boolean wrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
     servers = new Servers(world, id -> platform.node(id, world), wrapsAround);
     clients = new Clients(world, servers, test);
+    bound = new RoundTripBound(clients.workload(), world.network.slowMessages());
     List<String> victims = Victims.of(test).draw(world.ids, random.of("victims"));
     nemesis = new Nemesis(world, servers, test, victims);
     interventions = new Interventions(world, servers, clients);
@@ -147,7 +149,8 @@ final class Execution {
 
   private Run judge(MessageCounts traffic, Set<String> converging) {
 
-    CommonChecks common = new CommonChecks(interventions.faulty(test), clients.outcomes);
+    CommonChecks common =
+        new CommonChecks(interventions.faulty(test), clients.workload(), clients.outcomes, bound);
     Findings ofAll = common.check(clients.history(), servers.endState(core));
     return result(traffic, List.of(), ofWorkload(converging), ofAll);
   }

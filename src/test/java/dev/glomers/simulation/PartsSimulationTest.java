@@ -6,6 +6,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.search.Reconciliation;
+import dev.glomers.simulation.search.Swarm;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,25 @@ class PartsSimulationTest {
     Simulation simulation = partitioned(part);
     int seeds = Math.min(PARTITIONED_SEEDS, NODES / part.tests().get(0).nodeCount());
     assertThat(Tests.invalid(simulation, seeds)).isEmpty();
+  }
+
+  /** Seeds in which a slow network, batching or an election once made a client time out. */
+  @ParameterizedTest
+  @CsvSource({
+    "lin-kv, 67",
+    "lin-kv, 193",
+    "lin-kv, 361",
+    "lin-kv, 492",
+    "lin-kv, 1359",
+    "lin-kv, 1423",
+    "txn-list-append, 492",
+    "5b, 9709",
+    "6c, 6629"
+  })
+  void validInHardSeedsOfTheSwarm(String name, long seed) {
+    Part part = Parts.find().matching(name).get(0);
+    Swarm swarm = new Swarm(Simulation.of(part, part.tests().get(0)), part.withstands());
+    assertThat(swarm.of(seed).run(seed).anomalies()).isEmpty();
   }
 
   /** No time-out to a service may assume the official latency. */

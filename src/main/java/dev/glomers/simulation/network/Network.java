@@ -32,6 +32,8 @@ public final class Network {
   /** The randomness that decides the fate of messages, by receiver and sender. */
   private final Map<String, Map<String, SplittableRandom>> links = new HashMap<>();
 
+  private final SlowMessages slowMessages = new SlowMessages();
+
   private long sent;
   private long sentBetweenServers;
   private long packets;
@@ -136,6 +138,7 @@ public final class Network {
 
   private void put(String src, String dest, byte[] line, long delayNanos) {
     Packet packet = sent(src, dest, line, delayNanos);
+    slowMessages.sent(clock.nowNanos(), delayNanos);
     Inbox inbox = inboxes.get(dest);
     if (inbox != null) {
       inbox.put(packet);
@@ -165,6 +168,10 @@ public final class Network {
       waiting += inbox.size();
     }
     return packets == arrived + dropped + waiting;
+  }
+
+  public SlowMessages slowMessages() {
+    return slowMessages;
   }
 
   /** The number of messages so far. */

@@ -91,6 +91,22 @@ public interface Workload {
     return false;
   }
 
+  /**
+   * Whether a correct node must exchange messages with another server before it can answer an
+   * operation, as linearizability requires.
+   */
+  default boolean needsRoundTrip() {
+    return false;
+  }
+
+  /**
+   * Whether an operation failed with an error that is a regular result, such as a compare-and-set
+   * that found another value. The workload's checker must verify such results.
+   */
+  default boolean isRegularFailure(Operation operation) {
+    return false;
+  }
+
   Checker checker();
 
   interface Factory {

@@ -1,11 +1,13 @@
 package dev.glomers.simulation.workload.linkv;
 
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.JepsenForm;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
@@ -202,6 +204,20 @@ public final class LinKvWorkload implements Workload {
   @Override
   public boolean reusesClients() {
     return true;
+  }
+
+  @Override
+  public boolean needsRoundTrip() {
+    return true;
+  }
+
+  @Override
+  public boolean isRegularFailure(Operation operation) {
+    if (operation.failedWith(ErrorCode.KEY_DOES_NOT_EXIST)) {
+      return !(operation.request() instanceof Write);
+    }
+    return operation.failedWith(ErrorCode.PRECONDITION_FAILED)
+        && operation.request() instanceof Cas;
   }
 
   @Override
