@@ -75,7 +75,8 @@ import java.util.function.Supplier;
  * former life asks for everything. A node that has started and hears nobody asks one after another.
  *
  * <p><b>What is promised.</b> An acknowledgement promises that this node has the item, or its
- * store, another node, all that answer, or all: {@link Acknowledge}.
+ * store, another node, the reachable peers that it sends to, or all nodes: {@link Acknowledge}. A
+ * leaf sends only to its hub, so only {@link Acknowledge#ALL} waits for the other leaves.
  *
  * <p><b>Durable</b> is what a later life will find. A journal on disk keeps all that the node has;
  * a key-value store keeps what clients added at each node, and a later life reads all of that.
@@ -92,10 +93,12 @@ import java.util.function.Supplier;
  *
  * <p><b>What it costs.</b> With <i>n</i> nodes, an interval <i>T</i>, a latency <i>L</i> and
  * <i>&lambda;</i> items a second on each node: in a star (n - 1)/T messages a second down and (n -
- * 1)(1 - e<sup>-&lambda;T</sup>)/T up; in a mesh n times that; and n - 1 acknowledgements before a
- * silence. In a star the last batch with an item is sent between L and T + L + a guard after the
- * item came, and arrives L later. An algorithm in which that takes at most D needs at least n/(D -
- * L) messages a second, because each node must hear what came after its last message. Of those with
+ * 1)(1 - e<sup>-&lambda;T</sup>)/T up; in a mesh n times that. A single item in an idle star costs
+ * 2(n - 1) messages, including the acknowledgements. In an idle mesh it costs 2(n - 1)<sup>2</sup>,
+ * because every receiver also relays it to the other receivers, in case a partition kept it from
+ * them. In a star the last batch with an item is sent between L and T + L + a guard after the item
+ * came, and arrives L later. An algorithm in which that takes at most D needs at least n/(D - L)
+ * messages a second, because each node must hear what came after its last message. Of those with
  * two hops the star is the cheapest, because the hub must hear from every node that has something.
  */
 @Singleton

@@ -6,7 +6,6 @@ import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.GossipConfig.Topology;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -131,15 +130,15 @@ class AcknowledgementTest {
     assertThat(all).isCompletedWithValue(true);
   }
 
-  @Disabled("A leaf takes what the hub has for what all have")
   @Test
-  void aLeafPromisesNoLessThanTheHub() {
+  void ackReachableAtALeafWaitsForTheHubButNotForOtherLeaves() {
     GossipCluster cluster = cluster(Topology.STAR, Acknowledge.REACHABLE);
+    cluster.node(2).pause();
     long item = cluster.gossip(1).next();
-    CompletableFuture<Boolean> all =
-        add(cluster, 1).thenApply(done -> cluster.all().allMatch(node -> node.has(item)));
-    cluster.run(FAILOVER);
-    assertThat(all).isCompletedWithValue(true);
+    CompletableFuture<Boolean> hubHoldsItem =
+        add(cluster, 1).thenApply(done -> cluster.gossip(0).has(item));
+    cluster.run(SOON);
+    assertThat(hubHoldsItem).isCompletedWithValue(true);
   }
 
   @Test

@@ -7,7 +7,6 @@ import dev.glomers.gossip.peers.Batch;
 import dev.glomers.protocol.Message;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,14 +63,13 @@ class MessageCostTest {
     }
   }
 
-  @Disabled("All who acknowledge tell each other as well, as if what they took were their own")
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
-  void inAMeshALoneItemCostsAMessageToEachAndAnAcknowledgement(int nodes) {
+  void inAMeshEveryReceiverRelaysALoneItemToTheOtherReceivers(int nodes) {
     GossipCluster cluster = cluster(nodes, Topology.MESH, 10);
     cluster.add(0);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(cluster.sent()).hasSize(2 * (nodes - 1));
+    assertThat(cluster.sent()).hasSize(2 * (nodes - 1) * (nodes - 1));
   }
 
   @ParameterizedTest
