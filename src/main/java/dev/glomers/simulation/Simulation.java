@@ -4,12 +4,8 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Faults;
-import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.Platform;
-import dev.glomers.simulation.world.ServerNode;
-import dev.glomers.simulation.world.SimulatedNode;
-import dev.glomers.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,12 +49,20 @@ public final class Simulation {
 
   /** A test of other nodes. */
   public static Simulation of(OfficialTest test, NodeFactory nodes) {
-    return of(test, new Simulated(nodes));
+    return of(test, new SimulatedPlatform(nodes));
   }
 
   /** A test of a platform's nodes, which may be processes, on its clock, which may be real. */
   public static Simulation of(OfficialTest test, Platform platform) {
     return new Simulation(test, platform);
+  }
+
+  /**
+   * @deprecated Use {@link #of(OfficialTest, Platform)}.
+   */
+  @Deprecated
+  public static Simulation of(OfficialTest test, dev.glomers.simulation.Platform platform) {
+    return of(test, new PlatformAdapter(platform));
   }
 
   /** The same test, but at its end the faults end only for these nodes. */
@@ -164,6 +168,14 @@ public final class Simulation {
     return execution(seed, trace).run();
   }
 
+  /**
+   * @deprecated Use {@link #run(long, Trace)}.
+   */
+  @Deprecated
+  public Run run(long seed, dev.glomers.simulation.Trace trace) {
+    return execution(seed, trace).run();
+  }
+
   /** The same as a run's {@link Run#withoutHistory}, but sooner. */
   public Run runWithoutHistory(long seed) {
     return execution(seed, Trace.NONE).runWithoutHistory();
@@ -183,26 +195,5 @@ public final class Simulation {
     List<String> models = test.consistencyModels();
     List<String> all = Stream.concat(models.stream(), keeps.stream()).toList();
     return models.isEmpty() ? test : test.but().consistencyModels(all).build();
-  }
-
-  /** Nodes that are objects, on a virtual clock. */
-  private record Simulated(NodeFactory nodes) implements Platform {
-    @Override
-    public Clock clock() {
-      return new Clock();
-    }
-
-    @Override
-    public ServerNode node(String id, World world) {
-      return new SimulatedNode(
-          id,
-          world,
-          (bus, scheduler, storage) -> nodes.create(new Collaborators(bus, scheduler, storage)));
-    }
-
-    @Override
-    public List<String> faults() {
-      return Faults.names();
-    }
   }
 }

@@ -15,6 +15,11 @@ public interface Trace {
 
   /** A trace that passes each event to all of these, in this order. */
   static Trace all(Trace... traces) {
+    return all(Trace.class, traces);
+  }
+
+  /** The same as {@link #all(Trace...)}, for an interface that extends this one. */
+  static <T extends Trace> T all(Class<T> type, T[] traces) {
     InvocationHandler each =
         (proxy, event, arguments) -> {
           try {
@@ -26,8 +31,7 @@ public interface Trace {
             throw e.getTargetException();
           }
         };
-    return (Trace)
-        Proxy.newProxyInstance(Trace.class.getClassLoader(), new Class<?>[] {Trace.class}, each);
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, each));
   }
 
   /** Why a node sends its next messages, until it has {@linkplain #handled handled} its event. */
