@@ -2,7 +2,12 @@ package dev.glomers.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static us.bpsm.edn.Keyword.newKeyword;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.glomers.cli.Shell.Result;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -11,16 +16,26 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import us.bpsm.edn.parser.Parser;
+import us.bpsm.edn.parser.Parsers;
 
-/** What released versions wrote opens, and gives the answers that it gave then. */
+/**
+ * Files that a release wrote still open and mean the same. The tests compare exit statuses, seeds,
+ * kinds of anomalies, field names and JSON values. Sentences and tables are free to change.
+ */
 class ReleasedFilesIT {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
-  private static final Path FIRST = RELEASED.resolve("bb1b943");
+  private static final String GLOMERS = Path.of("target/glomers").toAbsolutePath().toString();
+  private static final JsonMapper JSON = new JsonMapper();
 
   @TempDir Path directory;
   private final List<Process> started = new ArrayList<>();
@@ -43,8 +58,17 @@ class ReleasedFilesIT {
     "lin-kv, bb1b943/journals/lin-kv-snapshot",
     "txn-list-append, bb1b943/journals/txn-list-append",
     "5c, journal-3",
+    "3b, 18dad6b/journals/3b-broadcast",
+    "4, 18dad6b/journals/4-g-counter",
+    "5c, 18dad6b/journals/5c-kafka",
+    "6c, 18dad6b/journals/6c-txn",
+    "g-set, 18dad6b/journals/g-set",
+    "pn-counter, 18dad6b/journals/pn-counter",
+    "lin-kv, 18dad6b/journals/lin-kv",
+    "lin-kv, 18dad6b/journals/lin-kv-snapshot",
+    "txn-list-append, 18dad6b/journals/txn-list-append",
   })
-  void aJournal(String part, String name) throws IOException {
+  void aJournalGivesTheSameReplies(String part, String name) throws IOException {
     Path sample = RELEASED.resolve(name);
     Files.copy(sample.resolve("n0.journal"), directory.resolve("n0.journal"));
     Process node =
@@ -58,57 +82,162 @@ class ReleasedFilesIT {
       in.append(request).append('\n').flush();
       out.lines().filter(line -> line.contains("\"dest\":\"c")).findFirst().ifPresent(replies::add);
     }
-    assertThat(replies).isEqualTo(Files.readAllLines(sample.resolve("expected.jsonl")));
+    assertThat(withoutErrorTexts(replies))
+        .isNotEmpty()
+        .isEqualTo(withoutErrorTexts(Files.readAllLines(sample.resolve("expected.jsonl"))));
+  }
+
+  private static List<JsonNode> withoutErrorTexts(List<String> replies) throws IOException {
+    List<JsonNode> messages = parse(replies);
+    messages.forEach(message -> ((ObjectNode) message.get("body")).remove("text"));
+    return messages;
   }
 
   @ParameterizedTest
   @CsvSource({
-    "simulate --replay, bb1b943/failure.json, 1",
-    "simulate --replay, bb1b943/failure-properties.json, 1",
-    "merge, bb1b943/sweep.jsonl, 0",
-    "merge, bb1b943/sweep-failed.jsonl, 1",
-    "simulate --replay, e6fdca0/failure.json, 1",
-    "merge, e6fdca0/sweep.jsonl, 0",
+    "bb1b943/failure.json, 3c-broadcast, 17, lost",
+    "bb1b943/failure-properties.json, 3c-broadcast, 17, lost",
+    "e6fdca0/failure.json, 3c-broadcast, 17, lost",
+    "18dad6b/failure.json, 3c-broadcast, 17, lost",
+    "18dad6b/failure-properties.json, 5c-kafka, 1, poll-skip",
   })
-  void aResult(String command, String file, int status) throws Exception {
-    Files.copy(RELEASED.resolve(file), directory.resolve("sample"));
-    Process process = start(Map.of(), command + " sample");
-    assertThat(process.inputReader(UTF_8).lines().toList())
-        .isEqualTo(Files.readAllLines(RELEASED.resolve(file.replaceAll("\\..*", "-expected.txt"))));
-    assertThat(process.waitFor()).isEqualTo(status);
+  void aSavedFailureFailsInTheSameWay(String file, String part, long seed, String kind)
+      throws Exception {
+    Result result = glomers("simulate", "--json", "--replay", RELEASED.resolve(file).toString());
+    assertThat(result.status()).as(result.err()).isOne();
+    JsonNode run = JSON.readTree(result.out());
+    assertThat(run.path("test").asText()).isEqualTo(part);
+    assertThat(run.path("seed").asLong()).isEqualTo(seed);
+    assertThat(run.path("anomalies").findValuesAsText("kind")).contains(kind);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bb1b943", "e6fdca0", "18dad6b"})
+  void aValidSweepIsMergedAsValid(String release) throws Exception {
+    Path sample = RELEASED.resolve(release + "/sweep.jsonl");
+    Result result = glomers("merge", sample.toString());
+    assertThat(result.status()).as(result.err()).isZero();
+    assertThat(result.out())
+        .contains("3b-broadcast")
+        .containsPattern("\\b" + Files.readAllLines(sample).size() + " seeds");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bb1b943", "18dad6b"})
+  void aFailedSweepIsMergedWithItsFailures(String release) throws Exception {
+    Path sample = RELEASED.resolve(release + "/sweep-failed.jsonl");
+    Result result = glomers("merge", sample.toString());
+    assertThat(result.status()).as(result.err()).isOne();
+    assertThat(parse(Files.readAllLines(sample)))
+        .filteredOn(run -> !run.path("anomalies").isEmpty())
+        .isNotEmpty()
+        .allSatisfy(
+            run ->
+                assertThat(result.out())
+                    .contains(run.at("/anomalies/0/kind").asText(), run.path("replay").asText()));
   }
 
   @Test
   void aSweepLineNamesItsShardAndTheNumberOfSeeds() throws Exception {
-    String glomers = Path.of("target/glomers").toAbsolutePath().toString();
-    String sample = RELEASED.resolve("e6fdca0/sweep.jsonl").toString();
-    assertThat(new Shell(directory, Map.of()).pipe("", glomers, "merge", sample).err())
-        .contains("2 of 4 seeds are missing", "--shard 0/2");
+    assertThat(glomers("merge", RELEASED.resolve("e6fdca0/sweep.jsonl").toString()).err())
+        .contains("2 of 4", "--shard 0/2");
   }
 
   @ParameterizedTest
-  @CsvSource({"bb1b943", "e6fdca0"})
-  void anAddress(String version) throws IOException {
-    String address = Files.readString(RELEASED.resolve(version + "/watch-address.txt")).strip();
+  @ValueSource(strings = {"bb1b943", "e6fdca0", "18dad6b"})
+  void anAddressOpens(String release) throws IOException {
+    String address = Files.readString(RELEASED.resolve(release + "/watch-address.txt")).strip();
     BufferedReader out = start(Map.of(), "watch " + address).inputReader(UTF_8);
     assertThat(out.lines().filter(line -> line.contains("#")).findFirst().orElseThrow())
         .contains(address.substring(address.indexOf('#')));
   }
 
-  /** Only other programs read these two. */
+  /** Users' programs read these formats. The run is like the one that wrote the samples. */
   @Test
-  void aTraceAndAHistoryAreWrittenAsTheyWere() throws Exception {
+  void aTraceAndAHistoryKeepTheirFields() throws Exception {
     String test = "simulate 3b --seed 1 --time-limit 1 --rate 5 --node-count 3";
     assertThat(start(Map.of(), test + " --trace trace.jsonl --history history.edn").waitFor())
         .isZero();
-    for (String file : List.of("trace.jsonl", "history.edn")) {
-      assertThat(directory.resolve(file)).hasSameTextualContentAs(FIRST.resolve(file));
+    for (Path release : List.of(RELEASED.resolve("bb1b943"), RELEASED.resolve("18dad6b"))) {
+      assertThat(traceFields(directory)).containsAll(traceFields(release));
+      assertThat(historyFields(directory)).containsAll(historyFields(release));
     }
+  }
+
+  /** Each field with its event and its JSON type, such as {@code sent due NUMBER}. */
+  private static Set<String> traceFields(Path folder) throws IOException {
+    Set<String> fields = new TreeSet<>();
+    for (JsonNode event : parse(Files.readAllLines(folder.resolve("trace.jsonl")))) {
+      fields.addAll(fields(event.path("event").asText(), event));
+    }
+    return fields;
+  }
+
+  /**
+   * Each key with its operation and the type of its value, such as {@code :ok :read :time Long}.
+   */
+  private static Set<String> historyFields(Path folder) throws IOException {
+    Parser edn = Parsers.newParser(Parsers.defaultConfiguration());
+    Set<String> fields = new TreeSet<>();
+    for (String line : Files.readAllLines(folder.resolve("history.edn"))) {
+      Map<?, ?> entry = (Map<?, ?>) edn.nextValue(Parsers.newParseable(line));
+      String operation = entry.get(newKeyword("type")) + " " + entry.get(newKeyword("f"));
+      entry.forEach(
+          (key, value) -> {
+            String type = value == null ? "nil" : value.getClass().getSimpleName();
+            fields.add(operation + " " + key + " " + type);
+          });
+    }
+    return fields;
+  }
+
+  @Test
+  void aSweepLineKeepsItsFields() throws Exception {
+    String failure = RELEASED.resolve("18dad6b/failure.json").toString();
+    Set<String> today =
+        sweepFields(JSON.readTree(glomers("simulate", "--json", "--replay", failure).out()));
+    for (String release : List.of("bb1b943", "18dad6b")) {
+      Path sample = RELEASED.resolve(release + "/sweep-failed.jsonl");
+      for (JsonNode run : parse(Files.readAllLines(sample))) {
+        assertThat(today).containsAll(sweepFields(run));
+      }
+    }
+  }
+
+  private static Set<String> sweepFields(JsonNode run) {
+    Set<String> fields = fields("run", run);
+    fields.addAll(fields("latency", run.path("latency_ns")));
+    fields.addAll(fields("anomaly", run.at("/anomalies/0")));
+    return fields;
+  }
+
+  private static Set<String> fields(String label, JsonNode object) {
+    Set<String> fields = new TreeSet<>();
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      if (!field.getValue().isNull()) {
+        fields.add(label + " " + field.getKey() + " " + field.getValue().getNodeType());
+      }
+    }
+    return fields;
+  }
+
+  private static List<JsonNode> parse(List<String> lines) throws IOException {
+    List<JsonNode> values = new ArrayList<>();
+    for (String line : lines) {
+      values.add(JSON.readTree(line));
+    }
+    return values;
+  }
+
+  private Result glomers(String... arguments) throws IOException, InterruptedException {
+    String[] command =
+        Stream.concat(Stream.of(GLOMERS), Stream.of(arguments)).toArray(String[]::new);
+    return new Shell(directory, Map.of()).pipe("", command);
   }
 
   private Process start(Map<String, String> variables, String words) throws IOException {
     ProcessBuilder command = new ProcessBuilder(words.split(" ")).directory(directory.toFile());
-    command.command().add(0, Path.of("target/glomers").toAbsolutePath().toString());
+    command.command().add(0, GLOMERS);
     command.environment().putAll(variables);
     Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     started.add(process);

@@ -1,91 +1,117 @@
 package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.Simulation;
+import io.smallrye.config.ConfigMapping;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What was released is still there. Each paragraph of {@code surface.txt} is a command with its
- * options or a type with its members. It may gain members and lose abstract ones, nothing else.
+ * Programs and scripts that were written against a release keep working.
+ *
+ * <p>Each paragraph of a release's {@code surface.txt} is a command with its options, or a type
+ * with its members. Signatures have full type names, so a type that appears in one cannot change
+ * its package. {@link Surface} prints such paragraphs.
  */
 class SurfaceTest {
-  private static final CommandLine COMMANDS = new CommandLine(Glomers.class);
+  private static final Path RELEASED = Path.of("src/test/resources/released");
+  static final List<String> RELEASES = List.of("bb1b943", "18dad6b");
 
-  static Stream<List<String>> released() throws IOException {
-    String text = Files.readString(Path.of("src/test/resources/released/surface.txt"));
-    return Stream.of(text.split("\n\n")).map(paragraph -> paragraph.lines().toList());
-  }
-
-  @ParameterizedTest(name = "{index}")
-  @MethodSource("released")
-  void nothingIsGone(List<String> paragraph) throws ClassNotFoundException {
-    String name = paragraph.get(0);
-    assertThat(today(name)).as(name).containsAll(paragraph);
-  }
-
-  static List<String> today(String name) throws ClassNotFoundException {
-    List<String> lines = name.contains(".") ? members(Class.forName(name)) : options(name);
-    return Stream.concat(Stream.of(name), lines.stream().map(SurfaceTest::brief).sorted()).toList();
-  }
-
-  private static List<String> options(String command) {
-    assertThat(COMMANDS.getSubcommands()).containsKey(command);
-    List<String> lines = new ArrayList<>();
-    for (OptionSpec option :
-        COMMANDS.getSubcommands().getOrDefault(command, COMMANDS).getCommandSpec().options()) {
-      for (String name : option.names()) {
-        lines.add(name + (option.arity().min() > 0 ? " <value>" : ""));
+  static List<Arguments> paragraphs() throws IOException {
+    List<Arguments> paragraphs = new ArrayList<>();
+    for (String release : RELEASES) {
+      String text = Files.readString(RELEASED.resolve(release + "/surface.txt"));
+      for (String paragraph : text.split("\n\n", -1)) {
+        List<String> lines = paragraph.lines().map(String::strip).toList();
+        paragraphs.add(arguments(release, lines.get(0), lines.subList(1, lines.size())));
       }
     }
-    return lines;
+    return paragraphs;
   }
 
-  private static List<String> members(Class<?> type) {
+  @ParameterizedTest(name = "{0} {1}")
+  @MethodSource("paragraphs")
+  void noOptionOrMemberIsGone(String release, String name, List<String> released)
+      throws ClassNotFoundException {
+    if (!Surface.isType(name)) {
+      assertThat(Surface.options(name)).as("%s of %s", name, release).containsAll(released);
+      return;
+    }
+    Class<?> type = Class.forName(name);
     assertThat(type).isPublic();
-    List<String> lines = new ArrayList<>();
-    Stream.of(type.getConstructors()).forEach(each -> lines.add("new" + parameters(each)));
-    for (Field field : type.getFields()) {
-      lines.add(field.getName() + ": " + field.getGenericType().getTypeName());
+    List<String> today = Surface.members(type);
+    assertThat(withoutAbstract(today))
+        .as("%s of %s", name, release)
+        .containsAll(withoutAbstract(released));
+    // SmallRye Config implements a mapping, which gains a method with each new property.
+    if (!type.isAnnotationPresent(ConfigMapping.class)) {
+      assertThat(today)
+          .as("a new abstract method of %s breaks the subclasses written for %s", name, release)
+          .filteredOn(member -> member.startsWith(Surface.ABSTRACT))
+          .isSubsetOf(released);
     }
-    List<String> toImplement = new ArrayList<>();
-    for (Method method : type.getMethods()) {
-      String kind = Modifier.isStatic(method.getModifiers()) ? "static " : "";
-      String result = method.getGenericReturnType().getTypeName();
-      if (method.getDeclaringClass().getName().startsWith("dev.glomers")) {
-        lines.add(kind + method.getName() + parameters(method) + ": " + result);
-        if (Modifier.isAbstract(method.getModifiers())) {
-          toImplement.add(method.getName());
-        }
-      }
-    }
-    // One more of these would break the classes of others.
-    lines.add("abstract " + toImplement.stream().sorted().toList());
-    return lines;
   }
 
-  private static String parameters(Executable member) {
-    return Stream.of(member.getGenericParameterTypes())
-        .map(Type::getTypeName)
-        .collect(Collectors.joining(", ", "(", ")"));
+  private static List<String> withoutAbstract(List<String> members) {
+    return members.stream().map(member -> member.replace(Surface.ABSTRACT, "")).toList();
   }
 
-  /** Without packages: the types whose packages must stay have paragraphs of their own. */
-  private static String brief(String line) {
-    return "  " + line.replaceAll("\\b[a-z]+\\.", "");
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void aUserProgramCompilesAndRuns(String release, @TempDir Path classes) throws Exception {
+    String source = RELEASED.resolve(release + "/UserProgram.java").toString();
+    String classPath = System.getProperty("java.class.path");
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, errors, "-proc:none", "-cp", classPath, "-d", "" + classes, source);
+    assertThat(status).as(errors.toString(Charset.defaultCharset())).isZero();
+
+    URL[] compiled = {classes.toUri().toURL()};
+    try (URLClassLoader loader = new URLClassLoader(compiled, getClass().getClassLoader())) {
+      Runnable program = (Runnable) loader.loadClass("UserProgram").getConstructor().newInstance();
+      assertThatCode(program::run).doesNotThrowAnyException();
+    }
+  }
+
+  /** Each line of the file is the name of an option, followed by values that it accepts. */
+  static Stream<Arguments> optionValues() throws IOException {
+    return Files.readAllLines(RELEASED.resolve("18dad6b/option-values.txt")).stream()
+        .map(line -> List.of(line.split(" ")))
+        .flatMap(words -> words.stream().skip(1).map(value -> arguments(words.get(0), value)));
+  }
+
+  @ParameterizedTest(name = "--{0} {1}")
+  @MethodSource("optionValues")
+  void noValueOfAnOptionIsGone(String option, String value) {
+    String workload = option.equals("consistency-models") ? "txn-list-append" : "broadcast";
+    OfficialTest.Builder test =
+        option.equals("workload")
+            ? OfficialTest.of(value).concurrency("2n")
+            : OfficialTest.of(workload).read(TestOption.named(option), value);
+    NodeFactory idle = with -> (cluster, on) -> {};
+    // Some values are looked up only when a run starts.
+    assertThatCode(() -> Simulation.of(test.build(), idle).until(0).run(1))
+        .doesNotThrowAnyException();
   }
 }

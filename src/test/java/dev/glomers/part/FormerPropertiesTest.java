@@ -23,8 +23,11 @@ class FormerPropertiesTest {
   @TempDir Path directory;
 
   static List<Path> profiles() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("src/test/resources/released/4796b9f"))) {
-      return files.filter(file -> file.toString().endsWith(".properties")).sorted().toList();
+    try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("application-.*\\.properties"))
+          .sorted()
+          .toList();
     }
   }
 
@@ -34,6 +37,13 @@ class FormerPropertiesTest {
     Part part = new Part("old", Part.sources(List.of(profile)));
     OfficialTest test = part.tests().get(0).but().timeLimit(2).rate(20).build();
     assertThat(Simulation.of(part, test).run(1).anomalies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("profiles")
+  void aReleasedPartKeepsItsName(Path profile) {
+    String name = profile.getFileName().toString().replaceAll("^application-|\\.properties$", "");
+    assertThat(Parts.find().names()).contains(name);
   }
 
   @ParameterizedTest

@@ -10,15 +10,20 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VariablesTest {
-  @Test
-  void everyReleasedPropertyIsKnown() throws IOException {
-    Path released = Path.of("src/test/resources/released/properties.txt");
-    assertThat(warnings(Files.readAllLines(released))).isEmpty();
+  @ParameterizedTest
+  @ValueSource(strings = {"bb1b943", "18dad6b"})
+  void everyReleasedPropertyIsKnown(String release) throws IOException {
+    List<String> released =
+        Files.readAllLines(Path.of("src/test/resources/released", release, "properties.txt"));
+    assertThat(Stream.concat(Part.properties().stream(), FormerProperties.names().stream()))
+        .containsAll(released);
+    assertThat(warnings(released)).isEmpty();
   }
 
   @Test
