@@ -216,8 +216,7 @@ class ArchitectureTest {
                 }
               })
           .should()
-          .notDependOnEachOther()
-          .allowEmptyShould(true);
+          .notDependOnEachOther();
 
   @ArchTest
   static final ArchRule whatChallengesShareKnowsNoneOfThem =
@@ -226,8 +225,7 @@ class ArchitectureTest {
           .resideInAPackage("dev.glomers.challenge")
           .and(describe("are shared", each -> challenge(each).isEmpty()))
           .should()
-          .dependOnClassesThat(describe("are a challenge's", each -> !challenge(each).isEmpty()))
-          .allowEmptyShould(true);
+          .dependOnClassesThat(describe("are a challenge's", each -> !challenge(each).isEmpty()));
 
   /** The file or the package of the challenge that a class belongs to; empty if it is shared. */
   private static String challenge(JavaClass each) {
@@ -265,8 +263,7 @@ class ArchitectureTest {
           // CompletableFuture's *Async methods run on the common pool
           .orShould()
           .accessTargetWhere(
-              describe("run elsewhere", access -> access.getTarget().getName().endsWith("Async")))
-          .allowEmptyShould(true);
+              describe("run elsewhere", access -> access.getTarget().getName().endsWith("Async")));
 
   @ArchTest
   static final ArchRule challengesTakeTimeAndChanceFromTheScheduler =
@@ -280,8 +277,7 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .belongToAnyOf(SplittableRandom.class, RandomGeneratorFactory.class, Clock.class)
           .orShould()
-          .accessTargetWhere(describe("reach for the world", ArchitectureTest::reachesForTheWorld))
-          .allowEmptyShould(true);
+          .accessTargetWhere(describe("reach for the world", ArchitectureTest::reachesForTheWorld));
 
   @ArchTest
   static final ArchRule challengesKnowNoFramework =
@@ -293,8 +289,7 @@ class ArchitectureTest {
           .dependOnClassesThat(
               resideInAnyPackage(
                       "io.quarkus..", "io.smallrye..", "picocli..", "java.io..", "java.nio..")
-                  .and(resideOutsideOfPackage("io.smallrye.config")))
-          .allowEmptyShould(true);
+                  .and(resideOutsideOfPackage("io.smallrye.config")));
 
   private static boolean reachesForTheWorld(JavaAccess<?> access) {
     String owner = access.getTargetOwner().getName();

@@ -83,7 +83,7 @@ class PageIT {
   private static Object visit(Tab tab) {
     tab.page.navigate(Tab.FILE.toUri().toString());
     tab.page.getByText("Broadcast through a cut").click();
-    tab.shows("#verdict", "valid");
+    tab.shows("#verdict.ok", "valid");
     tab.press("Home", "Shift+ArrowRight", "ArrowRight");
     tab.shows("#happenings", "the clients begin");
     tab.node("n1").click();

@@ -12,6 +12,7 @@ import io.quarkus.test.junit.main.QuarkusMainLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -147,7 +148,9 @@ class SimulateCommandTest {
   @Test
   void whatWasFoundOnceIsMended(QuarkusMainLauncher launcher) throws IOException {
     try (Stream<Path> corpus = Files.list(Path.of("src/test/resources/corpus"))) {
-      for (Path file : corpus.toList()) {
+      List<Path> files = corpus.toList();
+      assertThat(files).isNotEmpty();
+      for (Path file : files) {
         LaunchResult result = launcher.launch("simulate", "--replay", file.toString());
         assertThat(result.exitCode()).as(file.toString()).isZero();
         assertThat(result.getOutput()).contains("valid");
@@ -327,7 +330,7 @@ class SimulateCommandTest {
     for (String file : new String[] {"/tmp", "/dev/full"}) {
       LaunchResult result = launcher.launch("simulate", "1", option, file);
       assertThat(result.getErrorStream()).singleElement().asString().contains(file);
-      assertThat(result.getOutput()).contains("valid");
+      assertThat(result.getOutput()).containsPattern("\\bvalid");
       assertThat(result.exitCode()).isEqualTo(2);
     }
   }

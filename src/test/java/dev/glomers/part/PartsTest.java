@@ -47,6 +47,9 @@ class PartsTest {
 
   @Test
   void everyPartHasAChallenge() {
-    assertThat(parts.matching("all")).isNotEmpty().allMatch(part -> !part.challenge().isEmpty());
+    assertThat(parts.matching("all"))
+        .isNotEmpty()
+        .extracting(Part::challenge)
+        .doesNotContain("", "none");
   }
 }

@@ -83,8 +83,8 @@ class JepsenHistoryTest {
 
   @Test
   void leavesOutWhatIsOnlyForOurCheckers() {
-    assertThat(lines(run("5c"))).noneMatch(line -> line.contains("committed"));
-    assertThat(lines(run("6c"))).noneMatch(line -> line.contains(":final?"));
+    assertThat(lines(run("5c"))).isNotEmpty().noneMatch(line -> line.contains("committed"));
+    assertThat(lines(run("6c"))).isNotEmpty().noneMatch(line -> line.contains(":final?"));
   }
 
   private static Run run(String name) {
