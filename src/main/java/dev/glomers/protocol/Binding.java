@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which values of JSON are which values of Java. Null is {@link Json} alone. */
+/**
+ * Maps JSON values to Java values. A null is a value only for {@link Json}; for an {@code Optional}
+ * of any other type it means that the field is absent.
+ */
 final class Binding {
   private static final ClassValue<Value<?>> CLASSES = Shape.perClass(type -> of((Type) type));
   private static final ClassValue<OfRecord> RECORDS = Shape.perClass(OfRecord::new);
@@ -34,7 +37,8 @@ final class Binding {
     }
     if (type instanceof ParameterizedType optional && optional.getRawType() == Optional.class) {
       Value<?> value = of(optional.getActualTypeArguments()[0]);
-      return in -> Optional.of(value.read(in));
+      boolean nullIsAbsent = value != Scalar.JSON;
+      return in -> nullIsAbsent && in.isNull() ? Optional.empty() : Optional.of(value.read(in));
     }
     return type instanceof ParameterizedType generic
         ? ofGeneric(generic.getRawType(), generic.getActualTypeArguments())

@@ -232,9 +232,10 @@ public final class Codec {
       }
     }
 
+    /** Reads an optional id. Many JSON libraries write null for a field that is absent. */
     private @Nullable Long number(String field, JsonReader in) throws IOException {
       try {
-        return in.int64();
+        return in.isNull() ? null : in.int64();
       } catch (Misfit misfit) {
         require(false, misfit.in(field).getMessage());
         return null;

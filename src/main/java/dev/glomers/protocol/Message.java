@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One line, as far as it is readable. The envelope and the three common fields of the body are
- * decoded, and null if missing or mistyped; the rest of the body waits until its record is known.
+ * decoded, and null if missing, null or mistyped; the rest of the body waits until its record is
+ * known.
  *
  * @param msgId the sender's number for a request; null if it wants no reply
  * @param inReplyTo the number of the request; null if this is not a reply

@@ -8,6 +8,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +43,6 @@ class BadInputTest {
         "{'src':'c1','dest':'n1','body':{'type':1}}                  | body.type: not a string",
         "{'src':'c1','dest':'n1','body':{'type':'t','msg_id':'1'}}   | body.msg_id: not a 64-bit integer",
         "{'src':'c1','dest':'n1','body':{'type':'t','msg_id':1.5}}   | body.msg_id: not a 64-bit integer",
-        "{'src':'c1','dest':'n1','body':{'type':'t','msg_id':null}}  | body.msg_id: not a 64-bit integer",
         "{'src':'c1','dest':'n1','body':{'type':'t','msg_id':9223372036854775808}} | body.msg_id: not a 64-bit integer",
         "{'src':'c1','dest':'n1','body':{'type':'t','in_reply_to':{}}} | body.in_reply_to: not a 64-bit integer",
         "{'src':'c1','dest':'n1','body':{'type':'t'}} {}             | more than one JSON value on a line",
@@ -59,6 +59,7 @@ class BadInputTest {
         "{'src':'c1','dest':'n1','body':{'type':'t'}",
         "{'src':'c1','dest':'n1','body':{'type':'t'}}}",
         "{'src':'c1',}",
+        "{'src':'c1','dest':'n1','body':{'type':'t','msg_id':nil}}",
         "{'src':'c1','dest':'n1','body':{'type':'t','x':01}}",
         "{'src':'c1','dest':'n1','body':{'type':'t','x':NaN}}",
         "{'src':'c1','dest':'n1','body':{'type':'t','\\ud800':1}}"
@@ -175,6 +176,20 @@ class BadInputTest {
   void nullIsAPayload() {
     Everything body = message(FIELDS.replace("'any':0", "'any':null")).body(Everything.class);
     assertThat(body.any()).isEqualTo(Json.NULL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"'msg_id':null,'in_reply_to':null", "'in_reply_to':null,'msg_id':null"})
+  void aNullIdIsAbsent(String fields) {
+    assertThat(message(fields)).extracting(Message::msgId, Message::inReplyTo).containsOnlyNulls();
+  }
+
+  record Optionals(Optional<Long> number, Optional<List<String>> names, Optional<Json> any) {}
+
+  @Test
+  void aNullOptionalFieldIsAbsentUnlessItIsAPayload() {
+    assertThat(message("'number':null,'names':null,'any':null").body(Optionals.class))
+        .isEqualTo(new Optionals(Optional.empty(), Optional.empty(), Optional.of(Json.NULL)));
   }
 
   record Payloads(List<Json> list, Map<String, Json> map, List<List<Json>> nested) {}

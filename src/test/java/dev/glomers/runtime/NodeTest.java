@@ -171,6 +171,13 @@ class NodeTest {
   @Nested
   class Requests {
     @Test
+    void aNullInReplyToDoesNotMakeARequestAReply() {
+      node.started(asking(ask -> new AskOk(ask.what())));
+      node.receive("c1", "'type':'ask','msg_id':5,'in_reply_to':null,'what':[5]");
+      assertThat(node.sent()).containsExactly(askOk(5));
+    }
+
+    @Test
     void areAnsweredWithTheRecordThatTheHandlerReturns() {
       node.started(asking(ask -> new AskOk(ask.what())));
       ask(5);
