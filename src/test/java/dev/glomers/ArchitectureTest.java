@@ -68,14 +68,15 @@ class ArchitectureTest {
   /** All packages, each with those that it uses. None uses one that stands above it. */
   private static final String PACKAGES =
       """
-      cli: cli.sweep cli.test maelstrom node page part processes report runtime simulation
+      cli: cli.sweep cli.test limits maelstrom node page part processes report runtime simulation
           simulation.cause simulation.fault simulation.network simulation.search simulation.workload
       cli.test: cli.sweep page part processes simulation simulation.cause simulation.network
           simulation.search simulation.workload
-      cli.sweep: gossip page part processes protocol simulation simulation.cause simulation.fault
+      cli.sweep: page part protocol simulation simulation.cause simulation.fault
           simulation.network simulation.search simulation.workload
-      page: part protocol simulation simulation.cause simulation.fault simulation.network
+      page: limits part protocol simulation simulation.cause simulation.fault simulation.network
           simulation.workload
+      limits: gossip part
       report: protocol simulation.network simulation.workload
       maelstrom: part
       processes: protocol simulation.fault simulation.network simulation.workload simulation.world

@@ -192,6 +192,12 @@ class PageIT {
   }
 
   @Test
+  void aLinkThatCannotFinishIsRefusedWithTheLimit() {
+    tab.page.navigate(Tab.FILE.toUri() + "#part=3b&node-count=100000");
+    tab.shows("#failure", "--node-count", "1500");
+  }
+
+  @Test
   void aReleasedAddressOpens() throws IOException {
     tab.open(
         Files.readString(RELEASED.resolve("watch-address.txt")).strip().replaceFirst(".*#", ""));

@@ -82,6 +82,7 @@ class SimulatorIT {
   @CsvSource({
     "part=3x, no part 3x",
     "part=3c&rate=many, rate: not a number",
+    "part=3b&node-count=100000, is 1500",
     "part=3c&glomers.colour=red, glomers.colour: no such property",
     "part=3c&glomers.gossip.interval=soon, interval: cannot be soon"
   })

@@ -3,11 +3,11 @@ package dev.glomers.cli;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.Seeds;
-import dev.glomers.cli.sweep.SizeLimits;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepLine;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.sweep.Workers;
+import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
@@ -100,6 +100,10 @@ final class SimulateCommand implements Callable<Integer> {
     for (Part next : parts) {
       orSay(next, () -> left.addAll(TestCase.of(next, testOptions::changed)));
     }
+    // A swarm replaces the sizes with small ones that it draws from each seed.
+    if (!sweepOptions.swarm) {
+      left.forEach(each -> SizeLimits.requireFeasible(each.part(), each.test()));
+    }
     boolean overview = parts.size() > 1 && !json;
     int tests = left.size() + unfit;
     while (!left.isEmpty() && sweepOptions.over == null) {
@@ -152,7 +156,8 @@ final class SimulateCommand implements Callable<Integer> {
 
   private void sweep(TestCase testCase, Seeds seeds) {
     LongFunction<Simulation> settings = settings(testCase);
-    SizeLimits.excess(testCase).ifPresent(words -> System.err.println("glomers: " + words));
+    SizeLimits.warning(testCase.part(), testCase.test())
+        .ifPresent(words -> System.err.println("glomers: " + words));
     String given = testOptions.given() + (sweepOptions.swarm ? " --swarm" : "");
     String again =
         "glomers simulate " + testCase.part() + given + (reconcile ? " --reconcile" : "");

@@ -10,6 +10,7 @@ import dev.glomers.cli.test.FailedTest;
 import dev.glomers.cli.test.Program;
 import dev.glomers.cli.test.Repertoire;
 import dev.glomers.cli.test.Stages;
+import dev.glomers.limits.SizeLimits;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.Page;
 import dev.glomers.page.Recording;
@@ -260,6 +261,7 @@ final class TestCommand implements Callable<Integer> {
 
   private Sweep sweep(TestCase testCase, Program program, String suffix)
       throws IOException, InterruptedException {
+    SizeLimits.requireFeasible(testCase.test());
     long first = seed == null ? ThreadLocalRandom.current().nextLong(1_000_000) : seed;
     String given = options.given();
     Sweep sweep = new Sweep(testCase, each -> again(testCase.part(), given, each), given.isEmpty());

@@ -1,5 +1,6 @@
 package dev.glomers.page;
 
+import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -44,6 +45,7 @@ public record WatchedRun(
     OfficialTest.Builder test = tests.get(0).but();
     options.forEach((name, text) -> test.read(TestOption.named(name), text));
     Simulation simulation = Simulation.of(part, test.build());
+    SizeLimits.requireFeasible(part, simulation.test());
     List<String> done = address.all("do");
     try {
       simulation = simulation.with(done.stream().map(Intervention::parse).toList());

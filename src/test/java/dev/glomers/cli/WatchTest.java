@@ -262,6 +262,7 @@ class WatchTest {
     "part=3c&glomers.gossip.interval=soon, glomers.gossip.interval",
     "part=all, one part",
     "part=3c&seed=x, --seed",
+    "part=3b&node-count=100000, is 1500",
     "part=3c&do=4%20shoot%20n1, no such intervention: shoot n1",
     "part=3c&do=kill%20n1, not an intervention such as 2.5 kill n1: kill n1",
     "part=3c&do=4%20kill%20n5, no node n5",
