@@ -28,6 +28,7 @@ final class ServeCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      converter = PortConverter.class,
       defaultValue = "8080",
       description = "The port to listen on (default: ${DEFAULT-VALUE}).")
   int port;

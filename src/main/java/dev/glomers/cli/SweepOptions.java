@@ -125,7 +125,9 @@ final class SweepOptions {
     long start = start(share);
     long room = Long.MAX_VALUE - Math.max(start, 0);
     long most = seeds != null ? seeds : isSweep() ? room : 1;
-    UserError.unless(most <= room, "--seed must leave room for --seeds");
+    UserError.unless(
+        most <= room,
+        "--seed must leave room for --seeds: the sum may be at most " + Long.MAX_VALUE);
     return Seeds.of(share, start, most);
   }
 
@@ -140,14 +142,25 @@ final class SweepOptions {
     try {
       return seed == null ? 1 : Long.parseLong(seed);
     } catch (NumberFormatException e) {
-      throw new UserError("--seed: neither a number nor random: " + seed);
+      throw new UserError("--seed: neither a 64-bit integer nor random: " + seed);
     }
   }
 
   /** Times as in the configuration. */
   static final class Time implements ITypeConverter<Duration> {
+    /** Deadlines are computed in nanoseconds, which overflow after 292 years. */
+    private static final Duration MAX = Duration.ofDays(36_500);
+
     @Override
     public Duration convert(String text) {
+      Duration time = parse(text);
+      if (time.abs().compareTo(MAX) > 0) {
+        throw new TypeConversionException(text + " is beyond the limit of " + MAX.toDays() + "d");
+      }
+      return time;
+    }
+
+    private static Duration parse(String text) {
       try {
         return DurationConverter.parseDuration(text);
       } catch (IllegalArgumentException e) {

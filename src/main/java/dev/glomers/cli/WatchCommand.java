@@ -70,6 +70,7 @@ final class WatchCommand implements Callable<Integer> {
 
   @Option(
       names = "--port",
+      converter = PortConverter.class,
       defaultValue = "0",
       paramLabel = "<n>",
       description = "The port to listen on (default: any free port).")

@@ -24,11 +24,13 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       throw new IllegalArgumentException(
           "glomers.part.faults and glomers.part.operations go together");
     }
-    if (clients() <= 0) {
-      throw TestOption.CONCURRENCY.wrong("out of range", concurrency());
+    if (requestedClients() < 1 || requestedClients() > Integer.MAX_VALUE) {
+      throw TestOption.CONCURRENCY.wrong(
+          "out of range", concurrency() + " (allowed: 1 to " + Integer.MAX_VALUE + " clients)");
     }
     if (!(share() >= 0 && share() <= 1)) {
-      throw TestOption.AVAILABILITY.wrong("out of range", get(TestOption.AVAILABILITY));
+      throw TestOption.AVAILABILITY.wrong(
+          "out of range", get(TestOption.AVAILABILITY) + " (allowed: 0 to 1, or total)");
     }
   }
 
@@ -74,7 +76,7 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
 
   private <T> void requireFit(TestOption<T> option) {
     if (!find(option).stream().allMatch(option.fits())) {
-      throw option.wrong("out of range", get(option));
+      throw option.wrong("out of range", TestOption.text(get(option)));
     }
   }
 
@@ -179,12 +181,17 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
   }
 
   public int clients() {
+    return (int) requestedClients();
+  }
+
+  /** The number of clients as a double, which cannot overflow before it is checked. */
+  private double requestedClients() {
     String text = concurrency();
     boolean forEachNode = text.endsWith("n");
     String number = forEachNode ? text.substring(0, text.length() - 1) : text;
     try {
-      int count = number.isEmpty() && forEachNode ? 1 : Integer.parseInt(number);
-      return forEachNode ? count * nodeCount() : count;
+      long count = number.isEmpty() && forEachNode ? 1 : Long.parseLong(number);
+      return count * (forEachNode ? (double) nodeCount() : 1);
     } catch (NumberFormatException e) {
       throw TestOption.CONCURRENCY.wrong("neither a number nor one followed by n", text);
     }

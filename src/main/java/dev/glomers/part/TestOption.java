@@ -26,14 +26,20 @@ public record TestOption<T>(
     @Nullable T standard,
     Predicate<T> fits,
     String description) {
-  /** The most events a second: with more, a run would never reach the end of that second. */
-  private static final double FINEST = 1e6;
+  /** The highest rate of events, in Hz. Above it a run would never finish a simulated second. */
+  private static final int MAX_RATE = 1_000_000;
 
-  /** The most seconds between two events, a day: a time in nanoseconds has an end. */
-  private static final double LONGEST = 86_400;
+  /** The longest time between two events, a day. It keeps times in nanoseconds from overflowing. */
+  private static final int MAX_SECONDS = 86_400;
 
-  /** The most keys: further ones would be drawn so rarely that they make no difference. */
-  private static final int MOST_KEYS = 60;
+  /** The highest key count. Further keys would be drawn too rarely to make a difference. */
+  private static final int MAX_KEYS = 60;
+
+  private static final AllowedRange<Integer> POSITIVE = between(1, Integer.MAX_VALUE);
+  private static final AllowedRange<Double> RATES =
+      new AllowedRange<>("0, or 1/" + MAX_SECONDS + " to " + MAX_RATE, hz -> hz == 0 || isRate(hz));
+  private static final AllowedRange<Double> INTERVALS =
+      new AllowedRange<>("1/" + MAX_RATE + " to " + MAX_SECONDS, seconds -> isRate(1 / seconds));
 
   private static final String NONE = "none";
   private static final Function<String, Integer> WHOLE = Integer::valueOf;
@@ -47,17 +53,17 @@ public record TestOption<T>(
 
   // Maelstrom's options, with its defaults
   public static final TestOption<Integer> NODE_COUNT =
-      about("How many nodes.").option("node-count", "<n>", WHOLE, 5, n -> n > 0);
+      about("How many nodes.").option("node-count", "<n>", WHOLE, 5, POSITIVE);
   public static final TestOption<String> CONCURRENCY =
       about("How many clients; 2n means two for each node.")
           .option("concurrency", "<n>", WORD, "1n");
   public static final TestOption<Integer> TIME_LIMIT =
-      about("Seconds until the faults end.").option("time-limit", "<s>", WHOLE, 60, s -> s > 0);
+      about("Seconds until the faults end.").option("time-limit", "<s>", WHOLE, 60, POSITIVE);
   public static final TestOption<Double> RATE =
-      about("Operations a second.")
-          .option("rate", "<hz>", NUMBER, 5.0, hz -> hz == 0 || isRate(hz));
+      about("Operations a second.").option("rate", "<hz>", NUMBER, 5.0, RATES);
   public static final TestOption<Integer> LATENCY =
-      about("Mean latency between servers.").option("latency", "<ms>", WHOLE, 0, ms -> ms >= 0);
+      about("Mean latency between servers.")
+          .option("latency", "<ms>", WHOLE, 0, between(0, Integer.MAX_VALUE));
   public static final TestOption<String> LATENCY_DIST =
       about("constant, uniform or exponential.").option("latency-dist", "<kind>", WORD, "constant");
   public static final TestOption<String> TOPOLOGY =
@@ -70,7 +76,7 @@ public record TestOption<T>(
           .option("nemesis", "<fault>", WORDS, List.of());
   public static final TestOption<Double> NEMESIS_INTERVAL =
       about("Mean seconds between two changes of a fault.")
-          .option("nemesis-interval", "<s>", NUMBER, 10.0, s -> isRate(1 / s));
+          .option("nemesis-interval", "<s>", NUMBER, 10.0, INTERVALS);
   public static final TestOption<String> AVAILABILITY =
       about("The share of the operations that must succeed, or total.")
           .option("availability", "<share>", WORD, null);
@@ -79,13 +85,13 @@ public record TestOption<T>(
           .option("consistency-models", "<model>", WORDS, List.of());
   public static final TestOption<Integer> KEY_COUNT =
       about("For kafka and transactions: how many keys are in use at a time.")
-          .option("key-count", "<n>", WHOLE, 10, n -> n > 0 && n <= MOST_KEYS);
+          .option("key-count", "<n>", WHOLE, 10, between(1, MAX_KEYS));
   public static final TestOption<Integer> MAX_TXN_LENGTH =
       about("The most operations in a transaction.")
-          .option("max-txn-length", "<n>", WHOLE, 4, n -> n > 0);
+          .option("max-txn-length", "<n>", WHOLE, 4, POSITIVE);
   public static final TestOption<Integer> MAX_WRITES_PER_KEY =
       about("After how many writes a new key replaces a key.")
-          .option("max-writes-per-key", "<n>", WHOLE, 16, n -> n > 0);
+          .option("max-writes-per-key", "<n>", WHOLE, 16, POSITIVE);
 
   // Our own
   public static final TestOption<String> VICTIMS =
@@ -101,7 +107,7 @@ public record TestOption<T>(
           .option("heal", "<nodes>", new OneOf(List.of("all", "core", "none")), "all");
   public static final TestOption<Double> RECOVERY =
       about("Seconds from the end of all faults to the final operations (default: 10).")
-          .option("recovery", "<s>", NUMBER, 10.0, s -> s >= 0 && s <= LONGEST);
+          .option("recovery", "<s>", NUMBER, 10.0, between(0, MAX_SECONDS));
   public static final TestOption<Boolean> NO_WRAP_AROUND =
       about("Use a seq-kv without Maelstrom's bug with clients that lag far behind.")
           .option("no-wrap-around", "", text -> !text.equals("false"), null);
@@ -135,6 +141,20 @@ public record TestOption<T>(
     }
   }
 
+  /** The numbers that an option accepts, with their description for error messages. */
+  private record AllowedRange<T>(String description, Predicate<T> contains)
+      implements Predicate<T> {
+    @Override
+    public boolean test(T value) {
+      return contains.test(value);
+    }
+  }
+
+  private static <T extends Number> AllowedRange<T> between(int min, int max) {
+    return new AllowedRange<>(
+        min + " to " + max, value -> value.doubleValue() >= min && value.doubleValue() <= max);
+  }
+
   /** What an option is for; makes the options. */
   private record About(String description) {
     <T> TestOption<T> option(
@@ -160,7 +180,7 @@ public record TestOption<T>(
 
   /** Whether things can happen so often a second. */
   private static boolean isRate(double hz) {
-    return hz >= 1 / LONGEST && hz <= FINEST;
+    return hz >= 1.0 / MAX_SECONDS && hz <= MAX_RATE;
   }
 
   /** The options that Maelstrom does not have. */
@@ -179,7 +199,7 @@ public record TestOption<T>(
     try {
       return form.apply(text.strip());
     } catch (NumberFormatException e) {
-      throw wrong("not a number", text);
+      throw wrong(form == WHOLE ? "not a 32-bit integer" : "not a number", text);
     } catch (IllegalArgumentException e) {
       throw wrong(String.valueOf(e.getMessage()), text);
     }
@@ -190,13 +210,17 @@ public record TestOption<T>(
       return list.isEmpty()
           ? NONE
           : list.stream().map(TestOption::text).collect(Collectors.joining(","));
-    } else if (value instanceof Double number && number == Math.rint(number)) {
+    } else if (value instanceof Double number && number == (double) number.longValue()) {
       return Long.toString(number.longValue());
     }
     return value.equals(true) ? "" : value.toString();
   }
 
-  IllegalArgumentException wrong(String why, Object value) {
-    return new IllegalArgumentException("glomers.part." + name + ": " + why + ": " + value);
+  /** An error about a value of this option. It names the option's range, if there is one. */
+  IllegalArgumentException wrong(String why, String value) {
+    String allowed =
+        fits instanceof AllowedRange<T> range ? " (allowed: " + range.description + ")" : "";
+    return new IllegalArgumentException(
+        "glomers.part." + name + ": " + why + ": " + value + allowed);
   }
 }

@@ -6,7 +6,8 @@ public final class Range {
 
   public static <T extends Comparable<T>> void atLeast(T least, T value, String property) {
     if (value.compareTo(least) < 0) {
-      throw new IllegalArgumentException(property + ": too small: " + value);
+      throw new IllegalArgumentException(
+          property + ": too small: " + value + " (allowed: at least " + least + ")");
     }
   }
 }

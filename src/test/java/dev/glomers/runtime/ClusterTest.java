@@ -27,6 +27,6 @@ class ClusterTest {
   void aPropertyHasALeastValue() {
     assertThatCode(() -> Range.atLeast(3, 3, "glomers.x")).doesNotThrowAnyException();
     assertThatThrownBy(() -> Range.atLeast(3, 2, "glomers.x"))
-        .hasMessage("glomers.x: too small: 2");
+        .hasMessage("glomers.x: too small: 2 (allowed: at least 3)");
   }
 }
