@@ -1,5 +1,8 @@
 package dev.glomers.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.cli.sweep.Terminal;
 import dev.glomers.node.StdioNode;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
@@ -12,6 +15,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,6 +43,7 @@ public final class Main {
     Locale.setDefault(Locale.ROOT);
     // Quarkus sets it too, but JDK 25 needs it at an earlier exit
     System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
+    Terminal terminal = Terminal.filter();
     try {
       List<String> words = new ArrayList<>(List.of(args));
       Parts.choose(PartsOption.take(words));
@@ -54,6 +59,9 @@ public final class Main {
       }
     } catch (ExceptionInInitializerError | RuntimeException failure) {
       exit(FAILURE, failure);
+    } finally {
+      // Dev mode and tests call this method again in the same JVM.
+      terminal.close();
     }
   }
 
@@ -108,10 +116,20 @@ public final class Main {
       int status =
           commands
               .addMixin("parts", new PartsOption())
+              .setExecutionStrategy(CommandApplication::execute)
               .setParameterExceptionHandler(CommandApplication::misused)
               .setExecutionExceptionHandler(CommandApplication::failed)
               .execute(args);
       return System.out.checkError() ? unwritten(status) : status;
+    }
+
+    private static int execute(CommandLine.ParseResult args) {
+      if (args.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+        // The help has colours, and quotes no text from nodes or results.
+        PrintWriter out = new PrintWriter(Terminal.unfiltered(System.out), true, UTF_8);
+        args.commandSpec().commandLine().setOut(out);
+      }
+      return new CommandLine.RunLast().execute(args);
     }
 
     private static int unwritten(int status) {

@@ -18,7 +18,6 @@ import dev.glomers.page.WatchServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
-import dev.glomers.processes.NodeLine;
 import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -304,7 +303,7 @@ final class TestCommand implements Callable<Integer> {
 
   /** Prints on stderr how far a run is, and the messages if they are asked for. */
   private Trace telling(Progress progress) {
-    Trace lines = new JsonLinesTrace(line -> System.err.println(NodeLine.printable(line)));
+    Trace lines = new JsonLinesTrace(System.err::println);
     return new Trace() {
       @Override
       public void invoked(long timeNanos, Operation operation) {

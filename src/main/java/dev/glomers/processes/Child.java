@@ -1,6 +1,5 @@
 package dev.glomers.processes;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Child {
   private static final byte[] END = {};
-  private static final int LONGEST_LINE = 1 << 26;
 
   /** How long a process's last lines may take to arrive after its end. */
   private static final Duration LAST_WORDS = Duration.ofMillis(100);
@@ -134,7 +132,8 @@ final class Child {
         stdout,
         unended,
         line -> {
-          NodeLine read = NodeLine.of(line);
+          NodeLine read =
+              unended.size() > NodeLine.MAX_BYTES ? NodeLine.tooLong(line) : NodeLine.of(line);
           int weight = 1 + (line.length() >> 17);
           room.acquireUninterruptibly(weight);
           world.execute(
@@ -148,14 +147,19 @@ final class Child {
 
   /** Passes on each line without its end, cut off if it is too long, until the pipe is closed. */
   private static void read(InputStream pipe, ByteArrayOutputStream line, Consumer<String> lines) {
-    try (InputStream in = new BufferedInputStream(pipe)) {
-      for (int next = in.read(); next >= 0; next = in.read()) {
-        if (next == '\n') {
-          lines.accept(line.toString(StandardCharsets.UTF_8));
-          line.reset();
-        } else if (line.size() < LONGEST_LINE) {
-          line.write(next);
+    byte[] block = new byte[8192];
+    try (pipe) {
+      for (int count = pipe.read(block); count >= 0; count = pipe.read(block)) {
+        int start = 0;
+        for (int i = 0; i < count; i++) {
+          if (block[i] == '\n') {
+            append(line, block, start, i);
+            lines.accept(line.toString(StandardCharsets.UTF_8));
+            line.reset();
+            start = i + 1;
+          }
         }
+        append(line, block, start, count);
       }
       if (line.size() > 0) {
         lines.accept(line.toString(StandardCharsets.UTF_8));
@@ -165,9 +169,14 @@ final class Child {
     }
   }
 
+  /** Keeps at most one byte beyond the limit, which shows that the line is too long. */
+  private static void append(ByteArrayOutputStream line, byte[] block, int from, int to) {
+    line.write(block, from, Math.min(to - from, NodeLine.MAX_BYTES + 1 - line.size()));
+  }
+
   private void logged(String line) {
     if (loggingStderr) {
-      System.err.println(id + ": " + NodeLine.printable(line));
+      System.err.println(id + ": " + line);
     }
     stderr.add(line);
   }

@@ -3,10 +3,10 @@ package dev.glomers.processes;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.glomers.protocol.AnyJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,19 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeLine(
     String text, String src, String dest, String body, String rest, @Nullable String problem) {
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}\\x80-\\x9f&&[^\\t]]");
+  /** The longest line that we read from a node, in bytes and without its line end. */
+  static final int MAX_BYTES = 64 << 20;
+
+  private static final String TOO_LONG = "longer than our limit of " + (MAX_BYTES >> 20) + " MiB";
+
+  /** Stands for a line of more than {@link #MAX_BYTES}, of which only the beginning was kept. */
+  static NodeLine tooLong(String beginning) {
+    return broken(beginning, TOO_LONG);
+  }
+
+  boolean isTooLong() {
+    return TOO_LONG.equals(problem);
+  }
 
   static NodeLine of(String text) {
     // Not from the bytes: Maelstrom replaces what is not UTF-8, and a byte-order mark is no JSON.
@@ -35,7 +47,10 @@ public record NodeLine(
   }
 
   private static String whyNoJson(String text, JsonProcessingException e) {
-    if (text.startsWith("\ufeff")) {
+    if (e instanceof StreamConstraintsException) {
+      // Such as "Document nesting depth (1001) exceeds the maximum allowed (1000, from `...`)"
+      return "it is beyond our limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", "");
+    } else if (text.startsWith("\ufeff")) {
       return "it begins with a byte-order mark";
     } else if (!text.stripLeading().startsWith("{") || e.getLocation() == null) {
       return "not JSON";
@@ -87,13 +102,8 @@ public record NodeLine(
     return (int) in.currentLocation().getCharOffset();
   }
 
-  /** The beginning of a text, safe to print. */
+  /** The beginning of a text, short enough to quote. */
   static String shown(String text) {
-    return printable(text.length() > 300 ? text.substring(0, 300) + "..." : text);
-  }
-
-  /** Text that is safe to print: characters that would move a terminal's cursor are replaced. */
-  public static String printable(String text) {
-    return CONTROL.matcher(text).replaceAll("?");
+    return text.length() > 300 ? text.substring(0, 300) + "..." : text;
   }
 }

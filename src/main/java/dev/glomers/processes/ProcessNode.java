@@ -157,7 +157,13 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     if (!isCurrent(who)) {
       return;
     }
-    if (line.problem() != null) {
+    if (line.isTooLong()) {
+      // The limit is ours. The run ends here, because we cannot tell how Maelstrom would go on.
+      violate(
+          "not-a-message",
+          "wrote a line that is " + line.problem(),
+          "\n    the line: " + NodeLine.shown(line.text()));
+    } else if (line.problem() != null) {
       silence(
           "not-a-message",
           "wrote a line that is not a message (" + line.problem() + ")",

@@ -40,7 +40,11 @@ class ProcessesTest {
             EchoProgram.program(),
             EchoProgram.arguments(habit),
             false,
-            habit.equals("never answers") ? Duration.ofSeconds(1) : PATIENCE)) {
+            switch (habit) {
+              case "never answers" -> Duration.ofSeconds(1);
+              case "writes 65 MiB" -> Duration.ofMinutes(1);
+              default -> PATIENCE;
+            })) {
       return Simulation.of(test, platform).run(1, trace);
     } finally {
       assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive)).isEmpty();
@@ -110,7 +114,7 @@ class ProcessesTest {
       delimiter = '|',
       value = {
         "dies            | ended   | n0 ended by itself with exit status 3; its last line on"
-            + " stderr: out of ?[31mmemory",
+            + " stderr: out of \033[31mmemory",
         "never answers   | no-init | n0 has not answered init within 1 s",
         "refuses         | no-init | n0 has not accepted init: not me it has written nothing to"
             + " stderr",
@@ -130,6 +134,7 @@ class ProcessesTest {
         "chats           | not-a-message   | the line: Hello, <b>world</b>",
         "indents         | not-a-message   | (only a part of a JSON object)",
         "marks its bytes | not-a-message   | it begins with a byte-order mark",
+        "nests deeply    | not-a-message   | the maximum allowed (1000)",
         "stamps          | not-a-message   | time: no field of a message",
         "numbers         | not-a-message   | id: not an integer",
         "pretends        | not-a-message   | wrote a message of x2, who is not there",
@@ -147,6 +152,11 @@ class ProcessesTest {
     // Maelstrom says nothing of the rule, but it misses the answer.
     assertThat(run.anomalies().get(0).beyondMaelstrom()).isTrue();
     assertThat(run.passesMaelstrom()).isFalse();
+  }
+
+  @Test
+  void aLineThatIsTooLongIsReportedWithTheLimit() throws IOException {
+    assertThat(run("writes 65 MiB").anomalies().get(0).words()).contains("limit of 64 MiB");
   }
 
   @Test

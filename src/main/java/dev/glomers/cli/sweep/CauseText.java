@@ -1,6 +1,5 @@
 package dev.glomers.cli.sweep;
 
-import dev.glomers.processes.NodeLine;
 import dev.glomers.simulation.cause.Cause;
 import java.io.PrintWriter;
 
@@ -23,15 +22,14 @@ public final class CauseText {
   public static void evidence(Cause cause, PrintWriter out) {
     for (String line : cause.evidence()) {
       boolean fits = line.length() <= LONGEST_EVIDENCE;
-      out.println(
-          "  " + NodeLine.printable(fits ? line : line.substring(0, LONGEST_EVIDENCE) + "..."));
+      out.println("  " + oneLine(fits ? line : line.substring(0, LONGEST_EVIDENCE) + "..."));
     }
   }
 
   /** Breaks lines at blanks only, so that what a node wrote can be searched for. */
   public static void paragraph(String label, String text, PrintWriter out) {
     StringBuilder line = new StringBuilder(label);
-    for (String word : NodeLine.printable(text).split(" ", -1)) {
+    for (String word : oneLine(text).split(" ", -1)) {
       if (line.length() > label.length() && line.length() + word.length() > WIDTH) {
         out.println(line.toString().stripTrailing());
         line = new StringBuilder(" ".repeat(label.length()));
@@ -39,5 +37,10 @@ public final class CauseText {
       line.append(word).append(' ');
     }
     out.println(line.toString().stripTrailing());
+  }
+
+  /** Shows a line break in a node's text as JSON does, so that it cannot upset the layout. */
+  private static String oneLine(String text) {
+    return text.replace("\n", "\\n");
   }
 }

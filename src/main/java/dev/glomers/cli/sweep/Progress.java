@@ -16,10 +16,10 @@ public final class Progress implements AutoCloseable {
     bar =
         Ansi.AUTO.enabled()
             ? new ProgressBarBuilder()
-                .setTaskName(task)
+                .setTaskName(Terminal.escape(task))
                 .setInitialMax(max)
                 .setStyle(ProgressBarStyle.COLORFUL_UNICODE_BLOCK)
-                .setConsumer(new ConsoleProgressBarConsumer(System.err))
+                .setConsumer(new ConsoleProgressBarConsumer(Terminal.unfiltered(System.err)))
                 .hideEta()
                 .continuousUpdate()
                 .build()

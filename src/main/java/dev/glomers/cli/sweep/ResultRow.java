@@ -55,7 +55,8 @@ public record ResultRow(
       StringBuilder text = new StringBuilder();
       for (int i = 0; i < columns.size(); i++) {
         List<String> column = columns.get(i);
-        String cell = column.get(line);
+        // A cell may come from a merged file, so it must not open picocli's markup.
+        String cell = column.get(line).replace("@|", "@?");
         String padding = " ".repeat(width(column) - cell.length());
         boolean words = i < 2 || column.get(0).equals("faults");
         String padded = words ? cell + padding : padding + cell;
@@ -66,7 +67,7 @@ public record ResultRow(
         }
         text.append(padded).append("  ");
       }
-      out.println(command.getColorScheme().ansi().string(text.toString()).stripTrailing());
+      Terminal.printStyled(text.toString(), command);
       if (below && line > 0) {
         // Broken after a fault
         String fits = "(.{1," + (WIDTH - 2) + "})(; |$)";

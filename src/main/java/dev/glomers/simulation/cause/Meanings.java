@@ -27,6 +27,7 @@ final class Meanings {
         name files by absolute paths.
       ended | exit status 0 | | A node must go on reading stdin, line by line, until it is stopped.
       ended | | | --log-stderr shows all that it wrote.
+      not-a-message | our limit | | Send less data in one message.
       not-a-message | part of a JSON object | | Write each message on one line, without indentation,
         and under a lock if several threads write.
       not-a-message | byte-order mark | | Write UTF-8 without that mark.
