@@ -14,7 +14,11 @@
   <name>Gossip Glomers</name>
 
   <properties>
+    <!-- The last versions that run on JDK 17. The profile jdk-21 has those for later JDKs. -->
+    <error-prone.version>2.42.0</error-prone.version>
+    <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
+
     <jmh.version>1.37</jmh.version>
 
     <!-- For tests. They expect messages in English, whatever the environment's language is. The
@@ -135,16 +139,15 @@
             <arg>${errorprone}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
-            <!-- The last versions of these two that run on JDK 17 -->
             <path>
               <groupId>com.google.errorprone</groupId>
               <artifactId>error_prone_core</artifactId>
-              <version>2.42.0</version>
+              <version>${error-prone.version}</version>
             </path>
             <path>
               <groupId>com.uber.nullaway</groupId>
               <artifactId>nullaway</artifactId>
-              <version>0.14.3</version>
+              <version>${nullaway.version}</version>
             </path>
             <path>
               <groupId>org.openjdk.jmh</groupId>
@@ -326,14 +329,17 @@
   </build>
 
   <profiles>
-    <!-- The formatter for JDK 17 does not run on 25, and this one not on 17. They format the same. -->
+    <!-- These tools use javac's internals, so a new JDK needs new versions of them, and those need
+         JDK 21. CI checks the sources with both sets, so both formatters must accept them. -->
     <profile>
-      <id>jdk-25</id>
+      <id>jdk-21</id>
       <activation>
-        <jdk>[25,)</jdk>
+        <jdk>[21,)</jdk>
       </activation>
       <properties>
-        <google-java-format.version>1.31.0</google-java-format.version>
+        <error-prone.version>2.54.0</error-prone.version>
+        <nullaway.version>0.14.4</nullaway.version>
+        <google-java-format.version>1.36.1</google-java-format.version>
       </properties>
     </profile>
 
