@@ -78,7 +78,7 @@ class ArchitectureTest {
           simulation.workload
       limits: gossip part
       report: protocol simulation.network simulation.workload
-      maelstrom: part
+      maelstrom: part processes
       processes: protocol simulation.fault simulation.network simulation.workload simulation.world
       node: protocol runtime
       challenge.kafka: gossip protocol runtime

@@ -1,5 +1,6 @@
 package dev.glomers.maelstrom;
 
+import dev.glomers.processes.UserEnvironment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,16 +35,17 @@ public record Maelstrom(Path script) {
   }
 
   public MaelstromRun test(List<String> flags) throws IOException {
-    return new MaelstromRun(new ProcessBuilder(command("test", flags)));
+    return new MaelstromRun(command("test", flags));
   }
 
   /** Runs {@code maelstrom serve}, the web page of all results, until it is interrupted. */
   public int serve(List<String> flags) throws IOException, InterruptedException {
     MaelstromRun.killAtExit();
-    return new ProcessBuilder(command("serve", flags)).inheritIO().start().waitFor();
+    return command("serve", flags).inheritIO().start().waitFor();
   }
 
-  private List<String> command(String name, List<String> flags) {
-    return Stream.concat(Stream.of(script.toString(), name), flags.stream()).toList();
+  private ProcessBuilder command(String name, List<String> flags) {
+    List<String> words = Stream.concat(Stream.of(script.toString(), name), flags.stream()).toList();
+    return UserEnvironment.restore(new ProcessBuilder(words));
   }
 }

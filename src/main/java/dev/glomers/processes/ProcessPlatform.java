@@ -35,7 +35,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
       Path program, List<String> arguments, boolean loggingStderr, Duration patience)
       throws IOException {
     this.command =
-        Stream.concat(Stream.of(program.toRealPath().toString()), arguments.stream()).toList();
+        Stream.concat(Stream.of(program.toAbsolutePath().toString()), arguments.stream()).toList();
     this.loggingStderr = loggingStderr;
     this.patience = patience;
     this.data = Files.createTempDirectory("glomers-test");
@@ -50,6 +50,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
   public ServerNode node(String id, World world) {
     ProcessBuilder builder =
         new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
+    UserEnvironment.restore(builder);
     // The directory of our own nodes' journals; each run has a new one.
     builder.environment().putIfAbsent("GLOMERS_DATA_DIR", data.toString());
     return new ProcessNode(id, world, builder, loggingStderr, patience);

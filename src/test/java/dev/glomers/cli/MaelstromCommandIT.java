@@ -55,6 +55,13 @@ class MaelstromCommandIT {
   }
 
   @Test
+  void maelstromGetsTheUsersLocale() throws Exception {
+    Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho \"$LC_ALL\" >> calls\n");
+    glomers(Map.of("LC_ALL", "POSIX"), "maelstrom", "1");
+    assertThat(calls()).containsExactly("POSIX");
+  }
+
+  @Test
   void furtherFlagsComeLast() throws Exception {
     found(0.98, 10, 10);
     glomers("maelstrom", "1-echo", "--", "--rate", "7");

@@ -198,7 +198,7 @@ class ProcessesTest {
       Simulation simulation = Simulation.of(ECHO, platform);
       assertThatThrownBy(() -> simulation.run(1))
           .hasRootCauseInstanceOf(IOException.class)
-          .hasMessageContaining(program.toRealPath().toString());
+          .hasMessageContaining(program.toString());
     }
   }
 

@@ -36,9 +36,7 @@ public record Program(Path file, List<String> arguments) implements Runner {
           name + " is source code: build it, and give --bin the program");
       throw new UserError(name + " is not executable: run chmod +x " + name);
     }
-    if (Files.isReadable(file)) {
-      requireInterpreter(file);
-    }
+    requireInterpreter(file);
     return new Program(file, arguments);
   }
 
@@ -53,10 +51,7 @@ public record Program(Path file, List<String> arguments) implements Runner {
 
   /** The system would say of such a script that the script itself does not exist. */
   private static void requireInterpreter(Path file) throws IOException {
-    String first;
-    try (InputStream in = Files.newInputStream(file)) {
-      first = new String(in.readNBytes(256), StandardCharsets.UTF_8).split("\n", 2)[0];
-    }
+    String first = firstLine(file);
     if (first.startsWith("#!")) {
       UserError.unless(
           !first.endsWith("\r"), file + " has the line ends of Windows: save it with LF");
@@ -67,8 +62,28 @@ public record Program(Path file, List<String> arguments) implements Runner {
     }
   }
 
+  /** Returns the beginning of the first line, or an empty string if the file is not readable. */
+  private static String firstLine(Path file) throws IOException {
+    if (!Files.isReadable(file)) {
+      return "";
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(256), StandardCharsets.UTF_8).split("\n", 2)[0];
+    }
+  }
+
+  /**
+   * Returns the path by which the program is started. A link to a script is resolved, as Maelstrom
+   * does, so that the script finds the files beside it. A link to a binary is kept, because the
+   * binary may depend on it: a virtualenv's {@code python3} is a link to the system's Python, which
+   * finds the virtualenv by the path of that link.
+   */
+  private Path executable() throws IOException {
+    return firstLine(file).startsWith("#!") ? file.toRealPath() : file;
+  }
+
   public ProcessPlatform platform(boolean loggingStderr) throws IOException {
-    return new ProcessPlatform(file, arguments, loggingStderr, ProcessPlatform.PATIENCE);
+    return new ProcessPlatform(executable(), arguments, loggingStderr, ProcessPlatform.PATIENCE);
   }
 
   @Override

@@ -1,0 +1,61 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code glomers test} starts a node with the path and the environment that the user expects. */
+class NodeEnvironmentIT {
+  private static final String GLOMERS = Path.of("target/glomers").toAbsolutePath().toString();
+
+  @TempDir Path directory;
+
+  /** A virtualenv's {@code python3} is such a link, and finds its modules by the link's path. */
+  @Test
+  void aLinkToABinaryOnThePathIsNotResolved() throws Exception {
+    Path bin = Files.createDirectories(directory.resolve("venv/bin"));
+    Path link = Files.createSymbolicLink(bin.resolve("python3"), Path.of("/bin/bash"));
+    String command =
+        "PATH=\"$2:$PATH\" \"$1\" test 1 --shrink 0s --bin python3 -- -c 'echo \"$0\" >\"$REPORT\"'";
+    assertThat(reportOf(command, bin)).isEqualTo(link + "\n");
+  }
+
+  @Test
+  void aLinkToAScriptIsResolvedAsInMaelstrom() throws Exception {
+    Path script = node("echo \"$0\"");
+    Path link = Files.createSymbolicLink(directory.resolve("link"), script);
+    assertThat(reportOf("\"$1\" test 1 --shrink 0s --bin \"$2\"", link))
+        .isEqualTo(script.toRealPath() + "\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"unset LC_ALL, ''", "export LC_ALL=, LC_ALL=", "export LC_ALL=POSIX, LC_ALL=POSIX"})
+  void aNodeGetsTheUsersLocale(String setup, String expected) throws Exception {
+    Path node = node("env | grep LC_ALL");
+    assertThat(reportOf(setup + "; \"$1\" test 1 --shrink 0s --bin \"$2\"", node).strip())
+        .isEqualTo(expected);
+  }
+
+  /** Writes a node that saves the output of a command as its report, and then exits. */
+  private Path node(String command) throws IOException {
+    Path node = directory.resolve("node");
+    Files.writeString(node, "#!/bin/sh\n" + command + " >\"$REPORT\"\n");
+    assertThat(node.toFile().setExecutable(true)).isTrue();
+    return node;
+  }
+
+  /** Runs a shell command with the launcher as $1 and the path as $2; returns the node's report. */
+  private String reportOf(String command, Path path) throws IOException, InterruptedException {
+    Path report = directory.resolve("report");
+    new Shell(directory, Map.of("REPORT", report.toString()))
+        .pipe("", "sh", "-c", command, "sh", GLOMERS, path.toString());
+    return Files.readString(report);
+  }
+}
