@@ -124,6 +124,7 @@
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/glomers"/>
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/launchers.sh"/>
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/cache.sh"/>
+                  <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/jdk.sh"/>
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/train.sh"/>
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/training.jsonl"/>
                   <javaresource classpathref="maven.runtime.classpath" name="dev/glomers/launcher/config/application.properties"/>

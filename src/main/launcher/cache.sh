@@ -1,18 +1,16 @@
-# shellcheck shell=sh disable=SC2154,SC3013
+# shellcheck shell=sh disable=SC2154
 # Part of the launcher. A class archive fits one JDK and one path of the jar (on 17, a path without
-# blanks), so a package has none. The first start makes one in the user's cache, for a copy of the
-# jar, and this script points $app there. If that cannot be done, starts are only slower.
+# blanks), so a package has none, and a build has one only for the JDK that built it. The first start
+# without an archive makes one in the user's cache, for a copy of the jar, and this script points
+# $app there. If that cannot be done, starts are only slower.
 read -r checksum _ <"$launcher/checksum"
 cache=${XDG_CACHE_HOME:-${HOME:+$HOME/.cache}}
 case $cache/ in / | [!/]* | *:* | *!/*) return ;; esac
 cache=$cache/glomers/$checksum
-[ -n "$JAVA_HOME" ] || java=$(command -v java)
 
-# A finished entry has a file as old as its java: to compare them costs a start no process
 find_entry() {
   for entry in "$cache"/*; do
-    if [ -e "$entry/done" ] && [ ! "$entry/done" -nt "$java" ] && [ ! "$entry/done" -ot "$java" ] &&
-      [ -e "$entry/quarkus-run.jar" ]; then
+    if has_archive "$entry"; then
       app=$entry
       return
     fi
@@ -23,7 +21,7 @@ find_entry() {
 # Of all who start at once, the one who creates the folder fills it
 claim_entry() {
   # shellcheck disable=SC2012
-  entry=$cache/$(ls -iLn "$java" | cksum | cut -d ' ' -f 1)
+  entry=$cache/$(ls -iLn "$jdk_java" | cksum | cut -d ' ' -f 1)
   # What a killed start has left
   find "$entry" -prune -mmin +5 -exec rm -rf {} +
   mkdir -p "$cache" && mkdir "$entry"
@@ -31,8 +29,7 @@ claim_entry() {
 
 fill_entry() (
   trap 'rm -rf "$entry"; exit' HUP INT TERM
-  cp "$app/quarkus-run.jar" "$entry" && sh "$launcher/train.sh" "$java" "$entry" >"$entry/training.log" 2>&1 &&
-    touch -r "$java" "$entry/done"
+  cp "$app/quarkus-run.jar" "$entry" && sh "$launcher/train.sh" "$java" "$entry" >"$entry/training.log" 2>&1
 )
 
 if ! find_entry && claim_entry; then

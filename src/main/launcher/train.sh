@@ -3,8 +3,11 @@
 set -e
 launcher=${0%/*}
 java=$1
-app=$(cd -P "$2" && pwd)
+app=$(CDPATH='' cd -P "$2" && pwd)
 list=$app/glomers.classlist
+# shellcheck source=src/main/launcher/jdk.sh
+. "$launcher/jdk.sh"
+find_jdk
 
 # The user's settings are not for this node: it would write to their journals
 for variable in $(env | grep -iEo '^(GLOMERS|QUARKUS)_[a-z0-9_]*') JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
@@ -35,3 +38,5 @@ sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen
 # are for JDK 25; 17 ignores the option.
 run -Xshare:dump "-XX:SharedClassListFile=$list" "-XX:SharedArchiveFile=$app/glomers.jsa" -XX:+AOTClassLinking
 rm "$list" "$list.node" "$list.command"
+# The record comes last, because it also marks the archive as complete
+record_jdk "$app"

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -461,6 +462,9 @@ class LauncherIT {
 
   private Result run(Map<String, String> environment, String input, String... command)
       throws IOException, InterruptedException {
-    return new Shell(elsewhere, environment).pipe(input, command);
+    // Without a writable cache, a copy of the build makes no class archive of its own.
+    Map<String, String> variables = new HashMap<>(Map.of("XDG_CACHE_HOME", "/dev/null"));
+    variables.putAll(environment);
+    return new Shell(elsewhere, variables).pipe(input, command);
   }
 }

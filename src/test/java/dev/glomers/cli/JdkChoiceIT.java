@@ -1,0 +1,137 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.cli.Shell.Result;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The launcher uses a class archive only with the JDK that made it, even behind a shim. */
+@DisabledIf(Shell.NATIVE)
+class JdkChoiceIT {
+  private static final String GLOMERS = Path.of("target/glomers").toAbsolutePath().toString();
+
+  /** Starts the JDK that a variable selects, as the shims of macOS and asdf do. */
+  private static final String SHIM =
+      """
+      #!/bin/sh
+      [ -n "$SELECTED_JDK" ] || { echo 'No version is set' >&2; exit 1; }
+      exec "$SELECTED_JDK/bin/java" "$@"
+      """;
+
+  /**
+   * Stands in for a JDK's java. It signs the archives that it makes with its own path, and prints
+   * the signature of the archive that it is started with.
+   */
+  private static final String FAKE_JAVA =
+      """
+      #!/bin/sh
+      for argument; do
+        case $argument in
+          -fullversion) echo "JVM path is ${0%/bin/java}/lib/server/libjvm.so"; exit ;;
+          -XX:DumpLoadedClassList=*) touch "${argument#*=}"; exit ;;
+          -Xshare:dump) dump=true ;;
+          -XX:SharedArchiveFile=*) archive=${argument#*=} ;;
+        esac
+      done
+      if [ -n "$dump" ]; then echo "$0" >"$archive"; else head -c 1000 "$archive"; fi
+      """;
+
+  @TempDir Path directory;
+
+  private final Map<String, String> variables = new HashMap<>();
+
+  @BeforeEach
+  void putTheShimOnThePath() throws IOException {
+    Path shim = script(directory.resolve("shims/java"), SHIM);
+    variables.put("PATH", shim.getParent() + ":" + System.getenv("PATH"));
+    variables.put("JAVA_HOME", "");
+    variables.put("XDG_CACHE_HOME", directory.resolve("cache").toString());
+  }
+
+  @Test
+  void aShimForTheJdkOfTheBuildUsesTheArchiveOfTheBuild() throws Exception {
+    variables.put("SELECTED_JDK", System.getProperty("java.home"));
+    variables.put("_JAVA_OPTIONS", "-Xlog:class+load:stderr");
+    assertThat(glomers("node", "1").err()).contains("cli.Main source: shared objects file");
+    assertThat(directory.resolve("cache")).doesNotExist();
+  }
+
+  @Test
+  void eachJdkBehindAShimGetsItsOwnArchiveOnce() throws Exception {
+    Path first = fakeJdk("first", "25.0.1");
+    Path second = fakeJdk("second", "25.0.1");
+    // Nix, for example, gives all files the same modification time.
+    Files.setLastModifiedTime(java(second), Files.getLastModifiedTime(java(first)));
+
+    variables.put("SELECTED_JDK", first.toString());
+    assertMakesAnArchive(first);
+    variables.put("SELECTED_JDK", second.toString());
+    assertMakesAnArchive(second);
+    variables.put("SELECTED_JDK", first.toString());
+    assertThat(glomers("parts")).isEqualTo(new Result(0, java(first) + "\n", ""));
+  }
+
+  @Test
+  void aJdkThatIsUpgradedInPlaceGetsANewArchive() throws Exception {
+    Path jdk = fakeJdk("jdk", "25.0.1");
+    variables.put("JAVA_HOME", jdk.toString());
+    assertMakesAnArchive(jdk);
+    Files.setLastModifiedTime(java(jdk), FileTime.fromMillis(1_000_000));
+    assertMakesAnArchive(jdk);
+  }
+
+  @Test
+  void aShimWithoutAJdkIsReportedWithStatus2() throws Exception {
+    Result result = glomers("parts");
+    assertThat(result.err()).startsWith("glomers: ").contains("Java 17", "No version is set");
+    assertThat(result.status()).isEqualTo(2);
+  }
+
+  @Test
+  void aJdkBefore17IsReportedWithStatus2() throws Exception {
+    variables.put("SELECTED_JDK", fakeJdk("old", "11.0.2").toString());
+    Result result = glomers("parts");
+    assertThat(result.err()).contains("too old", "Java 17").hasLineCount(1);
+    assertThat(result.status()).isEqualTo(2);
+  }
+
+  private void assertMakesAnArchive(Path jdk) throws Exception {
+    Result result = glomers("parts");
+    assertThat(result.err()).contains(directory.resolve("cache").toString());
+    assertThat(result.out()).isEqualTo(java(jdk) + "\n");
+  }
+
+  private Path fakeJdk(String name, String version) throws IOException {
+    Path jdk = directory.resolve(name);
+    script(java(jdk), FAKE_JAVA);
+    Files.createDirectories(jdk.resolve("lib/server"));
+    Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
+    return jdk;
+  }
+
+  private static Path java(Path jdk) {
+    return jdk.resolve("bin/java");
+  }
+
+  private static Path script(Path file, String text) throws IOException {
+    Files.createDirectories(file.getParent());
+    assertThat(Files.writeString(file, text).toFile().setExecutable(true)).isTrue();
+    return file;
+  }
+
+  private Result glomers(String... arguments) throws IOException, InterruptedException {
+    String[] command =
+        Stream.concat(Stream.of(GLOMERS), Stream.of(arguments)).toArray(String[]::new);
+    return new Shell(directory, variables).pipe("", command);
+  }
+}
