@@ -142,6 +142,8 @@ final class TestCommand implements Callable<Integer> {
               + " click. It stays open until Ctrl-C.")
   boolean watch;
 
+  @Mixin ListenOptions listenOptions;
+
   @Mixin OutputFiles files;
 
   @Option(names = "--json", description = "Print one JSON object for each run, not a table.")
@@ -179,7 +181,7 @@ final class TestCommand implements Callable<Integer> {
     if (!watch) {
       return test();
     }
-    try (WatchServer page = new WatchServer(0, Page.live(), live)) {
+    try (WatchServer page = listenOptions.listen(Page.live(), live)) {
       System.err.println("glomers: " + page.address());
       int status = test();
       System.err.println("glomers: the page stays open until Ctrl-C: " + page.address());
@@ -224,6 +226,7 @@ final class TestCommand implements Callable<Integer> {
     UserError.unless(
         names.isEmpty(), "nodes are n0, n1 and so on: give --node-count, not their names");
     UserError.unless(!leaving, "--leave-db-running: no process outlives a test");
+    UserError.unless(watch || !listenOptions.isGiven(), "--host and --port need --watch");
     UserError.unless(testCount > 0, "--test-count must be more than 0");
     UserError.unless(workload != null || !words.isEmpty(), "give a part, or a workload by -w");
     if (bin == null && !arguments().isEmpty()) {

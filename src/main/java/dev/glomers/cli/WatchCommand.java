@@ -8,7 +8,6 @@ import dev.glomers.page.WatchServer;
 import dev.glomers.page.WatchedRun;
 import dev.glomers.part.Parts;
 import io.quarkus.runtime.Quarkus;
-import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +24,7 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "watch",
     description =
-        "Serve a page, to this machine only, that shows a part's nodes at work in the simulation:"
+        "Serve a page that shows a part's nodes at work in the simulation:"
             + " step by step, at any speed, back to any moment. Kill nodes and cut links by a"
             + " click. The address contains everything that you did. Ends with Ctrl-C.",
     footerHeading = "%nExamples:%n",
@@ -68,13 +67,7 @@ final class WatchCommand implements Callable<Integer> {
               + " found.")
   @Nullable Path replay;
 
-  @Option(
-      names = "--port",
-      converter = PortConverter.class,
-      defaultValue = "0",
-      paramLabel = "<n>",
-      description = "The port to listen on (default: any free port).")
-  int port;
+  @Mixin ListenOptions listenOptions;
 
   @Override
   public Integer call() {
@@ -83,19 +76,17 @@ final class WatchCommand implements Callable<Integer> {
     WatchedRun first = run(address);
     // So that the link is the same run without this environment
     first.part().overridden().forEach((name, value) -> address.remove(name).add(name, value));
-    try (WatchServer server = serve(port)) {
+    try (WatchServer server = serve(listenOptions)) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(server.address() + "#" + address);
       out.flush();
       Quarkus.waitForExit();
       return 0;
-    } catch (IOException | IllegalArgumentException e) {
-      throw new UserError("cannot listen on port " + port + ": " + e.getMessage());
     }
   }
 
-  static WatchServer serve(int port) throws IOException {
-    return new WatchServer(port, Page.served(Parts.find().names()), address -> run(address)::tell);
+  static WatchServer serve(ListenOptions options) {
+    return options.listen(Page.served(Parts.find().names()), address -> run(address)::tell);
   }
 
   private static WatchedRun run(Address address) {
@@ -126,7 +117,7 @@ final class WatchCommand implements Callable<Integer> {
     }
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
       String name = option.longestName().substring(2);
-      if (!List.of("port", "replay", "parts").contains(name)) {
+      if (!List.of("host", "port", "replay", "parts").contains(name)) {
         if (!option.isMultiValue()) {
           address.remove(name);
         }

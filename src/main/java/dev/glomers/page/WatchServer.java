@@ -19,7 +19,14 @@ import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the page and the runs that it requests, on this machine, to any client with the token. */
+/**
+ * Serves the visualizer and the runs that it requests.
+ *
+ * <p>Every path begins with a random token, and a request without that token gets nothing. A
+ * foreign web site cannot learn the token, so the token also stops cross-site requests and DNS
+ * rebinding. The server therefore accepts any {@code Host} header, as it must behind a container's
+ * published port or a tunnel, and it sends no CORS headers.
+ */
 public final class WatchServer implements AutoCloseable {
 
   private final ExecutorService threads = Executors.newCachedThreadPool(WatchServer::thread);
@@ -49,15 +56,15 @@ public final class WatchServer implements AutoCloseable {
   }
 
   /**
-   * @param port 0 for any free port
+   * @param socket the address to listen on; port 0 stands for any free port
    */
-  public WatchServer(int port, String page, Runs runs) throws IOException {
+  public WatchServer(InetSocketAddress socket, String page, Runs runs) throws IOException {
     this.page = page;
     this.runs = runs;
     byte[] secret = new byte[16];
     new SecureRandom().nextBytes(secret);
     token = HexFormat.of().formatHex(secret);
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server = HttpServer.create(socket, 0);
     server.createContext("/", this::answer);
     server.setExecutor(threads);
     server.start();
@@ -69,9 +76,20 @@ public final class WatchServer implements AutoCloseable {
     return thread;
   }
 
-  /** The page's address. */
+  /** Returns the address and the port on which the server listens. */
+  public InetSocketAddress socketAddress() {
+    return server.getAddress();
+  }
+
+  /**
+   * Returns the URL of the visualizer. A server that listens on all interfaces names the loopback
+   * address, which is also where the host of a container finds a published port.
+   */
   public String address() {
-    return "http://127.0.0.1:%d/%s/".formatted(server.getAddress().getPort(), token);
+    InetAddress bound = socketAddress().getAddress();
+    String host = bound.isAnyLocalAddress() ? "127.0.0.1" : bound.getHostAddress();
+    String urlHost = host.contains(":") ? "[" + host + "]" : host;
+    return "http://%s:%d/%s/".formatted(urlHost, socketAddress().getPort(), token);
   }
 
   @Override

@@ -292,6 +292,8 @@ class LauncherIT {
     "glomers node, see glomers node --help",
     "glomers tset 3b, did you mean test?",
     "glomers test 3b --nodecount 3, did you mean --node-count?",
+    "glomers test 1 --host 0.0.0.0, need --watch",
+    "glomers test 1 --watch --port 70000, cannot listen on 127.0.0.1:70000",
     "nodes/1-echo surplus, surplus is a word too many",
   })
   void wrongArgumentsAreToldInOneLine(String line, String told) throws Exception {

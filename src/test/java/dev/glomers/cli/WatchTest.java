@@ -1,10 +1,12 @@
 package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.glomers.cli.sweep.UserError;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.Recording;
 import dev.glomers.page.WatchServer;
@@ -12,6 +14,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.simulation.Tests;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -39,8 +42,8 @@ class WatchTest {
   private static WatchServer server;
 
   @BeforeAll
-  static void start() throws IOException {
-    server = WatchCommand.serve(0);
+  static void start() {
+    server = WatchCommand.serve(listenOptions());
   }
 
   @AfterAll
@@ -58,6 +61,56 @@ class WatchTest {
   @Test
   void itListensOnThisMachineAlone() {
     assertThat(server.address()).startsWith("http://127.0.0.1:");
+    assertThat(server.socketAddress().getAddress().isLoopbackAddress()).isTrue();
+  }
+
+  @Test
+  void withTheWildcardHostItListensEverywhereAndPrintsAUsableUrl() {
+    try (WatchServer open = listenOptions("--host", "0.0.0.0").listen("page", new LiveRun())) {
+      assertThat(open.socketAddress().getAddress().isAnyLocalAddress()).isTrue();
+      assertThat(open.address()).startsWith("http://127.0.0.1:");
+      assertThat(get(URI.create(open.address())).body()).isEqualTo("page");
+    }
+  }
+
+  @Test
+  void aPortInUseIsAUserError() {
+    String port = Integer.toString(server.socketAddress().getPort());
+    assertThatThrownBy(() -> listenOptions("--port", port).listen("", new LiveRun()))
+        .isInstanceOf(UserError.class)
+        .hasMessageContaining("127.0.0.1:" + port);
+  }
+
+  /** A published port changes the Host header, but so does DNS rebinding. */
+  @Test
+  void theTokenAndNotTheHostOrOriginGrantsAccess() throws IOException {
+    String pathWithToken = URI.create(server.address()).getPath();
+    assertThat(responseToForeignHost(pathWithToken))
+        .startsWith("HTTP/1.1 200")
+        .doesNotContainIgnoringCase("Access-Control-Allow");
+    assertThat(responseToForeignHost("/")).startsWith("HTTP/1.1 404");
+  }
+
+  /** Uses a plain socket, because HttpClient does not let a request set its Host header. */
+  private static String responseToForeignHost(String path) throws IOException {
+    try (Socket socket = new Socket()) {
+      socket.connect(server.socketAddress());
+      String headers = "Host: other.test\r\nOrigin: http://other.test\r\nConnection: close\r\n";
+      String request = "GET " + path + " HTTP/1.1\r\n" + headers + "\r\n";
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  @Test
+  void theHostAndThePortAreNotPartOfARunsAddress() {
+    WatchCommand command = new WatchCommand();
+    new CommandLine(command).parseArgs("#part=4", "--host=0.0.0.0", "--port=8080");
+    assertThat(command.address()).hasToString("part=4");
+  }
+
+  private static ListenOptions listenOptions(String... arguments) {
+    return CommandLine.populateCommand(new ListenOptions(), arguments);
   }
 
   @ParameterizedTest
@@ -241,7 +294,7 @@ class WatchTest {
         new Recording(Parts.find().ofWorkload("echo"), Tests.of("echo", 1, 1, 1, 1), 1, "again");
     live.show(recording);
     recording.trace().changed(1, "n0", "started");
-    try (WatchServer another = new WatchServer(0, "", live)) {
+    try (WatchServer another = listenOptions().listen("", live)) {
       HttpRequest act =
           HttpRequest.newBuilder(URI.create(another.address() + "do"))
               .POST(BodyPublishers.ofString("kill n0"))

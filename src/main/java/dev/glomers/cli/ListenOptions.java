@@ -1,0 +1,47 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.UserError;
+import dev.glomers.page.WatchServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that choose where the visualizer's web server listens. */
+final class ListenOptions {
+  private static final String LOOPBACK = "127.0.0.1";
+
+  @Option(
+      names = "--host",
+      paramLabel = "<address>",
+      description =
+          "The address on which the visualizer listens (default: 127.0.0.1, which only this machine"
+              + " can reach). In a container, give 0.0.0.0 and publish the port.")
+  @Nullable String host;
+
+  @Option(
+      names = "--port",
+      paramLabel = "<n>",
+      description = "The port on which the visualizer listens (default: any free port).")
+  @Nullable Integer port;
+
+  boolean isGiven() {
+    return host != null || port != null;
+  }
+
+  /**
+   * Starts a server for the page and its runs.
+   *
+   * @throws UserError if the address is unknown, belongs to another machine, or is in use
+   */
+  WatchServer listen(String page, WatchServer.Runs runs) {
+    String chosenHost = host == null ? LOOPBACK : host;
+    int chosenPort = port == null ? 0 : port;
+    try {
+      return new WatchServer(new InetSocketAddress(chosenHost, chosenPort), page, runs);
+    } catch (IOException | IllegalArgumentException e) {
+      throw new UserError(
+          "cannot listen on " + chosenHost + ":" + chosenPort + ": " + e.getMessage());
+    }
+  }
+}
