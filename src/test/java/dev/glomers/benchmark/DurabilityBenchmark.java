@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -202,10 +201,13 @@ public final class DurabilityBenchmark {
     }
   }
 
-  /** From Linux's {@code /proc}. */
+  /** Reads the peak from Linux's {@code /proc}; returns NaN on other systems. */
   private static double peakMegabytes(long pid) throws IOException {
-    List<String> lines = Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"));
-    return lines.stream()
+    Path status = Path.of("/proc", Long.toString(pid), "status");
+    if (!Files.exists(status)) {
+      return Double.NaN;
+    }
+    return Files.readAllLines(status).stream()
         .filter(line -> line.startsWith("VmHWM:"))
         .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")) / 1024)
         .sum();

@@ -149,7 +149,14 @@ class LauncherIT {
   @Test
   void aNodeWhoseNameIsNotAsciiNeedsNoLocale() throws Exception {
     Map<String, String> posix = Map.of("LC_ALL", "POSIX");
-    assertAnswers(run(posix, INIT + ECHO, copy("\u00e9").resolve("nodes/1-echo").toString()));
+    copy("copy");
+    // The shell spells the name, because this JVM may have an ASCII locale itself.
+    String script =
+        """
+        name=$(printf '\\303\\251')
+        mv copy "$name" && "$name/target/nodes/1-echo" && mv "$name" copy
+        """;
+    assertAnswers(run(posix, INIT + ECHO, "sh", "-c", script));
   }
 
   @Test

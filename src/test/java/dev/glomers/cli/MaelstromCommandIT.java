@@ -25,7 +25,7 @@ class MaelstromCommandIT {
       echo 'INFO [jepsen test runner] jepsen.core: Relative time begins now'
       echo 'no more to say'
       [ -f results.edn ] || exit 255
-      test=store/test/$(wc -l < calls)
+      test=store/test/$(grep -c '' calls)
       mkdir -p "$test"
       cp results.edn "$test"
       ln -sfn "../$test" store/latest

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -327,7 +328,9 @@ class SimulateCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"--report", "--trace", "--history"})
   void aFileThatCannotBeWrittenCostsNoVerdict(String option, QuarkusMainLauncher launcher) {
-    for (String file : new String[] {"/tmp", "/dev/full"}) {
+    // Only Linux has /dev/full, which can be opened but not written.
+    boolean linux = OS.LINUX.isCurrentOs();
+    for (String file : linux ? new String[] {"/tmp", "/dev/full"} : new String[] {"/tmp"}) {
       LaunchResult result = launcher.launch("simulate", "1", option, file);
       assertThat(result.getErrorStream()).singleElement().asString().contains(file);
       assertThat(result.getOutput()).containsPattern("\\bvalid");
