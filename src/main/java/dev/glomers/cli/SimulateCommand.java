@@ -217,6 +217,7 @@ final class SimulateCommand implements Callable<Integer> {
     try (Progress progress = new Progress(sweep.testCase().name(), length)) {
       Workers.run(
           seeds,
+          Workers.count(sweep.testCase().test()),
           seed -> run(settings, seed),
           () ->
               sweepOptions.overForTest() != null || (sweepOptions.untilMarked && sweep.isMarked()),
