@@ -12,7 +12,9 @@ import java.io.Reader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,8 @@ import picocli.CommandLine.Spec;
     description =
         "Join the lines that glomers simulate --json printed, on any number of machines, to one"
             + " table and one exit status. All must be from one version; all of a test must have"
-            + " the same options. A seed that was run again counts once.",
+            + " the same options. A seed that was run again counts once. Missing seeds and tests are"
+            + " named. If a test has no run at all, and no run has failed, the exit status is 2.",
     footerHeading = "%nExamples:%n",
     footer = {
       "  glomers merge shard-*.jsonl",
@@ -44,6 +47,7 @@ final class MergeCommand implements Callable<Integer> {
 
   private final Map<String, Sweep> sweeps = new TreeMap<>();
   private final Map<String, MergedSeeds> seeds = new TreeMap<>();
+  private final Set<String> plannedTests = new TreeSet<>();
   private @Nullable String version;
 
   @Override
@@ -57,7 +61,18 @@ final class MergeCommand implements Callable<Integer> {
     }
     Sweep.tell(sweeps.values(), spec.commandLine());
     seeds.forEach((test, run) -> run.missing().ifPresent(words -> remark(test + ": " + words)));
-    return sweeps.values().stream().allMatch(Sweep::passed) ? 0 : 1;
+    List<String> missingTests =
+        plannedTests.stream().filter(test -> !sweeps.containsKey(test)).toList();
+    if (!missingTests.isEmpty()) {
+      remark(
+          "%d of %d tests are missing: %s"
+              .formatted(
+                  missingTests.size(), plannedTests.size(), String.join("; ", missingTests)));
+    }
+    if (!sweeps.values().stream().allMatch(Sweep::passed)) {
+      return 1;
+    }
+    return missingTests.isEmpty() ? 0 : Main.FAILURE;
   }
 
   private void remark(String words) {
@@ -100,6 +115,7 @@ final class MergeCommand implements Callable<Integer> {
         version.equals(line.version()),
         "this run is of version " + line.version() + ", but earlier ones are of " + version);
     String test = line.test();
+    plannedTests.addAll(line.tests());
     String drawn = " --seed " + line.seed();
     UserError.unless(line.replay().contains(drawn), "no" + drawn + " in: " + line.replay());
     LongFunction<String> replay = seed -> line.replay().replaceFirst(drawn, " --seed " + seed);

@@ -75,6 +75,7 @@ final class SimulateCommand implements Callable<Integer> {
   boolean json;
 
   private final List<Sweep> sweeps = new ArrayList<>();
+  private List<String> plannedTests = List.of();
   private boolean interrupted;
   private int status;
 
@@ -104,6 +105,7 @@ final class SimulateCommand implements Callable<Integer> {
     if (!sweepOptions.swarm) {
       left.forEach(each -> SizeLimits.requireFeasible(each.part(), each.test()));
     }
+    plannedTests = left.stream().map(TestCase::name).toList();
     boolean overview = parts.size() > 1 && !json;
     int tests = left.size() + unfit;
     while (!left.isEmpty() && sweepOptions.over == null) {
@@ -267,7 +269,7 @@ final class SimulateCommand implements Callable<Integer> {
     if (json) {
       PrintWriter out = spec.commandLine().getOut();
       long seeds = sweepOptions.seeds == null ? 0 : sweepOptions.seeds;
-      out.println(SweepLine.of(sweep, run, sweepOptions.share(), seeds));
+      out.println(SweepLine.of(sweep, run, sweepOptions.share(), seeds, plannedTests));
       out.flush();
       if (System.out.checkError()) {
         sweepOptions.over = "nothing reads the output";

@@ -144,6 +144,24 @@ class MergeCommandTest {
   }
 
   @Test
+  void aTestWithoutAnyRunIsNamedAndIsNoSuccess(QuarkusMainLauncher launcher) throws IOException {
+    String twoTests = "simulate 6b --seeds 1 --time-limit 1 --rate 10 --json";
+    List<String> lines = launcher.launch(twoTests.split(" ")).getOutputStream();
+    assertThat(merge(String.join("\n", lines))).isZero();
+    assertThat(told.toString()).doesNotContain("missing");
+
+    assertThat(merge(lines.get(1))).isEqualTo(2);
+    assertThat(told.toString()).contains("1 of 2 tests are missing: 6b-txn\n");
+  }
+
+  @Test
+  void anAnomalyOutranksAMissingTest() throws IOException {
+    String fields = "\"tests\":[\"1-echo\",\"g-set\"],\"anomalies\":[{\"kind\":\"lost\"}]";
+    assertThat(merge(LINE.replace("\"anomalies\":[]", fields))).isOne();
+    assertThat(told.toString()).contains("missing: g-set");
+  }
+
+  @Test
   void aSeedThatWasRunAgainCountsOnce() throws IOException {
     merge(ofTwoShards(4, 1, 2, 3, 2, 4));
     assertThat(told.toString()).contains("valid (4 seeds)").doesNotContain("missing");

@@ -40,17 +40,24 @@ public record SweepLine(
     String replay,
     String version,
     String shard,
-    long seeds) {
+    long seeds,
+    List<String> tests) {
   /** Without these, a verdict would be a guess. A field that is added must not be among them. */
   private static final List<String> REQUIRED =
       List.of("test", "seed", "official", "operations", "server_messages", "anomalies", "replay");
 
   public static SweepLine of(Sweep sweep, Run run) {
-    return of(sweep, run, Shard.WHOLE, 0);
+    return of(sweep, run, Shard.WHOLE, 0, List.of());
   }
 
-  /** A run of a shard of a sweep of so many seeds; 0 if their number is open. */
-  public static SweepLine of(Sweep sweep, Run run, Shard shard, long seeds) {
+  /**
+   * Describes a run of one shard of a sweep. Every line repeats the plan of the whole sweep, so
+   * that {@code merge} can tell from any one line which results are missing.
+   *
+   * @param seeds the number of seeds of each test in all shards together, or 0 if it is open
+   * @param tests the names of all tests of the sweep
+   */
+  public static SweepLine of(Sweep sweep, Run run, Shard shard, long seeds, List<String> tests) {
     return new SweepLine(
         sweep.testCase().name(),
         run.seed(),
@@ -73,7 +80,8 @@ public record SweepLine(
         sweep.replay(run.seed()),
         BuildVersion.text(),
         shard.toString(),
-        seeds);
+        seeds,
+        tests);
   }
 
   public static SweepLine read(String line) {
