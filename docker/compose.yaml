@@ -6,6 +6,8 @@ name: glomers
 services:
   glomers: &glomers
     image: glomers
+    # Without this policy, Compose first tries to pull an image of that name from a registry.
+    pull_policy: build
     build:
       context: ..
       dockerfile: docker/Dockerfile
@@ -34,6 +36,7 @@ services:
   # http://localhost:8080. Results stay in store/, Maven's cache in a volume.
   dev:
     image: glomers-dev
+    pull_policy: build
     build:
       context: .
       dockerfile: Dockerfile.dev

@@ -13,14 +13,18 @@ jobs:
   part:
     name: ${{ matrix.part }}
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     strategy:
       fail-fast: false
       matrix:
-        part: [1, 2, 3a, 3b, 3c, 3d, 3e, 4, 5a, 5b, 5c, 6a, 6b, 6c]
+        part: [1, 2, 3a, 3b, 3c, 3d, 3e, 4, 5a, 5b, 5c, 6a, 6b, 6c, g-set, pn-counter, lin-kv, txn-list-append]
+        # These parts keep journals, and one test must not find those of the test before it.
+        include:
+          - { part: lin-kv, test-count: 5 }
+          - { part: txn-list-append, test-count: 5 }
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -35,8 +39,11 @@ jobs:
           echo "MAELSTROM=$RUNNER_TEMP/maelstrom" >> "$GITHUB_ENV"
       - run: ./mvnw -q package -Dquickly
       - run: target/glomers maelstrom ${{ matrix.part }} --goals
+      - if: matrix.test-count
+        run: target/glomers maelstrom ${{ matrix.part }} -- --test-count ${{ matrix.test-count }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: store-${{ matrix.part }}
           path: store
+          retention-days: 7

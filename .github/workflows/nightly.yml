@@ -15,8 +15,8 @@ jobs:
       matrix:
         shard: [0, 1, 2, 3]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
@@ -30,10 +30,11 @@ jobs:
           --nemesis kill,partition,loss,slow-disk --nemesis-interval 2 --time-limit 8 --rate 100
           > shard-${{ strategy.job-index }}.jsonl
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: shard-${{ strategy.job-index }}
           path: shard-*.jsonl
+          retention-days: 3
 
   merge:
     needs: sweep
@@ -41,26 +42,51 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25
           cache: maven
       - run: ./mvnw -q package -Dquickly
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           pattern: shard-*
           merge-multiple: true
       - run: target/glomers merge shard-*.jsonl
+
+  # Each seed draws its own cluster size, load, latencies and faults.
+  swarm:
+    name: swarm ${{ matrix.part }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3a, 3b, 3c, 3d, 3e, 4, 5a, 5b, 5c, 6a, 6b, 6c, g-set, pn-counter, lin-kv, txn-list-append]
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./mvnw -q package -Dquickly
+      - run: target/glomers simulate ${{ matrix.part }} --swarm --seeds 20000 --seed random --save failure.json
+      - if: failure()
+        uses: actions/upload-artifact@v7
+        with:
+          name: failure-${{ matrix.part }}
+          path: failure.json
+          retention-days: 7
 
   # Here part 4 acknowledges adds before they are stored, so a kill loses some. If a sweep missed this bug, it would miss all.
   canary:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 25

@@ -13,8 +13,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: 17
@@ -26,7 +26,7 @@ jobs:
             exit 1
           fi
       - run: ./mvnw verify -Dpage
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: java
           path: |
@@ -41,18 +41,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # An older Ubuntu, because an executable needs a glibc as new as that of its build
+        # The oldest supported Ubuntu, because an executable needs a glibc as new as that of its build
         include:
-          - { platform: linux-amd64, runner: ubuntu-22.04 }
-          - { platform: linux-arm64, runner: ubuntu-22.04-arm }
+          - { platform: linux-amd64, runner: ubuntu-24.04 }
+          - { platform: linux-arm64, runner: ubuntu-24.04-arm }
           - { platform: macos-arm64, runner: macos-15 }
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: graalvm/setup-graalvm@v1
         with:
           distribution: graalvm-community
           java-version: 25
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: java
           path: ${{ runner.temp }}
@@ -60,7 +60,7 @@ jobs:
         run: mkdir target && cp "$RUNNER_TEMP/glomers.html" target/
       - run: ./mvnw verify -Dnative
       - run: mv target/glomers-*.tar.gz "glomers-${GITHUB_REF_NAME#v}-${{ matrix.platform }}.tar.gz"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ matrix.platform }}
           path: glomers-*.tar.gz
@@ -75,11 +75,11 @@ jobs:
           - { platform: amd64, runner: ubuntu-24.04 }
           - { platform: arm64, runner: ubuntu-24.04-arm }
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - run: docker build --tag glomers --file docker/Dockerfile .
       - run: docker run --rm --init glomers maelstrom 1
       - run: docker save glomers | gzip >"glomers-${GITHUB_REF_NAME#v}-image-${{ matrix.platform }}.tar.gz"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: image-${{ matrix.platform }}
           path: glomers-*.tar.gz
@@ -91,7 +91,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           merge-multiple: true
       - run: sha256sum glomers* >SHA256SUMS
