@@ -21,6 +21,7 @@ final class ListenOptions {
 
   @Option(
       names = "--port",
+      converter = PortConverter.class,
       paramLabel = "<n>",
       description = "The port on which the visualizer listens (default: any free port).")
   @Nullable Integer port;
