@@ -164,7 +164,7 @@ final class Leader {
 
   private void sendDue() {
     Duration now = raft.scheduler.now();
-    Duration since = now.minus(pace.electionTimeout());
+    Duration since = now.minus(pace.quorumTimeout());
     long heard = others.values().stream().filter(o -> o.heardAt.compareTo(since) >= 0).count();
     if (raft.isMajority(1 + heard)) {
       others.forEach(

@@ -114,4 +114,12 @@ final class Pace {
   Duration electionTimeout() {
     return maxHeartbeat.multipliedBy(2).plus(tripIsKnown ? trip : RoundTrip.UNKNOWN);
   }
+
+  /**
+   * Thesis, 6.2: a leader steps down when no majority has answered for this long. It allows for one
+   * more round trip than a follower does, because a needless election costs several.
+   */
+  Duration quorumTimeout() {
+    return electionTimeout().plus(trip);
+  }
 }

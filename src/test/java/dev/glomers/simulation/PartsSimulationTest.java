@@ -59,6 +59,7 @@ class PartsSimulationTest {
     "lin-kv, 1359",
     "lin-kv, 1423",
     "txn-list-append, 492",
+    "txn-list-append, 9961",
     "5b, 9709",
     "6c, 6629"
   })
