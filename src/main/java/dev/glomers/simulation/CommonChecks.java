@@ -91,7 +91,7 @@ final class CommonChecks implements Checker {
     Optional<String> excuse = bound.explain(operation);
     if (excuse.isPresent()) {
       findings.unchecked(
-          "unanswered: a %s at %s timed out while %s"
+          "unanswered: a %s at %s timed out, but %s"
               .formatted(operation.name(), operation.node(), excuse.get()));
     } else {
       findings.add(

@@ -6,17 +6,18 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Workload;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Recognizes the timeouts that no algorithm could have ruled out.
  *
- * <p>In a workload that {@linkplain Workload#needsRoundTrip needs a round trip} for an operation,
- * every algorithm may take twice the latency of a message. So no algorithm can promise a reply in
- * time while messages take half of the clients' timeout. The bound applies to an operation only if
- * such a message really was in flight while its client waited.
+ * <p>In a workload that {@linkplain Workload#needsRoundTrip needs a round trip}, three messages in
+ * a row can delay an operation under every algorithm: the one behind which the request waits in the
+ * node's inbox, one to another server, and its answer. So a timeout is excused only if three
+ * messages that were in flight while the client waited took as long as the timeout together.
  */
 final class RoundTripBound {
+  private static final int UNAVOIDABLE_DELAYS = 3;
+
   private final Duration timeout;
   private final SlowMessages slowMessages;
 
@@ -24,7 +25,8 @@ final class RoundTripBound {
     this.timeout = workload.timeout();
     this.slowMessages = slowMessages;
     if (workload.needsRoundTrip()) {
-      slowMessages.recordFrom(timeout.toNanos() / 2);
+      // Ignoring faster messages saves memory, and can only make the bound stricter.
+      slowMessages.recordFrom(timeout.toNanos() / 10);
     }
   }
 
@@ -33,14 +35,18 @@ final class RoundTripBound {
     if (!operation.failedWith(ErrorCode.TIMEOUT)) {
       return Optional.empty();
     }
-    OptionalLong latencyNanos =
-        slowMessages.highestLatencyNanos(operation.invokedAtNanos(), operation.completedAtNanos());
-    if (latencyNanos.isEmpty()) {
+    long totalNanos =
+        slowMessages
+            .highestLatenciesNanos(
+                UNAVOIDABLE_DELAYS, operation.invokedAtNanos(), operation.completedAtNanos())
+            .stream()
+            .mapToLong(Long::longValue)
+            .sum();
+    if (totalNanos < timeout.toNanos()) {
       return Optional.empty();
     }
-    long millis = latencyNanos.getAsLong() / 1_000_000;
     return Optional.of(
-        "a message took %d ms, so a round trip may take %d ms, but clients wait only %d ms"
-            .formatted(millis, 2 * millis, timeout.toMillis()));
+        "the network was so slow that any algorithm could need %d ms, and clients wait only %d ms"
+            .formatted(totalNanos / 1_000_000, timeout.toMillis()));
   }
 }

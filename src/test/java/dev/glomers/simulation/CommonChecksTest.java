@@ -56,22 +56,23 @@ class CommonChecksTest {
   void aTimeoutIsAnAnomalyWhileEveryRoundTripFitsIntoIt() {
     Run run = Simulation.of(test("lin-kv", 200, "uniform"), SILENT).run(1);
     assertThat(Tests.kinds(run)).containsExactlyInAnyOrder("unanswered", "never-ok");
-    assertThat(run.unchecked()).noneMatch(note -> note.contains("round trip"));
+    assertThat(run.unchecked()).noneMatch(note -> note.contains("any algorithm"));
   }
 
   @Test
   void onlyTheTimeoutsDuringASlowMessageAreExcusedAndTheBoundIsGiven() {
-    Run run = Simulation.of(test("lin-kv", 100, "exponential"), SILENT).run(1);
+    Run run = Simulation.of(test("lin-kv", 70, "exponential"), SILENT).run(1);
     assertThat(Tests.kinds(run)).contains("unanswered");
     assertThat(run.unchecked())
-        .anyMatch(note -> note.matches("unanswered: .* a round trip may take \\d+ ms.* 1000 ms"));
+        .anyMatch(
+            note -> note.matches("unanswered: .* any algorithm could need \\d+ ms.* 1000 ms"));
   }
 
   @Test
   void aSlowMessageExcusesNothingInAWorkloadWithoutRoundTrips() {
     Run run = Simulation.of(test("echo", 499, "exponential"), SILENT).run(1);
     assertThat(Tests.kinds(run)).contains("unanswered");
-    assertThat(run.unchecked()).noneMatch(note -> note.contains("round trip"));
+    assertThat(run.unchecked()).noneMatch(note -> note.contains("any algorithm"));
   }
 
   @Test

@@ -1,8 +1,8 @@
 package dev.glomers.simulation.network;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
 
 /** Records the messages between servers whose latency reaches a threshold. */
 public final class SlowMessages {
@@ -22,12 +22,14 @@ public final class SlowMessages {
     }
   }
 
-  /** The highest latency among the recorded messages that were in flight during a period. */
-  public OptionalLong highestLatencyNanos(long fromNanos, long toNanos) {
+  /** The highest latencies among the recorded messages that were in flight during a period. */
+  public List<Long> highestLatenciesNanos(int count, long fromNanos, long toNanos) {
     return slow.stream()
         .filter(transit -> transit.sentNanos() < toNanos)
         .filter(transit -> transit.sentNanos() + transit.latencyNanos() > fromNanos)
-        .mapToLong(Transit::latencyNanos)
-        .max();
+        .map(Transit::latencyNanos)
+        .sorted(Comparator.reverseOrder())
+        .limit(count)
+        .toList();
   }
 }
