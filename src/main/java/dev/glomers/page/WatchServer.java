@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * published port or a tunnel, and it sends no CORS headers.
  */
 public final class WatchServer implements AutoCloseable {
+  private static final int MAX_ACTION_BYTES = 1 << 20;
 
   private final ExecutorService threads = Executors.newCachedThreadPool(WatchServer::thread);
   private final String token;
@@ -164,7 +165,11 @@ public final class WatchServer implements AutoCloseable {
   }
 
   private void act(HttpExchange exchange) throws IOException {
-    byte[] what = exchange.getRequestBody().readAllBytes();
+    byte[] what = exchange.getRequestBody().readNBytes(MAX_ACTION_BYTES + 1);
+    if (what.length > MAX_ACTION_BYTES) {
+      refuse(exchange, 413, "an action may have up to " + MAX_ACTION_BYTES + " bytes");
+      return;
+    }
     try {
       runs.act(new String(what, StandardCharsets.UTF_8));
       send(exchange, 200, "text/plain", new byte[0]);

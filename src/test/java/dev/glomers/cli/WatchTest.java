@@ -300,6 +300,11 @@ class WatchTest {
               .POST(BodyPublishers.ofString("kill n0"))
               .build();
       assertThat(CLIENT.send(act, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+      HttpRequest oversized =
+          HttpRequest.newBuilder(act.uri())
+              .POST(BodyPublishers.ofString("x".repeat((1 << 20) + 1)))
+              .build();
+      assertThat(CLIENT.send(oversized, BodyHandlers.ofString()).body()).contains("1048576 bytes");
       HttpRequest run = HttpRequest.newBuilder(URI.create(another.address() + "run")).build();
       Stream<String> lines = CLIENT.send(run, BodyHandlers.ofLines()).body();
       assertThat(lines.filter(line -> !line.isEmpty()).skip(1).findFirst())
