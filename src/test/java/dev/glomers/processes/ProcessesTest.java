@@ -149,8 +149,8 @@ class ProcessesTest {
     Run run = run(habit);
     assertThat(run.anomalies().get(0).kind()).isEqualTo(kind);
     assertThat(run.anomalies().get(0).words().replaceAll("\\s+", " ")).contains(words);
-    // Maelstrom says nothing of the rule, but it misses the answer.
-    assertThat(run.anomalies().get(0).beyondMaelstrom()).isTrue();
+    // Of these rules Maelstrom checks only the schemas of replies, but it misses the answer.
+    assertThat(run.anomalies().get(0).beyondMaelstrom()).isEqualTo(!kind.equals("malformed-reply"));
     assertThat(run.passesMaelstrom()).isFalse();
   }
 

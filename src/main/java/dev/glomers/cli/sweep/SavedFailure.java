@@ -72,13 +72,18 @@ public record SavedFailure(
 
   /** A warning, if another version saved this failure and a replay has not found it again. */
   public Optional<String> doubt(List<Anomaly> found) {
-    if (version.equals(BuildVersion.text())
-        || found.stream().anyMatch(each -> each.toString().equals(anomaly))) {
+    if (version.equals(BuildVersion.text()) || found.stream().anyMatch(this::isSaved)) {
       return Optional.empty();
     }
     return Optional.of(
         "version %s saved this failure; in version %s its seed may give another run. It was: %s"
             .formatted(version.isEmpty() ? "unknown" : version, BuildVersion.text(), anomaly));
+  }
+
+  /** Versions may disagree on whether Maelstrom looks for an anomaly, so either form matches. */
+  private boolean isSaved(Anomaly found) {
+    Anomaly otherForm = new Anomaly(found.kind(), found.words(), !found.beyondMaelstrom());
+    return anomaly.equals(found.toString()) || anomaly.equals(otherForm.toString());
   }
 
   /** What {@code glomers simulate} needs to run the failure again. */

@@ -11,6 +11,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -111,7 +112,8 @@ public final class CounterWorkload implements Workload, Checker {
     List<Operation> reads = answered(history.of(Read.class));
     Possible possible = Possible.after(adds, endState);
     List<Operation> finals = reads.stream().filter(Operation::isFinal).toList();
-    checkSum(adds, finals, possible);
+    checkSum(
+        adds, finals, possible, () -> Possible.after(history.of(Add.class).toList(), endState));
     checkAgreement(finals);
     checkBounds(adds, reads);
     if (growOnly) {
@@ -133,13 +135,22 @@ public final class CounterWorkload implements Workload, Checker {
         .toList();
   }
 
-  private void checkSum(List<Operation> adds, List<Operation> finals, Possible possible) {
+  /**
+   * @param forMaelstrom the sums that Maelstrom accepts, in which refused adds may have happened
+   */
+  private void checkSum(
+      List<Operation> adds,
+      List<Operation> finals,
+      Possible possible,
+      Supplier<Possible> forMaelstrom) {
     for (Operation read : finals) {
       if (!possible.contains(value(read))) {
         String kind = value(read) < possible.lowest() ? "lost-add" : "wrong-sum";
         Operation first = adds.stream().filter(Operation::isOk).findFirst().orElse(read);
+        findings.note(new Clue(kind, first, read, possible.acknowledged));
         findings.add(
-            new Clue(kind, first, read, possible.acknowledged),
+            kind,
+            forMaelstrom.get().contains(value(read)),
             () -> "%s, but the final sum is %s".formatted(read, possible));
       }
     }

@@ -29,8 +29,11 @@ public final class World {
   public final InvariantChecker invariants;
   public final List<String> ids;
 
-  /** What is wrong with lines that nodes wrote. Maelstrom only warns of it in its log. */
-  public final Findings remarks = new Findings(Set.of());
+  /**
+   * What is wrong with lines that nodes wrote. Maelstrom checks replies against its schemas too; of
+   * the rest it at most warns in its log.
+   */
+  public final Findings remarks = new Findings(Set.of("malformed-reply"));
 
   private final List<String> log = new ArrayList<>();
 

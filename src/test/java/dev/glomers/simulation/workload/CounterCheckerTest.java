@@ -95,6 +95,13 @@ class CounterCheckerTest {
     assertThat(history.judge(checker(true)).figures()).containsEntry("worst-lag-ms", lagMillis);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, (wrong-sum)", "2, wrong-sum"})
+  void maelstromAcceptsASumThatIncludesARefusedAdd(int sum, String kind) {
+    tell("0 +3!; heal 0 1 2; 1 =" + sum);
+    assertThat(history.marked(checker(true))).containsExactlyInAnyOrder(kind, "(never-added)");
+  }
+
   @Test
   void counts() {
     tell("0 +3; 0 +-1; 0 +1?; 0 +9!; 0 =0; heal 0 1 2; 1 =2; 2 =2");

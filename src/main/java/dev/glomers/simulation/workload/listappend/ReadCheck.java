@@ -91,10 +91,9 @@ final class ReadCheck {
         ? !read.list.equals(expected)
         : before < 0 || !read.list.subList(before, read.list.size()).equals(expected)) {
       String should = whole ? "be " : "end with ";
-      // For elle a key without a value may have got one since.
+      // Elle misses this if the earlier read returned null, but not if it returned an empty list.
       ofReads.add(
           "internal",
-          expected.isEmpty(),
           read.number,
           read.i,
           () -> "by the transaction's own earlier operations it should " + should + expected);

@@ -30,16 +30,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The final reads begin in the order of the threads, and Jepsen judges by the last. Here every
  * final read must have each element that was known before or that another final read has: if not,
- * the element is {@code missing}. No read may have an element that nobody added ({@code phantom}),
- * that a node refused ({@code refused}), or that it has already ({@code duplicate}). Nor may it
- * lack what the same client has read before ({@code went-back}), unless the node was killed since.
+ * the element is {@code missing}. Maelstrom reports that as {@code lost} whenever the order of its
+ * final reads, which is random, puts that read last.
+ *
+ * <p>No read may have an element that nobody added ({@code phantom}), that a node refused ({@code
+ * refused}), or that it has already ({@code duplicate}). Nor may it lack what the same client has
+ * read before ({@code went-back}), unless the node was killed since.
  *
  * @see <a
  *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/checker.clj">Jepsen's
  *     checker</a>
  */
 final class SetChecker implements Checker {
-  private final Findings findings = new Findings(Set.of("lost"));
+  private final Findings findings = new Findings(Set.of("lost", "missing"));
 
   @Override
   public Findings check(History history, EndState endState) {

@@ -108,7 +108,7 @@ class ListAppendCheckerTest {
           read-committed      | 0 ( a1=1 r2=1; 1 ( a2=1 r1=1; 0 ); 1 )             | G1c
           read-committed      | 0 a1=1 r1                                          | (internal)
           read-atomic         | 0 a1=1 r1                                          | internal
-          read-atomic         | 0 a1=1; 1 r1 r1=1                                  | (internal)
+          read-atomic         | 0 a1=1; 1 r1 r1=1                                  | internal
           causal-cerone       | 0 refused a1=1; 0 a1=2; 1 r1=1,2                   | G1a dirty-update
           causal-cerone       | 0 r1 a1=1; 1 r1 a1=2                               |
           snapshot-isolation  | 0 r1 a1=1; 1 r1 a1=2                               | lost-update
