@@ -67,6 +67,16 @@ public record Figures(Map<Figure, Double> values) {
     return compare(limit, "limit", (figure, bound) -> figure >= bound);
   }
 
+  /** For a changed test: says which official limits it would exceed; empty if there are none. */
+  public Optional<String> overUnappliedLimit(Figures limit) {
+    List<String> over = overLimit(limit);
+    return over.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "limits apply only to the unchanged official test, but this test would exceed them: "
+                + String.join("; ", over));
+  }
+
   /** The figures that exceed their goal, in words. */
   public List<String> overGoal(Figures goal) {
     return compare(goal, "goal", (figure, bound) -> figure > bound);

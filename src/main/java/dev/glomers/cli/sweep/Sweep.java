@@ -176,6 +176,10 @@ public final class Sweep {
   /** Prints the counts of a single run, the problems, and how to see them again. */
   private void explain(boolean onePart, PrintWriter out) {
     List<String> remarks = new ArrayList<>(overLimit(worst));
+    if (!official) {
+      worst.overUnappliedLimit(testCase.part().limit()).ifPresent(remarks::add);
+    }
+    remarks.addAll(maelstromObjections);
     if (onePart && runs == 1 && first != null && !first.figures().isEmpty()) {
       remarks.add(first.counted());
     }
