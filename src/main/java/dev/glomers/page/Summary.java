@@ -59,14 +59,18 @@ record Summary(Part part, boolean official, Run run) {
     if (!run.valid() && run.passesMaelstrom()) {
       all.add("Maelstrom would pass this.");
     }
-    List<String> over = run.measured().overLimit(part.limit());
+    run.maelstrom().sentences().forEach(each -> all.add(each + "."));
     if (official) {
-      over.forEach(each -> all.add("Over the official limit: " + each + "."));
+      run.measured()
+          .overLimit(part.limit())
+          .forEach(each -> all.add("Over the official limit: " + each + "."));
       run.measured()
           .overGoal(part.goal())
           .forEach(each -> all.add("Our goal is missed: " + each + "."));
-    } else if (!over.isEmpty()) {
-      all.add("The limits hold for the official test only, and this is another test.");
+    } else {
+      run.measured()
+          .overUnappliedLimit(part.limit())
+          .ifPresent(each -> all.add("The " + each + "."));
     }
     return all;
   }

@@ -220,6 +220,12 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     return flags;
   }
 
+  /** Whether every option that Maelstrom does not have is at its default. */
+  public boolean usesOnlyMaelstromOptions() {
+    return TestOption.ours().stream()
+        .allMatch(option -> Objects.equals(values.get(option), option.standard()));
+  }
+
   /** The options that have a value, with its text. */
   public Map<String, String> options() {
     Map<String, String> options = new LinkedHashMap<>();

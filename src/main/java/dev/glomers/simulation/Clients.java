@@ -7,6 +7,7 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Operation.Turn;
 import dev.glomers.simulation.workload.Outcome;
@@ -61,6 +62,7 @@ final class Clients {
   /** The source of the present operation, so that its draws do not depend on other operations. */
   private RandomGenerator ofOperation;
 
+  private List<ClientConnection> setUpConnections = List.of();
   private boolean probing;
   private int nextThread;
 
@@ -102,6 +104,7 @@ final class Clients {
   void setUp() {
     List<ClientConnection> connections =
         servers.nodes().map(node -> node.connect(-1, workload.timeout())).toList();
+    setUpConnections = connections;
     connections.forEach(workload::setUp);
     clock.settle(SET_UP_NANOS, () -> connections.stream().allMatch(ClientConnection::isIdle));
     for (ClientConnection connection : connections) {
@@ -113,6 +116,16 @@ final class Clients {
         connection.close();
       }
     }
+  }
+
+  /** Maelstrom aborts a test if a node does not accept the set-up request. */
+  MaelstromVerdict setUpVerdict() {
+    for (ClientConnection connection : setUpConnections) {
+      if (connection.failure() != null) {
+        return MaelstromVerdict.objection("a node does not accept " + connection.asked());
+      }
+    }
+    return MaelstromVerdict.NO_OBJECTION;
   }
 
   /** Begins the main phase. */

@@ -9,6 +9,7 @@ import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Findings;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
@@ -152,13 +153,25 @@ final class Execution {
     CommonChecks common =
         new CommonChecks(interventions.faulty(test), clients.workload(), clients.outcomes, bound);
     Findings ofAll = common.check(clients.history(), servers.endState(core));
-    return result(traffic, List.of(), ofWorkload(converging), ofAll);
+    Findings ofWorkload = ofWorkload(converging);
+    return result(traffic, List.of(), ofWorkload, ofAll, maelstromVerdict(ofWorkload));
+  }
+
+  private MaelstromVerdict maelstromVerdict(Findings ofWorkload) {
+    // What a silenced node takes with it depends on the timing, which differs in Maelstrom.
+    if (!MaelstromRules.supports(test) || interventions.any() || world.anySilenced()) {
+      return MaelstromVerdict.UNKNOWN;
+    }
+    return clients
+        .setUpVerdict()
+        .and(MaelstromRules.check(test, clients.history(), clients.outcomes))
+        .and(ofWorkload.maelstrom());
   }
 
   /** A run that ended too early to check convergence and the outcome of all operations. */
   private Run broken(List<Anomaly> violations) {
     Findings rest = unchecked("everything after that: the run ended there");
-    return result(traffic(), violations, ofWorkload(Set.of()), rest);
+    return result(traffic(), violations, ofWorkload(Set.of()), rest, MaelstromVerdict.UNKNOWN);
   }
 
   private Findings ofWorkload(Set<String> converging) {
@@ -174,7 +187,11 @@ final class Execution {
   }
 
   private Run result(
-      MessageCounts traffic, List<Anomaly> violations, Findings ofWorkload, Findings ofAll) {
+      MessageCounts traffic,
+      List<Anomaly> violations,
+      Findings ofWorkload,
+      Findings ofAll,
+      MaelstromVerdict maelstrom) {
 
     Findings ofLines = world.remarks;
     List<String> unchecked = new ArrayList<>(ofWorkload.unchecked());
@@ -210,6 +227,7 @@ final class Execution {
         world.invariants.situations(),
         world.log(),
         withHistory ? Optional.of(clients.history()) : Optional.empty(),
-        withHistory ? Optional.of(new Plan(nemesis.began(), clients.issued())) : Optional.empty());
+        withHistory ? Optional.of(new Plan(nemesis.began(), clients.issued())) : Optional.empty(),
+        maelstrom);
   }
 }

@@ -41,6 +41,11 @@ final class Interventions {
     this.clients = clients;
   }
 
+  /** Whether any intervention was carried out. */
+  boolean any() {
+    return !done.isEmpty();
+  }
+
   /** Whether nodes may hold data that the workload does not know. */
   boolean askedForeign() {
     return !foreign.operations().isEmpty();

@@ -5,6 +5,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ import java.util.stream.Stream;
  * @param log the nodes' log lines
  * @param history the clients' operations, if they were kept
  * @param plan the faults and operations that took place, if they were kept
+ * @param maelstrom what is known about Maelstrom's verdict, apart from the anomalies
  */
 public record Run(
     long seed,
@@ -46,14 +48,49 @@ public record Run(
     SortedMap<String, Boolean> situations,
     List<String> log,
     Optional<History> history,
-    Optional<Plan> plan) {
+    Optional<Plan> plan,
+    MaelstromVerdict maelstrom) {
+  /** A run whose anomalies alone decide Maelstrom's verdict. */
+  public Run(
+      long seed,
+      List<Anomaly> anomalies,
+      List<String> unchecked,
+      Map<String, Number> figures,
+      Optional<Latency> latency,
+      int operations,
+      long messages,
+      long serverMessages,
+      double availability,
+      Map<String, Long> effects,
+      SortedMap<String, Boolean> situations,
+      List<String> log,
+      Optional<History> history,
+      Optional<Plan> plan) {
+    this(
+        seed,
+        anomalies,
+        unchecked,
+        figures,
+        latency,
+        operations,
+        messages,
+        serverMessages,
+        availability,
+        effects,
+        situations,
+        log,
+        history,
+        plan,
+        MaelstromVerdict.NO_OBJECTION);
+  }
+
   public boolean valid() {
     return anomalies.isEmpty();
   }
 
-  /** Whether Maelstrom's checkers find nothing wrong. */
+  /** Whether Maelstrom would pass this run; false also if that is unknown. */
   public boolean passesMaelstrom() {
-    return anomalies.stream().allMatch(Anomaly::beyondMaelstrom);
+    return maelstrom.passes() && anomalies.stream().allMatch(Anomaly::beyondMaelstrom);
   }
 
   /** Messages between servers for each operation, as Maelstrom counts under {@code :servers}. */
@@ -116,7 +153,8 @@ public record Run(
         situations,
         log,
         history,
-        plan);
+        plan,
+        maelstrom);
   }
 
   private double perOperation(long count) {

@@ -91,6 +91,42 @@ class MergeCommandTest {
     assertThat(merge(line.replace("\"official\":true", "\"official\":false"))).isZero();
   }
 
+  @Test
+  void aChangedTestNamesTheLimitsThatItWouldExceed() throws IOException {
+    String latency = "{\"count\":1,\"p50\":1500000000,\"p95\":0,\"p99\":0,\"max\":1500000000}";
+    String changed =
+        LINE.replace("1-echo", "3e-broadcast").replace("\"official\":true", "\"official\":false");
+    merge(changed);
+    assertThat(told.toString()).doesNotContain("limits apply");
+    String costly =
+        changed
+            .replace("\"server_messages\":0", "\"server_messages\":239")
+            .replace("null", latency);
+    assertThat(merge(costly)).isZero();
+    assertThat(told.toString())
+        .contains("limits apply only to the unchanged official test")
+        .contains("23.9 msgs/op, limit 20", "1500 median ms, limit 1000");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          '"maelstrom_predictable":true,'                                             | true  | false
+          '"maelstrom_predictable":true,"maelstrom_objections":["no echo succeeds"],' | false | true
+          '"maelstrom_predictable":false,'                                            | false | false
+          ''                                                                          | false | false
+          """)
+  void maelstromsVerdictIsPrintedOnlyIfItIsKnown(String fields, boolean passes, boolean objects)
+      throws IOException {
+    String anomaly = "[{\"kind\":\"unanswered\",\"words\":\"an echo\",\"beyond_maelstrom\":true}]";
+    merge(LINE.replace("\"anomalies\":[]", fields + "\"anomalies\":" + anomaly));
+    assertThat(told.toString().contains("Maelstrom would pass this")).isEqualTo(passes);
+    assertThat(told.toString().contains("does not pass a run in which no echo succeeds"))
+        .isEqualTo(objects);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "anomalies, anomalys, 'file:2: the field anomalies is missing'",

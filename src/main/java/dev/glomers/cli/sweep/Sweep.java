@@ -44,6 +44,7 @@ public final class Sweep {
   /** Whether Maelstrom would have passed all runs. */
   private boolean passesMaelstrom = true;
 
+  private final Set<String> maelstromObjections = new TreeSet<>();
   private @Nullable Run first;
   private final TreeMap<Long, Run> failures = new TreeMap<>();
   private List<Cause> causes = List.of();
@@ -76,6 +77,7 @@ public final class Sweep {
   public void add(Run run) {
     runs++;
     passesMaelstrom &= run.passesMaelstrom();
+    maelstromObjections.addAll(run.maelstrom().sentences());
     if (first == null || run.seed() < first.seed()) {
       first = run;
     }

@@ -9,6 +9,7 @@ import dev.glomers.part.BuildVersion;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Latency;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public record SweepLine(
     Map<String, Long> faults,
     SortedMap<String, Boolean> situations,
     List<Anomaly> anomalies,
+    boolean maelstromPredictable,
+    List<String> maelstromObjections,
     List<String> unchecked,
     List<String> log,
     String replay,
@@ -75,6 +78,8 @@ public record SweepLine(
         run.effects(),
         run.situations(),
         run.anomalies(),
+        run.maelstrom().predictable(),
+        run.maelstrom().objections(),
         run.unchecked(),
         run.log(),
         sweep.replay(run.seed()),
@@ -109,7 +114,8 @@ public record SweepLine(
         situations,
         log,
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        new MaelstromVerdict(maelstromPredictable, maelstromObjections));
   }
 
   @Override

@@ -30,6 +30,7 @@ public final class Findings {
   private final Map<String, Integer> told = new HashMap<>();
 
   private Optional<Latency> latency = Optional.empty();
+  private MaelstromVerdict maelstrom = MaelstromVerdict.NO_OBJECTION;
 
   /** Maelstrom's checker looks for these kinds of anomalies too. */
   public Findings(Set<String> kindsOfMaelstrom) {
@@ -57,9 +58,19 @@ public final class Findings {
       return;
     }
     boolean beyondMaelstrom = hidden || !ofMaelstrom.test(kind);
+    if (hidden) {
+      noteMissedByMaelstrom(kind);
+    }
     counts.merge(kind, 1, Integer::sum);
     if (told.merge(kind + beyondMaelstrom, 1, Integer::sum) <= TOLD) {
       anomalies.add(new Anomaly(kind, words.get(), beyondMaelstrom));
+    }
+  }
+
+  /** If Maelstrom looks for this kind, it may well find the same bug in a run of its own. */
+  private void noteMissedByMaelstrom(String kind) {
+    if (ofMaelstrom.test(kind)) {
+      predict(MaelstromVerdict.UNKNOWN);
     }
   }
 
@@ -84,6 +95,7 @@ public final class Findings {
   public void addMissing(Findings others) {
     Set<String> known = Set.copyOf(counts.keySet());
     others.anomalies.stream().filter(each -> !known.contains(each.kind())).forEach(anomalies::add);
+    others.counts.keySet().forEach(this::noteMissedByMaelstrom);
     clues.addAll(others.clues);
     others.counts.forEach(counts::putIfAbsent);
     figures.putAll(others.figures);
@@ -102,6 +114,16 @@ public final class Findings {
   /** Says what was not checked, and why. */
   public void unchecked(String words) {
     unchecked.add(words);
+  }
+
+  /** Records something that bears on Maelstrom's verdict but is no anomaly. */
+  public void predict(MaelstromVerdict verdict) {
+    maelstrom = maelstrom.and(verdict);
+  }
+
+  /** Everything that {@link #predict} has recorded. */
+  public MaelstromVerdict maelstrom() {
+    return maelstrom;
   }
 
   /** The anomalies, the most telling first. */

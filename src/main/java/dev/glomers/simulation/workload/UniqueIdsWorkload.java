@@ -44,8 +44,12 @@ public final class UniqueIdsWorkload implements Workload, Checker {
   public Findings check(History history, EndState endState) {
     Findings findings = new Findings(Set.of("duplicate"));
     Map<Json, Operation> issued = new HashMap<>();
+    IdTypes types = new IdTypes();
     for (Operation operation : history.operations()) {
       if (operation.result() instanceof GenerateOk ok) {
+        if (operation.isOfMaelstrom()) {
+          types.add(ok.id());
+        }
         Operation before = issued.putIfAbsent(ok.id(), operation);
         if (before != null) {
           findings.add(
@@ -54,6 +58,7 @@ public final class UniqueIdsWorkload implements Workload, Checker {
         }
       }
     }
+    findings.predict(types.verdict());
     findings.figure("ids", issued.size());
     return findings;
   }

@@ -96,6 +96,11 @@ public final class World {
     }
   }
 
+  /** Whether any node is silenced at present. */
+  public boolean anySilenced() {
+    return !silenced.isEmpty();
+  }
+
   /** Not thrown here, where a node might catch it. */
   private void end(RuntimeException why) {
     clock.after(

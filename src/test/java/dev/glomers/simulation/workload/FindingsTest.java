@@ -91,4 +91,20 @@ class FindingsTest {
     }
     assertThat(Latency.of(hundred)).contains(new Latency(100, 51, 96, 100, 100));
   }
+
+  @Test
+  void maelstromMayFindAKindThatItMissedInThisRun() {
+    findings.add("found", true, () -> "here");
+    assertThat(findings.maelstrom().passes()).isTrue();
+    findings.add("lost", true, () -> "here");
+    assertThat(findings.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+  }
+
+  @Test
+  void maelstromMayFindAKindThatOnlyOurOwnReadsShowed() {
+    Findings ours = new Findings(Set.of());
+    ours.add("lost", () -> "here");
+    findings.addMissing(ours);
+    assertThat(findings.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+  }
 }

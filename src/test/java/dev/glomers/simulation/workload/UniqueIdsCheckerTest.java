@@ -6,6 +6,8 @@ import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.UniqueIdsWorkload.Generate;
 import dev.glomers.simulation.workload.UniqueIdsWorkload.GenerateOk;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UniqueIdsCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
@@ -47,5 +49,30 @@ class UniqueIdsCheckerTest {
   void standsInAHistoryAsItCame() {
     assertThat(new Generate().invoked()).isNull();
     assertThat(new Generate().completed(new GenerateOk(Json.of("x")))).isEqualTo("x");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          1                       | -2                      | true  | 0
+          "a"                     | "{"                     | true  | 0
+          ["n0",1]                | ["n\\"{",22]            | true  | 0
+          {"n":1}                 | null                    | true  | 0
+          {"n":1}                 | {"n":2}                 | true  | 1
+          1                       | "a"                     | true  | 1
+          [{"n":1}]               | [{"n":2}]               | false | 0
+          ["a"]                   | [1]                     | false | 0
+          1.000000000000000000001 | 1.000000000000000000002 | false | 0
+          """)
+  void maelstromMustBeAbleToSortTheIds(
+      String one, String other, boolean predictable, int objections) {
+    issued(0, Json.ofTrustedText(one));
+    issued(1, Json.ofTrustedText(other));
+    Findings findings = history.judge(workload.checker());
+    assertThat(findings.anomalies()).isEmpty();
+    assertThat(findings.maelstrom().predictable()).isEqualTo(predictable);
+    assertThat(findings.maelstrom().objections()).hasSize(objections);
   }
 }

@@ -5,6 +5,7 @@ import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.Digest.Reach;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
@@ -52,6 +53,9 @@ final class KafkaChecker implements Checker {
   private static final Set<String> OURS =
       Set.of("unreached", "commit-beyond", "commit-went-back", "lost-commit", "commit-skip");
 
+  /** Jepsen allocates a vector for each key, as long as its largest offset. This many slots fit. */
+  private static final double MAX_JEPSEN_SLOTS = 1e7;
+
   private final List<Polled> polls;
   private final CommittedOffsets committed;
   private final boolean slow;
@@ -82,6 +86,11 @@ final class KafkaChecker implements Checker {
       checkEnds(evidence, endState);
     }
     committed.check(evidence, endState, findings);
+    // Jepsen's checker may throw an exception if it has no polled message, or huge offsets.
+    double slots = evidence.logs().stream().mapToDouble(Log::last).sum();
+    if (polls.isEmpty() || slots > MAX_JEPSEN_SLOTS) {
+      findings.predict(MaelstromVerdict.UNKNOWN);
+    }
     findings.figure("worst-lag-ms", RealtimeLag.worstNanos(evidence.digest()) / 1_000_000);
     findings.figure("keys", evidence.logs().size());
     findings.figure(

@@ -94,7 +94,7 @@ final class KafkaClient implements Client {
   private CompletionStage<Polled> poll() {
     poll = poll == null ? new PollBody(Json.of(positions)) : poll;
     return connection
-        .call(poll, "poll_ok", reply -> pollOk(reply, positions))
+        .call(poll, "poll_ok", reply -> pollOk(reply, positions, workload::noteUnknownKey))
         .thenCompose(
             all -> {
               int number = workload.polls.size();
@@ -108,8 +108,13 @@ final class KafkaClient implements Client {
             });
   }
 
-  /** The polled messages of each key, including keys without any, from the offsets asked for. */
-  static List<Polled.Entries> pollOk(Message reply, Map<Integer, Long> asked) {
+  /**
+   * The polled messages of each key, including keys without any, from the offsets asked for.
+   *
+   * @param onUnknownKey runs for each key of the reply that is skipped
+   */
+  static List<Polled.Entries> pollOk(
+      Message reply, Map<Integer, Long> asked, Runnable onUnknownKey) {
     return Schema.read(
         reply,
         "msgs",
@@ -125,6 +130,8 @@ final class KafkaClient implements Client {
                   List<Place> places = places(in);
                   long first = places.isEmpty() ? 0 : places.get(0).offset();
                   logs.add(new Polled.Entries(key, asked.getOrDefault(key, first), places));
+                } else {
+                  onUnknownKey.run();
                 }
               });
           return List.copyOf(logs);

@@ -6,8 +6,10 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
+import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.simulation.workload.KeyPool;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
@@ -50,6 +52,7 @@ public final class KafkaWorkload implements Workload {
   private final Map<Integer, FinalPolls> finalPolls = new HashMap<>();
   private KeyPool.Access pending;
   private long nextCrashNanos;
+  private boolean skippedUnknownKey;
 
   public KafkaWorkload(Setting setting) {
     this.setting = setting;
@@ -222,6 +225,11 @@ public final class KafkaWorkload implements Workload {
     unseen.merge(send.key(), ok.offset(), Math::max);
   }
 
+  /** Notes that our client skipped a key of a poll's reply, which Maelstrom's checker judges. */
+  void noteUnknownKey() {
+    skippedUnknownKey = true;
+  }
+
   /** A poll succeeded, including its commit. */
   void polled(Polled polled) {
     FinalPolls last = finalPolls.get(polled.process() % setting.test().clients());
@@ -247,6 +255,13 @@ public final class KafkaWorkload implements Workload {
 
   @Override
   public Checker checker() {
-    return new KafkaChecker(polls, committed, setting.test().isSlow());
+    Checker checker = new KafkaChecker(polls, committed, setting.test().isSlow());
+    return (history, endState) -> {
+      Findings findings = checker.check(history, endState);
+      if (skippedUnknownKey) {
+        findings.predict(MaelstromVerdict.UNKNOWN);
+      }
+      return findings;
+    };
   }
 }

@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
@@ -59,6 +60,9 @@ final class LinKvChecker implements Checker {
         all.misfit() == null
             ? all
             : Linearizer.check(register.calls.stream().filter(call -> !refuses(call)).toList());
+    if (without.undecided() != null) {
+      findings.predict(MaelstromVerdict.UNKNOWN);
+    }
     Linearizer.Result result = without.misfit() == null ? all : without;
     RegisterCall misfit = result.misfit();
     if (result.undecided() != null) {

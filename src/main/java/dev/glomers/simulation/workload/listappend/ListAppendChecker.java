@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
@@ -56,6 +57,11 @@ final class ListAppendChecker implements Checker {
     Findings ours = new Findings(kind -> false, models::allows);
     Transactions txns = check(operations, ours);
     findings.addMissing(ours);
+    // Elle searches cycles that the model allows too, and its result is "unknown" after a timeout.
+    boolean mayTimeOut = !models.forbids("G2-item");
+    if (mayTimeOut || !txns.hasReadDependency()) {
+      findings.predict(MaelstromVerdict.UNKNOWN);
+    }
     findings.figure("keys", txns.keys());
     findings.figure("transactions", txns.successful().length);
     findings.figure("ordered-appends", txns.ordered());

@@ -6,6 +6,7 @@ import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Latency;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.set.GrowingSet.Addition;
 import java.util.ArrayList;
@@ -68,7 +69,19 @@ final class SetChecker implements Checker {
     checkValues(elements, reads);
     checkOrder(elements, reads, endState);
     measure(official);
+    predictMaelstrom(official, reads);
     return findings;
+  }
+
+  private void predictMaelstrom(List<SetElement> elements, List<Operation> reads) {
+    if (elements.stream().noneMatch(element -> element.isStable() || element.isLost())) {
+      // Jepsen's result is "unknown" then.
+      findings.predict(MaelstromVerdict.objection("no added value is ever read"));
+    }
+    if (reads.stream().noneMatch(read -> read.isFinal() && read.isOfMaelstrom())) {
+      // Maelstrom repeats no final read, so it judges by a read from before the recovery.
+      findings.predict(MaelstromVerdict.UNKNOWN);
+    }
   }
 
   private static BitSet values(Operation read) {

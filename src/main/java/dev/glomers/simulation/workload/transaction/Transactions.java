@@ -174,6 +174,28 @@ public final class Transactions {
     return writer(key, value) != NOBODY && intermediate[key][value];
   }
 
+  /**
+   * Whether one of Maelstrom's transactions read the last write that a different, successful
+   * transaction made to a key. If none did, Elle's dependency graph may be empty, and Maelstrom
+   * does not pass a run with an empty graph.
+   */
+  public boolean hasReadDependency() {
+    for (int reader : successful) {
+      for (Touch read : touches(reader)) {
+        int writer = writer(read.key(), read.value());
+        if (read.isFirstRead()
+            && isOfMaelstrom(reader)
+            && writer != NOBODY
+            && writer != reader
+            && isOk(writer)
+            && !isIntermediate(read.key(), read.value())) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   /** The values of a key whose order is known, the oldest first. */
   public int[] order(int key) {
     return orders[key];

@@ -8,6 +8,7 @@ import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.LostUpdateCheck;
@@ -78,6 +79,11 @@ final class TxnChecker implements Checker {
     new ValueCheck(txns, ours).check(isOfMaelstrom.negate());
     check(txns, order.infer(models.inSessions(), number -> true, txns::writer), endState, ours);
     findings.addMissing(ours);
+    // Under the stronger models, any wrong read may close a cycle in a run of Maelstrom's own.
+    boolean mayCloseCycle = models.forbids("lost-update") && !findings.anomalies().isEmpty();
+    if (mayCloseCycle || !txns.hasReadDependency()) {
+      findings.predict(MaelstromVerdict.UNKNOWN);
+    }
     return findings;
   }
 

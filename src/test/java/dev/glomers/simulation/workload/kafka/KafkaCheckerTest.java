@@ -184,6 +184,17 @@ class KafkaCheckerTest {
     assertThat(history.kinds(new KafkaChecker(polls, committed, true))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "0 s1=1@5; 1 p1@0 5=1, true",
+    "0 s1=1@1000000000; 1 p1@0 1000000000=1, false",
+    "0 s1=1?, false",
+  })
+  void maelstromsCheckerNeedsPolledMessagesWithSmallOffsets(String steps, boolean passes) {
+    tell(steps);
+    assertThat(history.judge(checker()).maelstrom().passes()).isEqualTo(passes);
+  }
+
   @Test
   void counts() {
     tell("0 s1=1@3; 0 s1=2@7; 0 s2=1?; 1 lost p1@0 3=1");

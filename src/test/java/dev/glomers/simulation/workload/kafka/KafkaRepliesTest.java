@@ -25,7 +25,7 @@ class KafkaRepliesTest {
 
   /** Of keys 1, from offset 3 on, and 2. */
   private static List<Polled.Entries> polled(String msgs) {
-    return KafkaClient.pollOk(reply("poll_ok", "'msgs':" + msgs), Map.of(1, 3L, 2, 0L));
+    return KafkaClient.pollOk(reply("poll_ok", "'msgs':" + msgs), Map.of(1, 3L, 2, 0L), () -> {});
   }
 
   private static Map<Integer, Long> committed(String offsets) {

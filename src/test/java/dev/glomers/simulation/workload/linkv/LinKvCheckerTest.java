@@ -6,6 +6,7 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.HandmadeHistory;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.CasOk;
@@ -102,6 +103,14 @@ class LinKvCheckerTest {
     assertThat(history.judge(new LinKvChecker()).unchecked())
         .containsExactly(
             "whether key 1 is linearizable: more than 64 operations of unknown outcome");
+  }
+
+  @Test
+  void maelstromsVerdictIsUnknownIfTheSearchGivesUp() {
+    tell("0 w1?; ".repeat(64));
+    assertThat(history.judge(new LinKvChecker()).maelstrom().passes()).isTrue();
+    tell("0 w1?");
+    assertThat(history.judge(new LinKvChecker()).maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test

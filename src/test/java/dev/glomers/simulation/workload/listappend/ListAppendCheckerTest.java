@@ -149,6 +149,21 @@ class ListAppendCheckerTest {
     assertThat(history.marked(checker())).isEqualTo(Set.of("(G-single-realtime)"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          serializable       | 0 a1=1; 1 r1=1 | true
+          serializable       | 0 a1=1; 1 a2=1 | false
+          snapshot-isolation | 0 a1=1; 1 r1=1 | false
+          """)
+  void maelstromsVerdictIsKnownOnlyWithADependencyAndNoAllowedCycles(
+      String model, String steps, boolean passes) {
+    tell(steps);
+    assertThat(history.judge(checker(model)).maelstrom().passes()).isEqualTo(passes);
+  }
+
   @Test
   void counts() {
     tell("0 a1=1 a1=2; 1 r1=1,2; 2 unclear r1; 2 r3");

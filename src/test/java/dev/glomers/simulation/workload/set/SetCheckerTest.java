@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.HandmadeHistory;
+import dev.glomers.simulation.workload.MaelstromVerdict;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +86,25 @@ class SetCheckerTest {
     history.kill(node);
     tell("1 =; 1 =0");
     assertThat(history.kinds(checker())).isEqualTo(kind == null ? List.of() : List.of(kind));
+  }
+
+  @Test
+  void maelstromLooksForAValueThatOneFinalReadLacks() {
+    tell("0 +0; heal 0 1 2; 1 =; 2 =0");
+    assertThat(history.marked(checker())).containsExactly("missing");
+  }
+
+  @Test
+  void maelstromDoesNotPassARunWithoutAStableValue() {
+    tell("0 +0?; heal 0 1 2; 1 =x");
+    assertThat(history.judge(checker()).maelstrom().objections())
+        .containsExactly("no added value is ever read");
+  }
+
+  @Test
+  void maelstromsVerdictIsUnknownIfOnlyARepeatedFinalReadSucceeds() {
+    tell("0 +0; 1 =; heal 0 1 2; 1 =!; probe; 1 =0");
+    assertThat(history.judge(checker()).maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test

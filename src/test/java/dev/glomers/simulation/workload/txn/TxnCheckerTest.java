@@ -249,6 +249,22 @@ class TxnCheckerTest {
     assertThat(history.marked(checker(model))).isEqualTo(Set.copyOf(list(kinds)));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          read-committed | 0 w1=1; 1 r1=1; 1 r2=7 | true
+          read-committed | 0 w1=1; 1 r2=7         | false
+          serializable   | 0 w1=1; 1 r1=1; 1 r2=7 | false
+          """)
+  void maelstromPassesAWrongReadOnlyWithADependencyAndAWeakModel(
+      String model, String steps, boolean passes) {
+    tell(steps);
+    assertThat(history.marked(checker(model))).containsExactly("(never-written)");
+    assertThat(history.judge(checker(model)).maelstrom().passes()).isEqualTo(passes);
+  }
+
   @Test
   void marksWhatOnlyItsOwnReadsShow() {
     tell("0 refused w1=1");
