@@ -40,6 +40,8 @@ final class Raft {
   /** How many elections have begun since there was a leader. */
   private int elections;
 
+  private boolean refusalScheduled;
+
   /** The leader's next message; without that role, the election timeout. */
   private Scheduler.Timer timer = () -> {};
 
@@ -100,12 +102,37 @@ final class Raft {
   }
 
   void submitted() {
-    if (state.journal.isFull() || elections >= HOPELESS_ELECTIONS) {
+    if (state.journal.isFull()) {
       agreement.refuseUntold();
+    } else if (elections >= HOPELESS_ELECTIONS) {
+      scheduleRefusal();
     } else if (leader != null) {
       leader.propose(agreement.tell());
     } else if (follower != null) {
       follower.submitted();
+    }
+  }
+
+  /**
+   * Refuses the waiting requests after one heartbeat, unless a leader appears. The wait is
+   * backpressure: clients that were refused at once would spend the offered load here, and not at
+   * the nodes that have a quorum.
+   */
+  private void scheduleRefusal() {
+    if (!refusalScheduled) {
+      refusalScheduled = true;
+      scheduler.after(
+          pace.maxHeartbeat,
+          () -> {
+            refusalScheduled = false;
+            refuseIfLeaderless();
+          });
+    }
+  }
+
+  private void refuseIfLeaderless() {
+    if (elections >= HOPELESS_ELECTIONS) {
+      agreement.refuseUntold();
     }
   }
 
@@ -133,9 +160,8 @@ final class Raft {
   }
 
   private void campaign() {
-    if (++elections >= HOPELESS_ELECTIONS) {
-      agreement.refuseUntold();
-    }
+    elections++;
+    refuseIfLeaderless();
     lookForLeader();
     ask(state.term + 1, true);
   }

@@ -196,6 +196,8 @@ class ConsensusTest {
     cluster.run(HEALED);
     assertThat(unknown.arrived()).as("it is in a log").isFalse();
     List<TestReply> refused = List.of(add(cluster, leader, 10), add(cluster, second, 10));
+    assertThat(refused).as("a leader may yet appear").noneMatch(TestReply::arrived);
+    cluster.run(Duration.ofMillis(250));
     assertThat(refused).allSatisfy(reply -> assertThat(reply.error()).isEqualTo(11));
     TestReply done = add(cluster, (leader + 2) % 5, 100);
     cluster.run(INTERVAL.multipliedBy(3));
