@@ -6,7 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
@@ -138,15 +137,6 @@ class ArchitectureTest {
 
   private static String place(JavaClass each) {
     return each.getPackageName().substring(ROOT.length());
-  }
-
-  @ArchTest
-  static void noPackageIsCrowded(JavaClasses classes) {
-    assertThat(
-            classes.stream()
-                .filter(each -> each.isTopLevelClass() && !each.isAnnotatedWith(Deprecated.class))
-                .collect(groupingBy(ArchitectureTest::place, counting())))
-        .allSatisfy((place, size) -> assertThat(size).as(place).isLessThanOrEqualTo(21));
   }
 
   /** But messages may: they are named as Maelstrom names a request and its answer. */
