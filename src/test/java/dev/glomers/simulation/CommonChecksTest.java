@@ -61,7 +61,7 @@ class CommonChecksTest {
 
   @Test
   void onlyTheTimeoutsDuringASlowMessageAreExcusedAndTheBoundIsGiven() {
-    Run run = Simulation.of(test("lin-kv", 70, "exponential"), SILENT).run(1);
+    Run run = Simulation.of(test("lin-kv", 85, "exponential"), SILENT).run(1);
     assertThat(Tests.kinds(run)).contains("unanswered");
     assertThat(run.unchecked())
         .anyMatch(
