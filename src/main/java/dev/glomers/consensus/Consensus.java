@@ -53,7 +53,8 @@ import java.util.function.BiFunction;
  * node that gets a snapshot instead of the entry does not know the result, and says so.
  *
  * <p>A node refuses a request for certain only if it has not sent it to anyone, after two elections
- * without a leader, and within one heartbeat. A request that was sent is answered once it has run, or else never.
+ * without a leader, and within one heartbeat. A request that was sent is answered once it has run,
+ * or else never.
  *
  * <p><b>What is stored.</b> Votes, answers and the leader's own share in a majority wait until the
  * state behind them is durable; entries are sent before (thesis, 10.2.1). Once a log is twice as
