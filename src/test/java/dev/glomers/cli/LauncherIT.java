@@ -300,7 +300,7 @@ class LauncherIT {
     "glomers tset 3b, did you mean test?",
     "glomers test 3b --nodecount 3, did you mean --node-count?",
     "glomers test 1 --host 0.0.0.0, need --watch",
-    "glomers test 1 --watch --port 70000, cannot listen on 127.0.0.1:70000",
+    "glomers test 1 --watch --port 70000, not a port from 0 to 65535: 70000",
     "nodes/1-echo surplus, surplus is a word too many",
   })
   void wrongArgumentsAreToldInOneLine(String line, String told) throws Exception {
