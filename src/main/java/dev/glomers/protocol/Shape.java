@@ -3,6 +3,7 @@ package dev.glomers.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AccessibleObject;
@@ -59,7 +60,7 @@ final class Shape {
     boolean tuple = Tuple.class.isAssignableFrom(type);
     array = tuple || (format != null && format.shape() == JsonFormat.Shape.ARRAY);
     RecordComponent[] components = type.getRecordComponents();
-    names = Arrays.stream(components).map(each -> snakeCase(each.getName())).toList();
+    names = Arrays.stream(components).map(Shape::jsonName).toList();
     labels = names.stream().map(Shape::label).toArray(byte[][]::new);
     sharesNames =
         names.contains("type") || names.contains("msg_id") || names.contains("in_reply_to");
@@ -78,6 +79,14 @@ final class Shape {
       throw new IllegalStateException(e);
     }
     constructor.setAccessible(true);
+  }
+
+  /** Returns the name that {@code @JsonProperty} gives, or else the Java name in snake case. */
+  private static String jsonName(RecordComponent component) {
+    JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
+    return property == null || property.value().isEmpty()
+        ? snakeCase(component.getName())
+        : property.value();
   }
 
   /** What is computed once for each class. */

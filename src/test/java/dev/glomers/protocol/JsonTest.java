@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonWriteFeature;
@@ -121,6 +122,15 @@ class JsonTest {
   })
   void beyondWhatCanBeComparedGoByTheirTexts(String one, String other) {
     assertThat(json(one)).isEqualTo(json(one)).isNotEqualTo(json(other));
+  }
+
+  record Renamed(@JsonProperty("trial") boolean preVote) {}
+
+  @Test
+  void jsonPropertyRenamesAComponentInBothDirections() {
+    Json json = Json.of(new Renamed(true));
+    assertThat(json).hasToString("{\"trial\":true}");
+    assertThat(json.as(Renamed.class)).isEqualTo(new Renamed(true));
   }
 
   @Test
