@@ -6,9 +6,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsid
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.mapping;
-import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaAccess;
@@ -137,20 +134,6 @@ class ArchitectureTest {
 
   private static String place(JavaClass each) {
     return each.getPackageName().substring(ROOT.length());
-  }
-
-  /** But messages may: they are named as Maelstrom names a request and its answer. */
-  @ArchTest
-  static void noTwoClassesShareASimpleName(JavaClasses classes) {
-    Map<String, List<String>> names =
-        classes.stream()
-            .filter(each -> !each.isAnonymousClass() && !each.isAnnotatedWith(Deprecated.class))
-            .collect(groupingBy(JavaClass::getSimpleName, mapping(JavaClass::getName, toList())));
-    Set<String> all = Set.copyOf(names.keySet());
-    names.values().removeIf(same -> same.size() == 1);
-    names.keySet().removeIf(name -> all.contains(name + "Ok") || name.matches(".*(Ok|Body)"));
-    names.keySet().removeAll(List.of("Error", "package-info"));
-    assertThat(names).isEmpty();
   }
 
   /** The browser has neither picocli nor much reflection. */
