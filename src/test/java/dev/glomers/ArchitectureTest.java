@@ -75,7 +75,7 @@ class ArchitectureTest {
       limits: gossip part
       report: protocol simulation.network simulation.workload
       maelstrom: part processes
-      processes: protocol simulation.fault simulation.network simulation.workload simulation.world
+      processes: simulation.evidence protocol simulation.fault simulation.network simulation.workload simulation.world
       node: protocol runtime
       challenge.kafka: gossip protocol runtime
       challenge.txn: challenge gossip protocol runtime
@@ -88,8 +88,8 @@ class ArchitectureTest {
       gossip.logs: protocol runtime
       simulation.search: part simulation simulation.cause simulation.fault simulation.network
           simulation.workload
-      simulation.cause: part protocol simulation simulation.network simulation.workload
-      simulation: part protocol runtime simulation.fault simulation.network simulation.workload
+      simulation.cause: simulation.evidence part protocol simulation simulation.network simulation.workload
+      simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
           simulation.workload.set simulation.workload.txn simulation.world
       simulation.fault: part simulation.network simulation.world
@@ -100,8 +100,9 @@ class ArchitectureTest {
       simulation.workload.txn: protocol runtime simulation.workload
           simulation.workload.transaction
       simulation.workload.transaction: part protocol simulation.workload
-      simulation.world: protocol runtime simulation.network simulation.service simulation.workload
+      simulation.world: simulation.evidence protocol runtime simulation.network simulation.service simulation.workload
       simulation.network: protocol simulation.workload
+      simulation.evidence: protocol simulation.workload
       simulation.service: protocol
       simulation.workload: part protocol runtime
       part:

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.glomers.protocol.AnyJson;
+import dev.glomers.simulation.evidence.LineDefect;
+import dev.glomers.simulation.evidence.LineDefect.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem the first rule that the line breaks; null if it is a message
  */
 public record NodeLine(
-    String text, String src, String dest, String body, String rest, @Nullable String problem) {
+    String text, String src, String dest, String body, String rest, @Nullable LineDefect problem) {
   /** The longest line that we read from a node, in bytes and without its line end. */
   static final int MAX_BYTES = 64 << 20;
 
@@ -26,11 +28,7 @@ public record NodeLine(
 
   /** Stands for a line of more than {@link #MAX_BYTES}, of which only the beginning was kept. */
   static NodeLine tooLong(String beginning) {
-    return broken(beginning, TOO_LONG);
-  }
-
-  boolean isTooLong() {
-    return TOO_LONG.equals(problem);
+    return broken(beginning, new LineDefect(Kind.TOO_LONG, TOO_LONG));
   }
 
   static NodeLine of(String text) {
@@ -38,7 +36,11 @@ public record NodeLine(
     try (JsonParser in = AnyJson.MAPPER.createParser(text)) {
       return in.nextToken() == JsonToken.START_OBJECT
           ? read(in, text)
-          : broken(text, in.currentToken() == null ? "an empty line" : "not a JSON object");
+          : broken(
+              text,
+              in.currentToken() == null
+                  ? new LineDefect(Kind.EMPTY, "an empty line")
+                  : new LineDefect(Kind.NOT_AN_OBJECT, "not a JSON object"));
     } catch (JsonProcessingException e) {
       return broken(text, whyNoJson(text, e));
     } catch (IOException e) {
@@ -46,21 +48,24 @@ public record NodeLine(
     }
   }
 
-  private static String whyNoJson(String text, JsonProcessingException e) {
+  private static LineDefect whyNoJson(String text, JsonProcessingException e) {
     if (e instanceof StreamConstraintsException) {
       // Such as "Document nesting depth (1001) exceeds the maximum allowed (1000, from `...`)"
-      return "it is beyond our limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", "");
+      return new LineDefect(
+          Kind.TOO_COMPLEX,
+          "it is beyond our limit: " + e.getOriginalMessage().replaceFirst(", from `.*`", ""));
     } else if (text.startsWith("\ufeff")) {
-      return "it begins with a byte-order mark";
+      return new LineDefect(Kind.BYTE_ORDER_MARK, "it begins with a byte-order mark");
     } else if (!text.stripLeading().startsWith("{") || e.getLocation() == null) {
-      return "not JSON";
+      return new LineDefect(Kind.NOT_AN_OBJECT, "not JSON");
     }
     return e.getOriginalMessage().startsWith("Unexpected end-of-input")
-        ? "only a part of a JSON object"
-        : "not JSON from column " + e.getLocation().getColumnNr() + " on";
+        ? new LineDefect(Kind.TRUNCATED, "only a part of a JSON object")
+        : new LineDefect(
+            Kind.BAD_SYNTAX, "not JSON from column " + e.getLocation().getColumnNr() + " on");
   }
 
-  private static NodeLine broken(String text, String rule) {
+  private static NodeLine broken(String text, LineDefect rule) {
     return new NodeLine(text, "", "", "", "", rule);
   }
 
@@ -90,9 +95,11 @@ public record NodeLine(
     }
     String rest = text.substring(end(in)).strip();
     if (problem != null) {
-      return broken(text, problem);
-    } else if (src == null || dest == null) {
-      return broken(text, (src == null ? "src" : "dest") + ": not a string");
+      return broken(text, new LineDefect(Kind.BAD_ENVELOPE, problem));
+    } else if (src == null) {
+      return broken(text, new LineDefect(Kind.BAD_SOURCE, "src: not a string"));
+    } else if (dest == null) {
+      return broken(text, new LineDefect(Kind.BAD_ENVELOPE, "dest: not a string"));
     }
     return new NodeLine(text, src, dest, body, rest, null);
   }

@@ -1,13 +1,15 @@
 package dev.glomers.processes;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.simulation.evidence.LineDefect;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.simulation.world.World;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +50,8 @@ final class ProcessNode extends ServerNode implements Child.Listener {
                 .ifPresentOrElse(
                     status ->
                         violate(
-                            "ended",
-                            "ended by itself with exit status " + status,
-                            who.stderr.reason()),
-                    () -> silence("closed-stdout", "closed its stdout", lastWords()));
+                            new ProtocolViolation.Exited(id(), status, who.stderr.explainExit())),
+                    () -> silence(new ProtocolViolation.ClosedStdout(id(), lastWords())));
           }
         });
   }
@@ -69,11 +69,9 @@ final class ProcessNode extends ServerNode implements Child.Listener {
             if (pausedDuringInit || isPaused()) {
               expectInit(of);
             } else {
-              String unended = of.unendedLine();
-              String wrote =
-                  unended.isEmpty() ? "" : "; it wrote this without a newline: " + unended;
               violate(
-                  "no-init", "has not answered init within " + patience.toSeconds() + " s" + wrote);
+                  new ProtocolViolation.InitTimedOut(
+                      id(), patience.toSeconds(), of.unendedLine(), lastWords()));
             }
           }
         });
@@ -85,13 +83,13 @@ final class ProcessNode extends ServerNode implements Child.Listener {
       ready = true;
     } else {
       // Not thrown here, where the reply's future would catch it
-      world.clock.post(() -> violate("no-init", "has not accepted init: " + failure.getMessage()));
+      world.clock.post(() -> refusedSetUp("init", failure));
     }
   }
 
   @Override
   public void refusedSetUp(String request, Throwable failure) {
-    violate("no-set-up", "has not accepted " + request + ": " + failure.getMessage());
+    violate(new ProtocolViolation.SetUpFailed(id(), request, failure, lastWords()));
   }
 
   @Override
@@ -99,17 +97,13 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     return ready || !isAlive() || isPaused();
   }
 
-  private void violate(String kind, String words) {
-    violate(kind, words, lastWords());
-  }
-
   @SuppressWarnings("DoNotCallSuggester") // It is there to end the run
-  private void violate(String kind, String words, String stderr) {
-    throw new Violation(new Anomaly(kind, id() + " " + words + stderr));
+  private void violate(ProtocolViolation violation) {
+    throw new Violation(violation);
   }
 
-  private String lastWords() {
-    return child == null ? "" : child.stderr.toString();
+  private List<String> lastWords() {
+    return child == null ? List.of() : child.stderr.lastLines();
   }
 
   @Override
@@ -148,7 +142,7 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     String numbered = "{\"id\":" + packet.id() + "," + line.substring(1) + "\n";
     if (Objects.requireNonNull(child).write(numbered.getBytes(StandardCharsets.UTF_8))
         > mostWaiting) {
-      violate("deaf", "does not read its stdin: " + mostWaiting + " bytes wait there");
+      violate(new ProtocolViolation.NotReadingStdin(id(), mostWaiting, lastWords()));
     }
   }
 
@@ -157,25 +151,21 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     if (!isCurrent(who)) {
       return;
     }
-    if (line.isTooLong()) {
-      // The limit is ours. The run ends here, because we cannot tell how Maelstrom would go on.
-      violate(
-          "not-a-message",
-          "wrote a line that is " + line.problem(),
-          "\n    the line: " + NodeLine.shown(line.text()));
-    } else if (line.problem() != null) {
-      silence(
-          "not-a-message",
-          "wrote a line that is not a message (" + line.problem() + ")",
-          "\n    the line: " + NodeLine.shown(line.text()));
+    LineDefect defect = line.problem();
+    if (defect != null) {
+      ProtocolViolation invalid =
+          new ProtocolViolation.InvalidLine(id(), defect, NodeLine.shown(line.text()));
+      if (defect.kind() == LineDefect.Kind.TOO_LONG) {
+        // The limit is ours. The run ends here, because we cannot tell how Maelstrom would go on.
+        violate(invalid);
+      }
+      silence(invalid);
       return;
     }
     if (!line.rest().isEmpty()) {
-      world.remarks.add(
-          "ignored-text",
-          () ->
-              "%s wrote more than one message on a line; Maelstrom reads the first, and not this: %s"
-                  .formatted(id(), NodeLine.shown(line.rest())));
+      ProtocolViolation ignored =
+          new ProtocolViolation.TextAfterMessage(id(), NodeLine.shown(line.rest()));
+      world.remarks.add(ignored.kind(), ignored);
     }
     String message =
         "{\"src\":%s,\"dest\":%s,\"body\":%s}\n"

@@ -1,9 +1,9 @@
 package dev.glomers.processes;
 
+import dev.glomers.simulation.evidence.StderrExcerpt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** What is worth keeping of a process's stderr: why it failed, or else the last lines. */
 final class Stderr {
@@ -45,38 +45,34 @@ final class Stderr {
     }
   }
 
-  /** The line that says why a process has ended, after a colon, and then its surroundings. */
-  synchronized String reason() {
+  /** Returns the line that best says why the process exited, and the lines around it. */
+  synchronized StderrExcerpt explainExit() {
     if (lines.isEmpty()) {
-      return toString();
-    } else if (panicked) {
-      // Rust says why on the second line.
-      int head = lines.get(0).endsWith(":") ? Math.min(2, lines.size()) : 1;
-      return ": " + String.join(" ", lines.subList(0, head)) + indented(head, lines.size());
+      return new StderrExcerpt("", false, List.of());
+    }
+    if (panicked) {
+      // Rust ends the first line with a colon and gives the reason on the second line.
+      int headlineLength = lines.get(0).endsWith(":") ? Math.min(2, lines.size()) : 1;
+      String headline = String.join(" ", lines.subList(0, headlineLength));
+      return new StderrExcerpt(headline, true, slice(headlineLength, lines.size()));
     }
     int last = lines.size() - 1;
     for (int i = last; i >= 0; i--) {
       if (ERROR.matcher(lines.get(i)).lookingAt()) {
-        // Python's frames come before that line.
-        return ": "
-            + lines.get(i)
-            + (i == last ? indented(i - SHOWN, i) : indented(i + 1, i + SHOWN));
+        // Python prints the stack trace before the error, the other languages after it.
+        List<String> trace = i == last ? slice(i - SHOWN, i) : slice(i + 1, i + SHOWN);
+        return new StderrExcerpt(lines.get(i), true, trace);
       }
     }
-    return "; its last line on stderr: " + lines.get(last) + indented(last - SHOWN / 2, last);
+    return new StderrExcerpt(lines.get(last), false, slice(last - SHOWN / 2, last));
   }
 
-  /** As lines that follow a sentence. */
-  @Override
-  public synchronized String toString() {
-    return lines.isEmpty()
-        ? "\n    it has written nothing to stderr"
-        : "\n    from its stderr:" + indented(panicked ? 0 : lines.size() - SHOWN, lines.size());
+  /** Returns the beginning of the panic if there was one, and otherwise the last few lines. */
+  synchronized List<String> lastLines() {
+    return slice(panicked ? 0 : lines.size() - SHOWN, lines.size());
   }
 
-  private String indented(int from, int to) {
-    return lines.subList(Math.max(0, from), Math.min(to, lines.size())).stream()
-        .map(line -> "\n    " + line)
-        .collect(Collectors.joining());
+  private List<String> slice(int from, int to) {
+    return List.copyOf(lines.subList(Math.max(0, from), Math.min(to, lines.size())));
   }
 }

@@ -2,6 +2,7 @@ package dev.glomers.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import dev.glomers.protocol.JsonReader.Value;
+import dev.glomers.protocol.JsonTypeException.Problem;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
@@ -70,9 +71,9 @@ final class Binding {
     return value instanceof Scalar scalar ? scalar.read(in) : value.read(in);
   }
 
-  private static JsonReader present(JsonReader in) throws Misfit {
+  private static JsonReader present(JsonReader in) throws JsonTypeException {
     if (in.isNull()) {
-      throw new Misfit("null");
+      throw new JsonTypeException("null");
     }
     return in;
   }
@@ -110,7 +111,7 @@ final class Binding {
         list.add(read(element, in));
       } while (in.nextElement());
       return Collections.unmodifiableList(list);
-    } catch (Misfit misfit) {
+    } catch (JsonTypeException misfit) {
       throw misfit.in("[" + index + "]");
     }
   }
@@ -195,7 +196,7 @@ final class Binding {
           i++) {
         try {
           components[i] = Binding.read(values[i], in);
-        } catch (Misfit misfit) {
+        } catch (JsonTypeException misfit) {
           throw misfit.in(shape.names.get(i));
         }
       }
@@ -218,20 +219,20 @@ final class Binding {
       try {
         for (; in.nextElement(); i++) {
           if (i == values.length) {
-            throw new Misfit("more than " + values.length + " elements");
+            throw new JsonTypeException("more than " + values.length + " elements");
           }
           components[i] = Binding.read(values[i], in);
         }
-      } catch (Misfit misfit) {
+      } catch (JsonTypeException misfit) {
         throw misfit.in("[" + i + "]");
       }
     }
 
-    Object toRecord(@Nullable Object[] components) throws Misfit {
+    Object toRecord(@Nullable Object[] components) throws JsonTypeException {
       for (int i = 0; i < components.length; i++) {
         if (components[i] == null) {
           if (shape.absent[i] == null) {
-            throw new Misfit("missing").in(shape.names.get(i));
+            throw new JsonTypeException(Problem.MISSING_FIELD, "missing").in(shape.names.get(i));
           }
           components[i] = shape.absent[i];
         }
@@ -245,7 +246,8 @@ final class Binding {
   }
 
   /** A class that refuses a value says in its exception what is wrong. */
-  private static Misfit refused(ReflectiveOperationException e) {
-    return new Misfit(String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
+  private static JsonTypeException refused(ReflectiveOperationException e) {
+    return new JsonTypeException(
+        String.valueOf(e.getCause() == null ? e : e.getCause().getMessage()));
   }
 }

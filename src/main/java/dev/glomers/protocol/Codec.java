@@ -46,7 +46,7 @@ public final class Codec {
     Envelope envelope = new Envelope(bodies);
     try {
       envelope.read(new JsonReader(line, offset, length), heading);
-    } catch (Misfit e) {
+    } catch (JsonTypeException e) {
       // Read the envelope alone; a request for the body will fail with this misfit.
       return decode(line, offset, length);
     } catch (IOException e) {
@@ -226,7 +226,7 @@ public final class Codec {
     private @Nullable String string(String field, JsonReader in) throws IOException {
       try {
         return in.string();
-      } catch (Misfit misfit) {
+      } catch (JsonTypeException misfit) {
         require(false, misfit.in(field).getMessage());
         return null;
       }
@@ -236,7 +236,7 @@ public final class Codec {
     private @Nullable Long number(String field, JsonReader in) throws IOException {
       try {
         return in.isNull() ? null : in.int64();
-      } catch (Misfit misfit) {
+      } catch (JsonTypeException misfit) {
         require(false, misfit.in(field).getMessage());
         return null;
       }

@@ -57,7 +57,7 @@ public final class JsonReader extends JsonScanner {
   }
 
   /** Whether no other value follows this one. */
-  boolean atEnd() throws NotJson {
+  boolean atEnd() throws JsonSyntaxException {
     finish();
     first = peek();
     boolean end = first == END;
@@ -75,7 +75,7 @@ public final class JsonReader extends JsonScanner {
   }
 
   /** Skips this value, unless it is read; returns where it ends. */
-  int finish() throws NotJson {
+  int finish() throws JsonSyntaxException {
     if (first != END) {
       first = END;
       skipValue();
@@ -84,9 +84,9 @@ public final class JsonReader extends JsonScanner {
   }
 
   /** Begins to read this value, if it is of the right kind. */
-  private void take(boolean fits, String otherwise) throws Misfit {
+  private void take(boolean fits, String otherwise) throws JsonTypeException {
     if (!fits) {
-      throw new Misfit(otherwise);
+      throw new JsonTypeException(otherwise);
     }
     first = END;
   }
@@ -100,7 +100,7 @@ public final class JsonReader extends JsonScanner {
     for (String name = nextField(); name != null; name = nextField()) {
       try {
         field.read(name);
-      } catch (Misfit misfit) {
+      } catch (JsonTypeException misfit) {
         throw misfit.in(name);
       }
     }
@@ -111,13 +111,13 @@ public final class JsonReader extends JsonScanner {
     for (int i = 0; nextElement(); i++) {
       try {
         element.read(i);
-      } catch (Misfit misfit) {
+      } catch (JsonTypeException misfit) {
         throw misfit.in("[" + i + "]");
       }
     }
   }
 
-  void startObject() throws Misfit {
+  void startObject() throws JsonTypeException {
     take(first == '{', "not an object");
     at++;
     started = true;
@@ -136,7 +136,7 @@ public final class JsonReader extends JsonScanner {
   }
 
   /** Advances to the next value of an object that was started; returns its name, or null. */
-  @Nullable String nextField() throws NotJson {
+  @Nullable String nextField() throws JsonSyntaxException {
     if (!hasMore('}')) {
       return null;
     }
@@ -146,8 +146,8 @@ public final class JsonReader extends JsonScanner {
       skip(':');
       first = peek();
       return name;
-    } catch (Misfit misfit) {
-      throw new NotJson(misfit.in("a field's name").getMessage());
+    } catch (JsonTypeException misfit) {
+      throw new JsonSyntaxException(misfit.in("a field's name").getMessage());
     }
   }
 
@@ -156,7 +156,7 @@ public final class JsonReader extends JsonScanner {
    * Fields come in their usual order as a rule, and to compare a name is quicker than to look it
    * up.
    */
-  boolean nextFieldIs(byte[] label) throws NotJson {
+  boolean nextFieldIs(byte[] label) throws JsonSyntaxException {
     finish();
     if (!skipIf(label, started ? 1 : 0)) {
       return false;
@@ -173,7 +173,7 @@ public final class JsonReader extends JsonScanner {
     return more;
   }
 
-  private boolean hasMore(char closing) throws NotJson {
+  private boolean hasMore(char closing) throws JsonSyntaxException {
     finish();
     int next = peek();
     if (next == closing || (next == ',' && !started)) {
@@ -191,7 +191,7 @@ public final class JsonReader extends JsonScanner {
     return unicode();
   }
 
-  private String unicode() throws NotJson, Misfit {
+  private String unicode() throws JsonSyntaxException, JsonTypeException {
     int start = at;
     if (skipString()) {
       return Recent.string(text, start + 1, at - 1);
@@ -199,13 +199,13 @@ public final class JsonReader extends JsonScanner {
     requireUtf8(start);
     String characters = unescaped(start);
     if (!characters.equals(new String(characters.getBytes(UTF_8), UTF_8))) {
-      throw new Misfit("half of a surrogate pair");
+      throw new JsonTypeException("half of a surrogate pair");
     }
     return characters;
   }
 
   /** The characters of a string, even if they are not valid Unicode. */
-  String characters() throws NotJson {
+  String characters() throws JsonSyntaxException {
     int start = at;
     finish();
     return unescaped(start);
@@ -254,7 +254,7 @@ public final class JsonReader extends JsonScanner {
       try {
         return Long.parseLong(new String(text, start, at - start, UTF_8));
       } catch (NumberFormatException e) {
-        throw new Misfit(otherwise);
+        throw new JsonTypeException(otherwise);
       }
     }
     return integer(start);
@@ -298,7 +298,7 @@ public final class JsonReader extends JsonScanner {
   }
 
   /** The scanner has only counted each character's bytes. */
-  private void requireUtf8(int start) throws Misfit {
+  private void requireUtf8(int start) throws JsonTypeException {
     if (beyondAscii) {
       byte[] again = new String(text, start, at - start, UTF_8).getBytes(UTF_8);
       take(Arrays.equals(text, start, at, again, 0, again.length), "not UTF-8");

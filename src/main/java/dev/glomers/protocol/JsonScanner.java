@@ -56,14 +56,14 @@ class JsonScanner {
     return here();
   }
 
-  final void skip(char expected) throws NotJson {
+  final void skip(char expected) throws JsonSyntaxException {
     if (peek() != expected) {
       throw unexpected();
     }
     at++;
   }
 
-  final void skipValue() throws NotJson {
+  final void skipValue() throws JsonSyntaxException {
     int first = peek();
     if (first == '[' || first == '{') {
       skipNested();
@@ -73,7 +73,7 @@ class JsonScanner {
   }
 
   /** Without recursion, so that no line can overflow the stack. */
-  private void skipNested() throws NotJson {
+  private void skipNested() throws JsonSyntaxException {
     // Which of the open brackets are those of objects; as a rule there are none.
     BitSet objects = null;
     int depth = 0;
@@ -86,7 +86,7 @@ class JsonScanner {
       if (first == '[' || first == '{') {
         at++;
         if (++depth > DEEPEST) {
-          throw new NotJson("more than " + DEEPEST + " levels deep");
+          throw new JsonSyntaxException("more than " + DEEPEST + " levels deep");
         }
         objects = objects == null && first == '{' ? new BitSet() : objects;
         if (objects != null) {
@@ -105,7 +105,7 @@ class JsonScanner {
     } while (depth > 0);
   }
 
-  private void skipScalar(int first) throws NotJson {
+  private void skipScalar(int first) throws JsonSyntaxException {
     switch (first) {
       case '"' -> skipString();
       case 't' -> skipWord("true");
@@ -115,7 +115,7 @@ class JsonScanner {
     }
   }
 
-  private void skipWord(String word) throws NotJson {
+  private void skipWord(String word) throws JsonSyntaxException {
     for (int i = 0; i < word.length(); i++, at++) {
       if (here() != word.charAt(i)) {
         throw unexpected();
@@ -124,7 +124,7 @@ class JsonScanner {
   }
 
   /** Returns whether it is an integer: one without fraction and exponent. */
-  final boolean skipNumber() throws NotJson {
+  final boolean skipNumber() throws JsonSyntaxException {
     if (skipNatural() >= 0) {
       return true;
     }
@@ -187,7 +187,7 @@ class JsonScanner {
     return there;
   }
 
-  private void skipDigits() throws NotJson {
+  private void skipDigits() throws JsonSyntaxException {
     int start = at;
     while (isDigit(here())) {
       at++;
@@ -202,7 +202,7 @@ class JsonScanner {
   }
 
   /** Returns whether it is plain: ASCII without escapes. */
-  final boolean skipString() throws NotJson {
+  final boolean skipString() throws JsonSyntaxException {
     skip('"');
     int end = at;
     while (end < limit && text[end] > '"' && text[end] != '\\') {
@@ -212,7 +212,7 @@ class JsonScanner {
     return skipIf('"') || skipRestOfString();
   }
 
-  private boolean skipRestOfString() throws NotJson {
+  private boolean skipRestOfString() throws JsonSyntaxException {
     boolean plain = true;
     for (int c = here(); c != '"'; c = here()) {
       if (c >= ' ' && c != '\\' && c != END) {
@@ -227,7 +227,7 @@ class JsonScanner {
   }
 
   /** Skips an escape, or the bytes of a character beyond ASCII. */
-  private void skipSpecial(int first) throws NotJson {
+  private void skipSpecial(int first) throws JsonSyntaxException {
     if (skipIf('\\')) {
       boolean hex = skipIf('u');
       for (int left = hex ? 4 : 1; left > 0; left--) {
@@ -244,7 +244,7 @@ class JsonScanner {
     }
   }
 
-  private void skipByte(boolean fits) throws NotJson {
+  private void skipByte(boolean fits) throws JsonSyntaxException {
     if (!fits) {
       throw unexpected();
     }
@@ -268,10 +268,10 @@ class JsonScanner {
     return characters.toString();
   }
 
-  final NotJson unexpected() {
+  final JsonSyntaxException unexpected() {
     int c = here();
     String what = c >= ' ' && c <= '~' ? "'" + (char) c + "'" : "byte " + (c & 0xff);
-    return new NotJson(
+    return new JsonSyntaxException(
         "unexpected " + (c == END ? "end" : what) + " in column " + (at - offset + 1));
   }
 }

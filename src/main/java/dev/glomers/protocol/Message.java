@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.protocol.Binding.OfRecord;
 import dev.glomers.protocol.JsonReader.Value;
+import dev.glomers.protocol.JsonTypeException.Problem;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,7 @@ public record Message(
   public <R extends Record> R closedBody(Class<R> as) {
     OfRecord own = Binding.ofRecord(as);
     @Nullable Object[] components = own.components();
-    return parse(
+    return readClosed(
         in -> {
           startReply(in);
           own.readUsualFields(in, components);
@@ -66,10 +67,15 @@ public record Message(
 
   /** The value of the only field that such a body has. */
   public <R> R closedBody(String only, Value<R> value) {
+    return readClosed(in -> readOnly(only, value, in));
+  }
+
+  /** Throws an {@link IllegalArgumentException} whose cause says how the body breaks its schema. */
+  private <R> R readClosed(Value<R> value) {
     try {
-      return readOnly(only, value, new JsonReader(line, bodyOffset, bodyLength));
+      return value.read(new JsonReader(line, bodyOffset, bodyLength));
     } catch (IOException e) {
-      throw JsonReader.malformed(e);
+      throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
@@ -83,13 +89,13 @@ public record Message(
         } else {
           readCommon(field, in);
         }
-      } catch (Misfit misfit) {
+      } catch (JsonTypeException misfit) {
         throw misfit.in(field);
       }
     }
     requireEnd(in);
     if (found == null) {
-      throw new Misfit("missing").in(only);
+      throw new JsonTypeException(Problem.MISSING_FIELD, "missing").in(only);
     }
     return found;
   }
@@ -110,13 +116,13 @@ public record Message(
       // Of any size
       in.integer();
     } else if (!field.equals("type") && !field.equals("in_reply_to")) {
-      throw new Misfit("not in the protocol");
+      throw new JsonTypeException(Problem.UNKNOWN_FIELD, "not in the protocol");
     }
   }
 
   private static void requireEnd(JsonReader in) throws IOException {
     if (!in.atEnd()) {
-      throw new Misfit("more than one JSON value");
+      throw new JsonTypeException("more than one JSON value");
     }
   }
 

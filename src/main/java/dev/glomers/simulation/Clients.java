@@ -4,6 +4,8 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.simulation.evidence.MalformedReplyException;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.History;
@@ -14,7 +16,6 @@ import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
 import dev.glomers.simulation.world.ClientConnection;
-import dev.glomers.simulation.world.ClientConnection.MalformedReply;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
 import java.util.ArrayList;
@@ -227,11 +228,10 @@ final class Clients {
             ? failure.getCause()
             : failure;
     Outcome outcome = Outcome.OK;
-    if (cause instanceof MalformedReply reply) {
+    if (cause instanceof MalformedReplyException reply) {
       outcome = Outcome.INFO;
-      String words =
-          operation.node() + " sent a reply that the client cannot accept: " + reply.getMessage();
-      world.remarks.add("malformed-reply", () -> words);
+      ProtocolViolation violation = new ProtocolViolation.MalformedReply(operation, reply);
+      world.remarks.add(violation.kind(), violation);
     } else if (cause != null) {
       outcome = workload.failed(operation.request(), RpcException.from(cause));
     }

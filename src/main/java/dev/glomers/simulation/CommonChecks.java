@@ -2,11 +2,13 @@ package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,29 +55,25 @@ final class CommonChecks implements Checker {
     }
     // A node that is down cannot answer, so no share can be demanded.
     if (test.nemesis().contains("kill") || test.nemesis().contains("pause")) {
-      findings.unchecked("availability: nodes were killed or paused");
+      findings.skip(SkippedCheck.Simple.NODES_WERE_DOWN);
       return;
     }
     double share = outcomes.availability();
     if (share < test.share()) {
-      Operation failed = failures.get(0);
       findings.add(
           "availability",
-          () ->
-              "%.4f of the operations succeeded, but %.4f must; the first failure: %s"
-                  .formatted(share, test.share(), failed));
+          new FailedOperation.LowAvailability(share, test.share(), failures.get(0)));
     }
   }
 
   private void checkFinals(List<Operation> operations, EndState endState) {
     if (!endState.converged()) {
-      findings.unchecked("liveness and convergence: the faults never ended");
+      findings.skip(SkippedCheck.Simple.FAULTS_NEVER_ENDED);
     } else if (!endState.isWhole()) {
-      findings.unchecked("nodes outside the core: the faults never ended for them");
+      findings.skip(SkippedCheck.Simple.MINORITY_NEVER_HEALED);
     }
     if (test.isSlow()) {
-      findings.unchecked(
-          "unanswered: a latency of %d ms may be the reason".formatted(test.latency()));
+      findings.skip(new SkippedCheck.HighLatency(test.latency()));
       return;
     }
     for (Operation operation : outcomes.failed) {
@@ -88,14 +86,12 @@ final class CommonChecks implements Checker {
   }
 
   private void reportUnanswered(Operation operation) {
-    Optional<String> excuse = bound.explain(operation);
+    Optional<SkippedCheck.SlowNetwork> excuse = bound.explain(operation);
     if (excuse.isPresent()) {
-      findings.unchecked(
-          "unanswered: a %s at %s timed out, but %s"
-              .formatted(operation.name(), operation.node(), excuse.get()));
+      findings.skip(
+          new SkippedCheck.UnavoidableTimeout(operation.name(), operation.node(), excuse.get()));
     } else {
-      findings.add(
-          "unanswered", () -> operation + "; but all faults had ended, with time to recover");
+      findings.add("unanswered", new FailedOperation.AfterRecovery(operation));
     }
   }
 
@@ -124,9 +120,8 @@ final class CommonChecks implements Checker {
     if (history.of(kind).anyMatch(each -> each.isOk() && each.isOfMaelstrom())) {
       return;
     }
-    String note = "never-ok: no %s succeeded, which Maelstrom calls invalid, but %s";
     if (!endState.converged() || !test.nemesis().isEmpty()) {
-      findings.unchecked(note.formatted(name, "faults may be the reason"));
+      findings.skip(new SkippedCheck.NoSuccess(name, new SkippedCheck.Faults()));
       return;
     }
     List<Operation> irregular =
@@ -136,11 +131,12 @@ final class CommonChecks implements Checker {
     boolean probeSucceeded = history.of(kind).anyMatch(Operation::isOk);
     if (avoidable.isPresent() || !probeSucceeded) {
       Operation example = avoidable.orElse(failures.get(0));
-      findings.add("never-ok", () -> "no " + name + " ever succeeded; for example: " + example);
+      findings.add("never-ok", new FailedOperation.NeverSucceeded(example));
     } else if (irregular.isEmpty()) {
-      findings.unchecked(note.formatted(name, "none of them found the value that it needed"));
+      findings.skip(new SkippedCheck.NoSuccess(name, new SkippedCheck.ErrorsWereCorrect()));
     } else {
-      findings.unchecked(note.formatted(name, bound.explain(irregular.get(0)).orElseThrow()));
+      findings.skip(
+          new SkippedCheck.NoSuccess(name, bound.explain(irregular.get(0)).orElseThrow()));
     }
   }
 }

@@ -10,6 +10,7 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
@@ -170,19 +171,19 @@ final class Execution {
 
   /** A run that ended too early to check convergence and the outcome of all operations. */
   private Run broken(List<Anomaly> violations) {
-    Findings rest = unchecked("everything after that: the run ended there");
+    Findings rest = skipped(SkippedCheck.Simple.RUN_ENDED_EARLY);
     return result(traffic(), violations, ofWorkload(Set.of()), rest, MaelstromVerdict.UNKNOWN);
   }
 
   private Findings ofWorkload(Set<String> converging) {
     return interventions.askedForeign()
-        ? unchecked("what the clients saw: the checker does not know the requests sent by hand")
+        ? skipped(SkippedCheck.Simple.MANUAL_REQUESTS)
         : clients.workload().checker().check(clients.history(), servers.endState(converging));
   }
 
-  private static Findings unchecked(String words) {
+  private static Findings skipped(SkippedCheck check) {
     Findings none = new Findings(Set.of());
-    none.unchecked(words);
+    none.skip(check);
     return none;
   }
 
@@ -194,13 +195,13 @@ final class Execution {
       MaelstromVerdict maelstrom) {
 
     Findings ofLines = world.remarks;
-    List<String> unchecked = new ArrayList<>(ofWorkload.unchecked());
-    unchecked.addAll(ofAll.unchecked());
-    unchecked.addAll(world.invariants.unchecked());
+    List<SkippedCheck> skippedChecks = new ArrayList<>(ofWorkload.skippedChecks());
+    skippedChecks.addAll(ofAll.skippedChecks());
+    skippedChecks.addAll(world.invariants.skippedChecks());
     long latestMillis = clock.mostBelatedNanos() / 1_000_000;
     if (latestMillis >= MOST_BELATED_MS) {
       // An overloaded machine adds its own delays to the latencies.
-      unchecked.add("latencies up to " + latestMillis + " ms: this machine was that late at times");
+      skippedChecks.add(new SkippedCheck.MachineOverloaded(latestMillis));
     }
     Map<String, Number> figures = new LinkedHashMap<>(ofWorkload.figures());
     figures.putAll(ofLines.figures());
@@ -216,7 +217,7 @@ final class Execution {
         Stream.of(ofLines.anomalies(), violations, ofWorkload.anomalies(), ofAll.anomalies())
             .flatMap(List::stream)
             .toList(),
-        unchecked,
+        skippedChecks,
         figures,
         ofWorkload.latency().or(outcomes::latency),
         outcomes.asked(),

@@ -3,6 +3,7 @@ package dev.glomers.simulation;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.network.SlowMessages;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck.SlowNetwork;
 import dev.glomers.simulation.workload.Workload;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,7 +32,7 @@ final class RoundTripBound {
   }
 
   /** States the bound if it explains why an operation timed out; otherwise returns nothing. */
-  Optional<String> explain(Operation operation) {
+  Optional<SlowNetwork> explain(Operation operation) {
     if (!operation.failedWith(ErrorCode.TIMEOUT)) {
       return Optional.empty();
     }
@@ -45,8 +46,6 @@ final class RoundTripBound {
     if (totalNanos < timeout.toNanos()) {
       return Optional.empty();
     }
-    return Optional.of(
-        "the network was so slow that any algorithm could need %d ms, and clients wait only %d ms"
-            .formatted(totalNanos / 1_000_000, timeout.toMillis()));
+    return Optional.of(new SlowNetwork(totalNanos / 1_000_000, timeout.toMillis()));
   }
 }

@@ -6,6 +6,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * The results of one simulated test.
  *
  * @param anomalies the anomalies, the most telling first
- * @param unchecked the checks that were not made, each with the reason
+ * @param skippedChecks the checks that were not made, each with the reason
  * @param figures the counts and measurements of the workload's checker
  * @param latency the latency to which limits apply: the workload's own measurement or, if it has
  *     none, that of successful operations
@@ -37,7 +38,7 @@ import java.util.stream.Stream;
 public record Run(
     long seed,
     List<Anomaly> anomalies,
-    List<String> unchecked,
+    List<SkippedCheck> skippedChecks,
     Map<String, Number> figures,
     Optional<Latency> latency,
     int operations,
@@ -69,7 +70,7 @@ public record Run(
     this(
         seed,
         anomalies,
-        unchecked,
+        unchecked.stream().map(SkippedCheck::ofDescription).toList(),
         figures,
         latency,
         operations,
@@ -82,6 +83,11 @@ public record Run(
         history,
         plan,
         MaelstromVerdict.NO_OBJECTION);
+  }
+
+  /** Returns the descriptions of the {@link #skippedChecks}. */
+  public List<String> unchecked() {
+    return skippedChecks.stream().map(SkippedCheck::description).toList();
   }
 
   public boolean valid() {
@@ -142,7 +148,7 @@ public record Run(
     return new Run(
         seed,
         anomalies,
-        unchecked,
+        skippedChecks,
         figures,
         latency,
         operations,

@@ -40,7 +40,7 @@ class ProcessesIT {
   void aNodeThatDiesIsInvalid() throws Exception {
     Process process = start("dies", "--time-limit", "1", "--seed", "5");
     assertThat(output(process))
-        .contains("n0 ended by itself with exit status 3", "out of \\u001b[31mmemory")
+        .contains("n0 exited by itself with exit status 3", "out of \\u001b[31mmemory")
         .contains("again: glomers test -w echo", "--seed 5 -- ");
     assertThat(process.waitFor()).isEqualTo(1);
   }
@@ -48,7 +48,7 @@ class ProcessesIT {
   @Test
   void aTestThatNeverRanIsAFailure() throws Exception {
     Process process = start("refuses");
-    assertThat(output(process)).contains("n0 has not accepted init: not me");
+    assertThat(output(process)).contains("n0 did not accept init: not me");
     assertThat(process.waitFor()).isEqualTo(2);
   }
 

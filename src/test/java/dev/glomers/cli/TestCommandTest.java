@@ -77,7 +77,7 @@ class TestCommandTest {
   @Test
   void aChallengeStopsAtItsFirstWrongPart(QuarkusMainLauncher launcher) {
     assertThat(launcher.launch("test", "3", "--bin", "true").getOutput())
-        .startsWith("Cause: n0 ended by itself")
+        .startsWith("Cause: n0 exited by itself")
         .contains("WRONG  3a-broadcast", "later  3b-broadcast", "Hint: ")
         .doesNotContain("3b-broadcast, seed");
   }

@@ -113,10 +113,10 @@ class ProcessesTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "dies            | ended   | n0 ended by itself with exit status 3; its last line on"
+        "dies            | ended   | n0 exited by itself with exit status 3; its last line on"
             + " stderr: out of \033[31mmemory",
-        "never answers   | no-init | n0 has not answered init within 1 s",
-        "refuses         | no-init | n0 has not accepted init: not me it has written nothing to"
+        "never answers   | no-init | n0 did not reply to init within 1 s",
+        "refuses         | no-init | n0 did not accept init: not me it has written nothing to"
             + " stderr",
       })
   void whatEndsMaelstromsTestEndsThisOne(String habit, String kind, String words)
@@ -137,9 +137,9 @@ class ProcessesTest {
         "nests deeply    | not-a-message   | the maximum allowed (1000)",
         "stamps          | not-a-message   | time: no field of a message",
         "numbers         | not-a-message   | id: not an integer",
-        "pretends        | not-a-message   | wrote a message of x2, who is not there",
-        "writes to nobody| not-a-message   | wrote to x2, who is not there",
-        "greets twice    | late-answer     | n0 answered c0, which had its answer to init",
+        "pretends        | not-a-message   | wrote a message from x2, which does not exist",
+        "writes to nobody| not-a-message   | wrote to x2, which does not exist",
+        "greets twice    | late-answer     | n0 replied to c0, which had already received its reply to init",
         "closes stdout   | closed-stdout   | n0 closed its stdout",
         "adds a field    | malformed-reply | extra: not in the protocol",
         "writes null     | malformed-reply | msg_id: not an integer",

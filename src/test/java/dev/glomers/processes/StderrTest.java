@@ -2,8 +2,8 @@ package dev.glomers.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.simulation.evidence.StderrExcerpt;
 import java.util.Collections;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,8 +25,8 @@ class StderrTest {
     Collections.nCopies(100, "Received a message").forEach(stderr::add);
     Stream.of(written.split(";")).forEach(stderr::add);
     Collections.nCopies(frames, "  at some frame").forEach(stderr::add);
-    List<String> lines = stderr.reason().lines().map(String::strip).toList();
-    assertThat(lines.get(0)).endsWith(why);
-    assertThat(lines).hasSizeLessThan(8).element(1).isEqualTo(next);
+    StderrExcerpt excerpt = stderr.explainExit();
+    assertThat(excerpt.headline()).endsWith(why);
+    assertThat(excerpt.context()).hasSizeLessThan(7).startsWith(next);
   }
 }

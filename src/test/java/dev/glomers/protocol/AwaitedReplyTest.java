@@ -60,6 +60,6 @@ class AwaitedReplyTest {
             5,
             new Broken(Json.ofTrustedText(messages.getBytes(StandardCharsets.UTF_8))));
     assertThatThrownBy(() -> AWAITED.decode(line).closedBody(ReadOk.class))
-        .isInstanceOf(RpcException.class);
+        .isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -59,7 +59,8 @@ class SilenceTest {
         .allSatisfy(
             anomaly ->
                 assertThat(anomaly.words())
-                    .containsPattern("s: n\\d answered c\\d+, which had given up after 5000 ms"));
+                    .containsPattern(
+                        "s: n\\d replied to c\\d+, which had timed out after 5000 ms"));
     assertThat(run.figures()).containsEntry("late-answer", 2);
   }
 

@@ -80,10 +80,12 @@ public record SavedFailure(
             .formatted(version.isEmpty() ? "unknown" : version, BuildVersion.text(), anomaly));
   }
 
-  /** Versions may disagree on whether Maelstrom looks for an anomaly, so either form matches. */
+  /**
+   * Returns whether an anomaly has the saved kind, which is the first word of the saved text. The
+   * rest of that text is for people, and other versions may word it differently.
+   */
   private boolean isSaved(Anomaly found) {
-    Anomaly otherForm = new Anomaly(found.kind(), found.words(), !found.beyondMaelstrom());
-    return anomaly.equals(found.toString()) || anomaly.equals(otherForm.toString());
+    return anomaly.split("[ :]", 2)[0].equals(found.kind());
   }
 
   /** What {@code glomers simulate} needs to run the failure again. */

@@ -9,9 +9,11 @@ import dev.glomers.simulation.cause.Causes;
 import dev.glomers.simulation.cause.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +52,8 @@ public final class Sweep {
   private List<Cause> causes = List.of();
   private Figures worst = Figures.NONE;
   private final FaultEffects effects = new FaultEffects();
-  private final Set<String> unchecked = new TreeSet<>();
+  private final Set<SkippedCheck> skippedChecks =
+      new TreeSet<>(Comparator.comparing(SkippedCheck::description));
 
   /** The situations that nodes have named, and whether any node has reached them. */
   private final Map<String, Boolean> situations = new TreeMap<>();
@@ -90,7 +93,7 @@ public final class Sweep {
     }
     worst = worst.worst(run.measured());
     effects.add(run.effects());
-    unchecked.addAll(run.unchecked());
+    skippedChecks.addAll(run.skippedChecks());
     run.situations()
         .forEach((name, reached) -> situations.merge(name, reached, Boolean::logicalOr));
   }
@@ -186,9 +189,9 @@ public final class Sweep {
       remarks.add(first.counted());
     }
     // A node without state has no invariants to check, which is no news in a table of all parts
-    unchecked.stream()
-        .filter(words -> onePart || !words.startsWith("invariants"))
-        .forEach(words -> remarks.add("not checked: " + words));
+    skippedChecks.stream()
+        .filter(check -> onePart || check != SkippedCheck.Simple.NO_INVARIANTS)
+        .forEach(check -> remarks.add("not checked: " + check.description()));
     situations.entrySet().stream()
         .filter(each -> !each.getValue())
         .forEach(each -> remarks.add("never reached: " + each.getKey()));

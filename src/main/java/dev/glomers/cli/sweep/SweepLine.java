@@ -10,6 +10,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public record SweepLine(
     Map<String, Number> figures,
     Map<String, Long> faults,
     SortedMap<String, Boolean> situations,
-    List<Anomaly> anomalies,
+    List<StoredAnomaly> anomalies,
     boolean maelstromPredictable,
     List<String> maelstromObjections,
     List<String> unchecked,
@@ -77,7 +78,7 @@ public record SweepLine(
         run.figures(),
         run.effects(),
         run.situations(),
-        run.anomalies(),
+        run.anomalies().stream().map(StoredAnomaly::of).toList(),
         run.maelstrom().predictable(),
         run.maelstrom().objections(),
         run.unchecked(),
@@ -102,8 +103,8 @@ public record SweepLine(
   public Run run() {
     return new Run(
         seed,
-        anomalies,
-        unchecked,
+        anomalies.stream().map(StoredAnomaly::toAnomaly).toList(),
+        unchecked.stream().map(SkippedCheck::ofDescription).toList(),
         figures,
         Optional.ofNullable(latencyNs),
         operations,
@@ -116,6 +117,18 @@ public record SweepLine(
         Optional.empty(),
         Optional.empty(),
         new MaelstromVerdict(maelstromPredictable, maelstromObjections));
+  }
+
+  /** An anomaly as a sweep line stores it: with its description instead of its evidence. */
+  @RegisterForReflection
+  public record StoredAnomaly(String kind, String words, boolean beyondMaelstrom) {
+    static StoredAnomaly of(Anomaly anomaly) {
+      return new StoredAnomaly(anomaly.kind(), anomaly.words(), anomaly.beyondMaelstrom());
+    }
+
+    Anomaly toAnomaly() {
+      return new Anomaly(kind, words, beyondMaelstrom);
+    }
   }
 
   @Override

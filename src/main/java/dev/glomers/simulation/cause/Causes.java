@@ -4,11 +4,14 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.FailedOperation;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -127,21 +130,32 @@ public final class Causes {
     List<Cause> causes = new ArrayList<>();
     ofAnswers.ifPresent(
         one ->
-            causes.add(overload(one).or(() -> ofAnswers(one)).orElseGet(() -> Meanings.of(one))));
+            causes.add(
+                overload(one)
+                    .or(() -> ofAnswers(one))
+                    .orElseGet(() -> GeneralAdvice.explain(one))));
     // Of a node that is not heard, all data is missing.
     if (!head.kind().equals("late-answer")) {
       run.anomalies().stream()
           .filter(each -> !OF_ANSWERS.contains(each.kind()))
           .min(Comparator.comparing(each -> !GARBLED.contains(each.kind())))
-          .ifPresent(one -> causes.add(ofData(one).orElseGet(() -> Meanings.of(one))));
+          .ifPresent(one -> causes.add(ofData(one).orElseGet(() -> GeneralAdvice.explain(one))));
     }
     return causes;
   }
 
   private Optional<Cause> overload(Anomaly anomaly) {
-    boolean timedOut = anomaly.kind().equals("late-answer") || anomaly.words().contains("no reply");
-    return run.unchecked().stream()
-        .filter(words -> timedOut && words.matches("latencies up to \\d{4,} ms.*"))
+    boolean timedOut =
+        anomaly.kind().equals("late-answer")
+            || (anomaly.evidence() instanceof FailedOperation failed
+                && failed.operation().failedWith(ErrorCode.TIMEOUT));
+    return run.skippedChecks().stream()
+        .filter(
+            check ->
+                timedOut
+                    && check instanceof SkippedCheck.MachineOverloaded overload
+                    && overload.maxDelayMillis() >= 1000)
+        .map(SkippedCheck::description)
         .findFirst()
         .map(
             words ->
@@ -158,7 +172,7 @@ public final class Causes {
         anomaly.kind().startsWith("no-")
             ? new Replies(anomaly.kind(), transcript).explain(Optional.empty())
             : Optional.empty();
-    return ofReply.orElseGet(() -> Meanings.of(anomaly));
+    return ofReply.orElseGet(() -> GeneralAdvice.explain(anomaly));
   }
 
   private Optional<Cause> ofAnswers(Anomaly anomaly) {
@@ -171,8 +185,9 @@ public final class Causes {
                 each ->
                     late
                         ? each.failedWith(ErrorCode.TIMEOUT)
-                            && anomaly.words().contains(each.node() + " answered")
-                        : anomaly.words().contains(each.toString()))
+                            && anomaly.evidence() instanceof ProtocolViolation violation
+                            && violation.node().equals(each.node())
+                        : anomaly.evidence().operations().contains(each))
             .findFirst();
     if (named.isEmpty()
         || !transcript.isWhole()
@@ -236,7 +251,7 @@ public final class Causes {
         .fault()
         .filter(any -> eventual)
         .or(() -> stores.staleRead(clue.second()))
-        .orElseGet(() -> Meanings.of(anomaly).shownBy(journey.events()));
+        .orElseGet(() -> GeneralAdvice.explain(anomaly).shownBy(journey.events()));
   }
 
   /** Each of two nodes lacks the other's value. */

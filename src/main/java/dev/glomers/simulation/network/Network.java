@@ -27,7 +27,7 @@ public final class Network {
   private final Set<String> known = new HashSet<>();
 
   /** The clients that Jepsen has closed, each with the reason. */
-  private final Map<String, String> closed = new HashMap<>();
+  private final Map<String, ClosedClient> closed = new HashMap<>();
 
   /** The randomness that decides the fate of messages, by receiver and sender. */
   private final Map<String, Map<String, SplittableRandom>> links = new HashMap<>();
@@ -68,14 +68,21 @@ public final class Network {
   }
 
   /** Disconnects a client; {@code why} says why, as the end of a sentence. */
-  public void close(String client, String why) {
+  public void close(String client, ClosedClient why) {
     disconnect(client);
     known.remove(client);
     closed.put(client, why);
   }
 
+  /**
+   * The state in which a client closed its connection.
+   *
+   * @param timedOut whether the client stopped waiting for a reply; otherwise it had received all
+   */
+  public record ClosedClient(String lastRequestType, boolean timedOut, long timeoutMillis) {}
+
   /** Why a client was closed; null if it was not. */
-  public @Nullable String whyClosed(String id) {
+  public @Nullable ClosedClient whyClosed(String id) {
     return closed.get(id);
   }
 

@@ -1,21 +1,61 @@
 package dev.glomers.simulation.workload;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import java.util.Objects;
+
 /**
- * A violation of what the workload promises.
+ * A violation of the protocol or of a guarantee of the workload. A run with an anomaly is invalid.
  *
- * @param kind its name in the literature, such as {@code lost} or {@code G1a}
- * @param words the operation, what it saw and what it should have seen
- * @param beyondMaelstrom whether only our checker looks for it, not Maelstrom's. Maelstrom may
- *     still reject the run for another reason, see {@link MaelstromVerdict}
+ * <p>Two anomalies are equal if they have the same kind, description and {@code beyondMaelstrom}
+ * flag. The anomalies of two runs of one seed are therefore equal, although their evidence refers
+ * to different {@link Operation} objects.
+ *
+ * @param kind the name of the violation, from the literature if it has one there, such as {@code
+ *     lost} or {@code G1a}
+ * @param evidence the operations, keys, nodes and times that prove the violation
+ * @param beyondMaelstrom whether Maelstrom's checkers would miss this anomaly. Maelstrom may still
+ *     reject the run for another reason; see {@link MaelstromVerdict}.
  */
-public record Anomaly(String kind, String words, boolean beyondMaelstrom) {
-  /** An anomaly that Maelstrom's checkers look for too. */
+@JsonPropertyOrder({"kind", "words", "beyondMaelstrom"})
+public record Anomaly(String kind, @JsonIgnore Evidence evidence, boolean beyondMaelstrom) {
+  /** Creates an anomaly whose only evidence is a description. Jackson uses this form. */
+  @JsonCreator
+  public Anomaly(
+      @JsonProperty("kind") String kind,
+      @JsonProperty("words") String words,
+      @JsonProperty("beyondMaelstrom") boolean beyondMaelstrom) {
+    this(kind, new Evidence.Text(words), beyondMaelstrom);
+  }
+
+  /** Creates an anomaly that Maelstrom finds too, and whose only evidence is a description. */
   public Anomaly(String kind, String words) {
     this(kind, words, false);
   }
 
+  /** Returns a description for people, which may have several lines and may be reworded. */
+  @JsonProperty
+  public String words() {
+    return evidence.description();
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Anomaly anomaly
+        && kind.equals(anomaly.kind)
+        && beyondMaelstrom == anomaly.beyondMaelstrom
+        && words().equals(anomaly.words());
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(kind, words(), beyondMaelstrom);
+  }
+
   @Override
   public String toString() {
-    return kind + (beyondMaelstrom ? " (Maelstrom does not look for it): " : ": ") + words;
+    return kind + (beyondMaelstrom ? " (Maelstrom does not look for it): " : ": ") + words();
   }
 }

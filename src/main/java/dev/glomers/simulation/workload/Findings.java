@@ -22,7 +22,7 @@ public final class Findings {
   private final Predicate<String> allowed;
   private final List<Anomaly> anomalies = new ArrayList<>();
   private final List<Clue> clues = new ArrayList<>();
-  private final List<String> unchecked = new ArrayList<>();
+  private final List<SkippedCheck> skippedChecks = new ArrayList<>();
   private final Map<String, Number> figures = new LinkedHashMap<>();
   private final Map<String, Integer> counts = new LinkedHashMap<>();
 
@@ -43,17 +43,27 @@ public final class Findings {
     this.allowed = allowed;
   }
 
-  /**
-   * @param words the operation, what it saw and what it should have seen
-   */
+  // TRANSITIONAL: pass an Evidence record
   public void add(String kind, Supplier<String> words) {
     add(kind, false, words);
   }
 
-  /**
-   * @param hidden whether Maelstrom's checker does not find this one, even if it looks for its kind
-   */
+  // TRANSITIONAL: pass an Evidence record
   public void add(String kind, boolean hidden, Supplier<String> words) {
+    add(kind, hidden, new Evidence.Text(words.get()));
+  }
+
+  /** Adds an anomaly, which Maelstrom finds too if it looks for that kind. */
+  public void add(String kind, Evidence evidence) {
+    add(kind, false, evidence);
+  }
+
+  /**
+   * Adds an anomaly.
+   *
+   * @param hidden whether Maelstrom's checker misses this anomaly even if it looks for its kind
+   */
+  public void add(String kind, boolean hidden, Evidence evidence) {
     if (allowed.test(kind)) {
       return;
     }
@@ -63,7 +73,7 @@ public final class Findings {
     }
     counts.merge(kind, 1, Integer::sum);
     if (told.merge(kind + beyondMaelstrom, 1, Integer::sum) <= TOLD) {
-      anomalies.add(new Anomaly(kind, words.get(), beyondMaelstrom));
+      anomalies.add(new Anomaly(kind, evidence, beyondMaelstrom));
     }
   }
 
@@ -74,7 +84,13 @@ public final class Findings {
     }
   }
 
-  /** Adds an anomaly together with its operations. */
+  /** Adds an anomaly together with the clue from which its diagnosis starts. */
+  public void add(Clue clue, Evidence evidence) {
+    note(clue);
+    add(clue.kind(), evidence);
+  }
+
+  // TRANSITIONAL: pass an Evidence record
   public void add(Clue clue, Supplier<String> words) {
     note(clue);
     add(clue.kind(), words);
@@ -111,9 +127,9 @@ public final class Findings {
     latency = own;
   }
 
-  /** Says what was not checked, and why. */
-  public void unchecked(String words) {
-    unchecked.add(words);
+  /** Records that a check could not be made. */
+  public void skip(SkippedCheck check) {
+    skippedChecks.add(check);
   }
 
   /** Records something that bears on Maelstrom's verdict but is no anomaly. */
@@ -131,8 +147,8 @@ public final class Findings {
     return List.copyOf(anomalies);
   }
 
-  public List<String> unchecked() {
-    return List.copyOf(unchecked);
+  public List<SkippedCheck> skippedChecks() {
+    return List.copyOf(skippedChecks);
   }
 
   /** The figures, followed by the number of anomalies of each kind. */

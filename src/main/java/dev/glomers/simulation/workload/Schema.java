@@ -2,7 +2,6 @@ package dev.glomers.simulation.workload;
 
 import dev.glomers.protocol.JsonReader;
 import dev.glomers.protocol.Message;
-import dev.glomers.protocol.RpcException;
 import java.io.IOException;
 
 /**
@@ -47,11 +46,7 @@ public final class Schema {
    * @throws IllegalArgumentException naming the rule that the answer breaks
    */
   public static <R> R read(Message reply, String field, JsonReader.Value<R> value) {
-    try {
-      return reply.closedBody(field, value);
-    } catch (RpcException misfit) {
-      throw new IllegalArgumentException(misfit.getMessage());
-    }
+    return reply.closedBody(field, value);
   }
 
   /** Reads a list, which may be null. */

@@ -9,7 +9,9 @@ import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.evidence.MalformedReplyException;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
+import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Connection;
 import java.time.Duration;
@@ -59,8 +61,7 @@ public final class ClientConnection implements Connection {
    * ServerNode#silence silenced}.
    */
   public void close() {
-    String late = "which had given up after " + timeout.toMillis() + " ms";
-    world.network.close(id, gaveUp ? late : "which had its answer to " + asked() + " already");
+    world.network.close(id, new ClosedClient(asked(), gaveUp, timeout.toMillis()));
   }
 
   @Override
@@ -164,15 +165,6 @@ public final class ClientConnection implements Connection {
     }
   }
 
-  /** A reply that Maelstrom's schemas do not allow. */
-  public static final class MalformedReply extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    MalformedReply(String text) {
-      super(text);
-    }
-  }
-
   private record PendingCall<R>(
       AwaitedReply awaited,
       Function<Message, R> parser,
@@ -185,10 +177,11 @@ public final class ClientConnection implements Connection {
         } else if (awaited.type().equals(message.type())) {
           result.complete(parser.apply(message));
         } else {
-          throw new IllegalArgumentException("its type is not " + awaited.type());
+          result.completeExceptionally(
+              MalformedReplyException.wrongType(awaited.type(), message.toString()));
         }
       } catch (RuntimeException e) {
-        result.completeExceptionally(new MalformedReply(e.getMessage() + "\n    " + message));
+        result.completeExceptionally(MalformedReplyException.unreadable(e, message.toString()));
       }
     }
   }

@@ -4,6 +4,7 @@ import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Node;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.Claims.Claim;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -132,11 +133,9 @@ public final class InvariantChecker implements Invariants {
   }
 
   /** The checks that were not made, with the reason. */
-  public List<String> unchecked() {
+  public List<SkippedCheck> skippedChecks() {
     boolean none = lives.values().stream().allMatch(each -> each.numbers.isEmpty());
-    return none && checks > 0
-        ? List.of("invariants during the run: the nodes state none")
-        : List.of();
+    return none && checks > 0 ? List.of(SkippedCheck.Simple.NO_INVARIANTS) : List.of();
   }
 
   @Override

@@ -1,6 +1,8 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,32 +176,27 @@ public abstract class ServerNode {
    */
   protected final void send(String src, String dest, byte[] line, int length) {
     boolean reachable = world.network.isKnown(dest);
-    String why = reachable ? null : world.network.whyClosed(dest);
-    if (why != null) {
-      silence("late-answer", "answered " + dest + ", " + why, "");
+    ClosedClient closed = reachable ? null : world.network.whyClosed(dest);
+    if (closed != null) {
+      silence(
+          closed.timedOut()
+              ? new ProtocolViolation.LateReply(id, dest, closed.timeoutMillis())
+              : new ProtocolViolation.SecondReply(id, dest, closed.lastRequestType()));
     } else if (!src.equals(id) && !world.network.isKnown(src)) {
-      silence("not-a-message", "wrote a message of " + named(src) + ", who is not there", "");
+      silence(new ProtocolViolation.UnknownSource(id, src));
     } else if (!reachable) {
-      silence("not-a-message", "wrote to " + named(dest) + ", who is not there", "");
+      silence(new ProtocolViolation.UnknownDestination(id, dest));
     }
     if (!world.silenced.contains(id)) {
       world.network.send(src, dest, line, length);
     }
   }
 
-  private static String named(String id) {
-    return id.isEmpty() ? "\"\"" : id;
-  }
-
   /**
    * From now on this life is not heard: after such a line Maelstrom's thread that reads a node's
    * output takes no more of it.
-   *
-   * @param kind the anomaly's name
-   * @param what what the node did; {@code details} follow the sentence
    */
-  protected final void silence(String kind, String what, String details) {
-    String rest = "; Maelstrom reads nothing of a node after that" + details;
-    world.silence(id, isReady(), kind, what + rest);
+  protected final void silence(ProtocolViolation violation) {
+    world.silence(violation, isReady());
   }
 }

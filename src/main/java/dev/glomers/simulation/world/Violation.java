@@ -1,5 +1,6 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Anomaly;
 
 /** Something forbidden happened, which ends the run. */
@@ -11,6 +12,10 @@ public final class Violation extends RuntimeException {
   public Violation(Anomaly anomaly) {
     super(anomaly.words());
     this.anomaly = anomaly;
+  }
+
+  public Violation(ProtocolViolation violation) {
+    this(new Anomaly(violation.kind(), violation, false));
   }
 
   public Anomaly anomaly() {

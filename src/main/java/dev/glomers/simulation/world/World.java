@@ -1,6 +1,7 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.runtime.Invariants;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.LatencyDistribution;
@@ -8,7 +9,6 @@ import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Findings;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -79,18 +79,17 @@ public final class World {
    * Nobody hears a node any more.
    *
    * @param ready whether it has answered {@code init}
-   * @param what what it did, and what follows from that
    */
-  void silence(String node, boolean ready, String kind, String what) {
+  void silence(ProtocolViolation violation, boolean ready) {
+    String node = violation.node();
     if (!silenced.add(node)) {
       return;
     }
-    String words = "%.3f s: %s %s".formatted(clock.nowNanos() / 1e9, node, what);
-    trace.logged(clock.nowNanos(), node, words);
-    remarks.add(kind, () -> words);
+    ProtocolViolation evidence = new ProtocolViolation.Silenced(clock.nowNanos(), violation);
+    trace.logged(clock.nowNanos(), node, evidence.description());
+    remarks.add(evidence.kind(), evidence);
     if (!begun && !ready) {
-      String unheard = "nobody hears %s answer init, so the test cannot begin";
-      end(new Violation(new Anomaly("no-init", unheard.formatted(node))));
+      end(new Violation(new ProtocolViolation.SilencedBeforeInit(node)));
     } else if (begun && silenced.size() == ids.size()) {
       end(new Silence());
     }

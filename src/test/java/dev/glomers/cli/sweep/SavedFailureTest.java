@@ -62,8 +62,8 @@ class SavedFailureTest {
         {"part": "3c", "seed": 7, "options": {}, "anomaly": "lost: 9", "version": "0.9"}
         """;
     assertThat(read(text).doubt(List.of(new Anomaly("lost", "9")))).isEmpty();
-    assertThat(read(text).doubt(List.of(new Anomaly("lost", "9", true)))).isEmpty();
-    assertThat(read(text).doubt(List.of(new Anomaly("lost", "8"))).orElseThrow())
+    assertThat(read(text).doubt(List.of(new Anomaly("lost", "reworded", true)))).isEmpty();
+    assertThat(read(text).doubt(List.of(new Anomaly("lost-write", "9"))).orElseThrow())
         .contains("version 0.9", BuildVersion.text(), "lost: 9");
     assertThat(read(text.replace("0.9", BuildVersion.text())).doubt(List.of())).isEmpty();
   }

@@ -70,13 +70,13 @@ class FindingsTest {
   @Test
   void leaveTheFiguresAsTheyAre() {
     findings.add("lost", () -> "here");
-    findings.unchecked("the rest");
+    findings.skip(SkippedCheck.Simple.RUN_ENDED_EARLY);
     Optional<Latency> latency = Latency.of(new long[] {1});
     findings.latency(latency);
     findings.figure("lost", 5);
     findings.figure("all", 7);
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 5, "all", 7));
-    assertThat(findings.unchecked()).containsExactly("the rest");
+    assertThat(findings.skippedChecks()).containsExactly(SkippedCheck.Simple.RUN_ENDED_EARLY);
     assertThat(findings.latency()).isEqualTo(latency);
   }
 

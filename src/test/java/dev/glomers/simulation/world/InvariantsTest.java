@@ -62,7 +62,7 @@ class InvariantsTest {
             "invariant \\(Maelstrom.*\\): at 7\\.\\d+ s, at n\\d, it is false that it is early;"
                 + " just before, it received .*\"generate\".*");
     assertThat(run.operations()).isLessThan(run((node, always) -> {}).operations() / 2);
-    assertThat(run.unchecked()).anyMatch(words -> words.contains("the run ended there"));
+    assertThat(run.unchecked()).anyMatch(words -> words.contains("the run ended early"));
   }
 
   @Test

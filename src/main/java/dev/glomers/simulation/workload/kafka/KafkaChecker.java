@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.kafka.Digest.Reach;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.Log.Place;
@@ -81,7 +82,7 @@ final class KafkaChecker implements Checker {
       checkLosses(key, evidence, endState.isWhole());
     }
     if (slow) {
-      findings.unchecked("unreached: the latency may be the reason");
+      findings.skip(SkippedCheck.Simple.POLLS_MAY_BE_SLOW);
     } else {
       checkEnds(evidence, endState);
     }

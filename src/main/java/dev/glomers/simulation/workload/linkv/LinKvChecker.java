@@ -9,6 +9,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.ReadOk;
@@ -66,7 +67,8 @@ final class LinKvChecker implements Checker {
     Linearizer.Result result = without.misfit() == null ? all : without;
     RegisterCall misfit = result.misfit();
     if (result.undecided() != null) {
-      findings.unchecked("whether key %d is linearizable: %s".formatted(key, result.undecided()));
+      Linearizer.Limit limit = result.undecided();
+      findings.skip(new SkippedCheck.SearchTooLarge(key, limit.max(), limit.quantity()));
     } else if (misfit != null) {
       String kind = result == without ? "nonlinearizable" : "nonlinearizable-refusal";
       result.before().stream()

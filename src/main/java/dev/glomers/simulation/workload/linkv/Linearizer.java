@@ -49,7 +49,7 @@ final class Linearizer {
   private int seen;
 
   /** Why the search gave up; null if it did not. */
-  private @Nullable String undecided;
+  private @Nullable Limit undecided;
 
   /**
    * The result of the search.
@@ -59,7 +59,10 @@ final class Linearizer {
    * @param undecided why the search gave up; null if it did not
    */
   record Result(
-      @Nullable RegisterCall misfit, List<Linearization> before, @Nullable String undecided) {}
+      @Nullable RegisterCall misfit, List<Linearization> before, @Nullable Limit undecided) {}
+
+  /** A limit on the size of the search, such as 64 "operations at once". */
+  record Limit(int max, String quantity) {}
 
   private record Moment(int position, RegisterCall call) {
     boolean begins() {
@@ -108,13 +111,13 @@ final class Linearizer {
       if (opened < SLOTS) {
         open[opened++] = call;
       } else {
-        undecided = "more than " + SLOTS + " operations of unknown outcome";
+        undecided = new Limit(SLOTS, "operations of unknown outcome");
       }
       return;
     }
     int slot = Arrays.asList(underWay).indexOf(null);
     if (slot < 0) {
-      undecided = "more than " + SLOTS + " operations at once";
+      undecided = new Limit(SLOTS, "operations at once");
       return;
     }
     underWay[slot] = call;
@@ -179,7 +182,7 @@ final class Linearizer {
     now.stream().forEach(found);
     while (!queue.isEmpty() && undecided == null) {
       if (++seen > MOST) {
-        undecided = "more than " + MOST + " possible states";
+        undecided = new Limit(MOST, "possible states");
       }
       extend(queue.remove(), slot, found);
     }

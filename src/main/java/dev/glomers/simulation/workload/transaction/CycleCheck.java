@@ -9,6 +9,7 @@ import static dev.glomers.simulation.workload.transaction.DependencyGraph.Kind.W
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Step;
 import java.util.ArrayList;
@@ -100,7 +101,7 @@ public final class CycleCheck {
 
   public void check() {
     if (!models.forbids("G0")) {
-      findings.unchecked("isolation: no model that was asked for is one of transactions");
+      findings.skip(SkippedCheck.Simple.NO_ISOLATION_MODEL);
       return;
     }
     Set<Kind> all = EnumSet.of(WRITE_READ, WRITE_WRITE);

@@ -9,6 +9,7 @@ import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.LostUpdateCheck;
@@ -64,7 +65,7 @@ final class TxnChecker implements Checker {
   public Findings check(History history, EndState endState) {
     Findings findings = new Findings(models::forbids, models::allows);
     if (!endState.nodes().values().stream().allMatch(Inspectable.class::isInstance)) {
-      findings.unchecked("the whole order of each key's versions: the nodes do not show it");
+      findings.skip(SkippedCheck.Simple.VERSIONS_NOT_INSPECTABLE);
     }
     endState.nodes().forEach(versions::seeAll);
     Transactions txns = new Transactions(history.operations(), versions::order);

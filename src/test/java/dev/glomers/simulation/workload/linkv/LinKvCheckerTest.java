@@ -8,6 +8,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.HandmadeHistory;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.CasOk;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
@@ -98,9 +99,10 @@ class LinKvCheckerTest {
   @Test
   void saysWhatItCouldNotDecide() {
     tell("0 w1?; ".repeat(64));
-    assertThat(history.judge(new LinKvChecker()).unchecked()).isEmpty();
+    assertThat(history.judge(new LinKvChecker()).skippedChecks()).isEmpty();
     tell("0 w1?");
-    assertThat(history.judge(new LinKvChecker()).unchecked())
+    assertThat(history.judge(new LinKvChecker()).skippedChecks())
+        .map(SkippedCheck::description)
         .containsExactly(
             "whether key 1 is linearizable: more than 64 operations of unknown outcome");
   }
@@ -134,7 +136,7 @@ class LinKvCheckerTest {
     }
     tell("65 w1?");
     reads.forEach(read -> history.ok(read, new ReadOk(Json.of(1))));
-    assertThat(history.judge(new LinKvChecker()).unchecked()).hasSize(undecided);
+    assertThat(history.judge(new LinKvChecker()).skippedChecks()).hasSize(undecided);
   }
 
   private void tell(String steps) {

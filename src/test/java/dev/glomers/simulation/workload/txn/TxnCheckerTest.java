@@ -11,6 +11,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.HandmadeHistory;
+import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.transaction.Txn;
 import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
 import java.util.Arrays;
@@ -192,11 +193,11 @@ class TxnCheckerTest {
 
   @Test
   void saysThatItCannotLookIntoNodes() {
-    assertThat(history.judge(checker("causal-cerone")).unchecked()).hasSize(1);
+    assertThat(history.judge(checker("causal-cerone")).skippedChecks()).hasSize(1);
     for (int node = 0; node < 3; node++) {
       history.node(node, new Versioned(Map.of()));
     }
-    assertThat(history.judge(checker("causal-cerone")).unchecked()).isEmpty();
+    assertThat(history.judge(checker("causal-cerone")).skippedChecks()).isEmpty();
   }
 
   /** A kind in brackets is found, but Maelstrom would let it pass. */
@@ -278,7 +279,7 @@ class TxnCheckerTest {
     tell("0 r1=1; 1 w1=1");
     Findings verdict = history.judge(checker("linearizable"));
     assertThat(verdict.anomalies()).isEmpty();
-    assertThat(verdict.unchecked()).anyMatch(words -> words.startsWith("isolation: "));
+    assertThat(verdict.skippedChecks()).contains(SkippedCheck.Simple.NO_ISOLATION_MODEL);
   }
 
   @Test

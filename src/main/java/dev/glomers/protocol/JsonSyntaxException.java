@@ -3,10 +3,10 @@ package dev.glomers.protocol;
 import java.io.IOException;
 
 /** A text breaks the grammar of JSON; the message says where. */
-final class NotJson extends IOException {
+final class JsonSyntaxException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  NotJson(String reason) {
+  JsonSyntaxException(String reason) {
     super(reason);
   }
 }

@@ -1,0 +1,307 @@
+package dev.glomers.simulation.evidence;
+
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Evidence that a node broke Maelstrom's protocol: it exited, stopped reading, or wrote something
+ * that Maelstrom does not accept.
+ *
+ * <p>A component named {@code stderr} holds the last lines that the node's process wrote there.
+ */
+public sealed interface ProtocolViolation extends Evidence {
+  /** Returns the id of the node that broke the protocol. */
+  String node();
+
+  /** Returns the {@linkplain Anomaly#kind kind} of the anomaly that this evidence proves. */
+  String kind();
+
+  @Override
+  default List<Operation> operations() {
+    return List.of();
+  }
+
+  /** The node's process exited although nobody had killed it. */
+  record Exited(String node, int exitStatus, StderrExcerpt stderr) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "ended";
+    }
+
+    @Override
+    public String summary() {
+      String exited = node + " exited by itself with exit status " + exitStatus;
+      if (stderr.headline().isEmpty()) {
+        return exited;
+      }
+      return exited + (stderr.isError() ? ": " : "; its last line on stderr: ") + stderr.headline();
+    }
+
+    @Override
+    public List<String> details() {
+      return stderr.headline().isEmpty() ? quote(List.of()) : stderr.context();
+    }
+  }
+
+  /** The node's process closed its stdout and kept running. */
+  record ClosedStdout(String node, List<String> stderr) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "closed-stdout";
+    }
+
+    @Override
+    public String summary() {
+      return node + " closed its stdout";
+    }
+
+    @Override
+    public List<String> details() {
+      return quote(stderr);
+    }
+  }
+
+  /** More than {@code waitingBytes} of messages piled up in front of the node's stdin. */
+  record NotReadingStdin(String node, long waitingBytes, List<String> stderr)
+      implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "deaf";
+    }
+
+    @Override
+    public String summary() {
+      return node + " does not read its stdin: " + waitingBytes + " bytes are waiting there";
+    }
+
+    @Override
+    public List<String> details() {
+      return quote(stderr);
+    }
+  }
+
+  /**
+   * The node did not reply to {@code init} in time.
+   *
+   * @param unterminatedLine the text on stdout that no newline has ended yet; usually empty
+   */
+  record InitTimedOut(
+      String node, long timeoutSeconds, String unterminatedLine, List<String> stderr)
+      implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "no-init";
+    }
+
+    @Override
+    public String summary() {
+      String timedOut = node + " did not reply to init within " + timeoutSeconds + " s";
+      return unterminatedLine.isEmpty()
+          ? timedOut
+          : timedOut + "; it wrote this without a newline: " + unterminatedLine;
+    }
+
+    @Override
+    public List<String> details() {
+      return quote(stderr);
+    }
+  }
+
+  /** The node was {@link Silenced} before it replied to {@code init}. */
+  record SilencedBeforeInit(String node) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "no-init";
+    }
+
+    @Override
+    public String summary() {
+      return "Maelstrom would never read " + node + "'s reply to init, so the test cannot begin";
+    }
+  }
+
+  /** The node failed {@code init}, or a workload's set-up request such as {@code topology}. */
+  record SetUpFailed(String node, String requestType, Throwable failure, List<String> stderr)
+      implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return requestType.equals("init") ? "no-init" : "no-set-up";
+    }
+
+    @Override
+    public String summary() {
+      String reason =
+          failure instanceof MalformedReplyException malformed
+              ? malformed.reason()
+              : failure.getMessage();
+      return node + " did not accept " + requestType + ": " + reason;
+    }
+
+    @Override
+    public List<String> details() {
+      return failure instanceof MalformedReplyException malformed
+          ? Stream.concat(Stream.of(malformed.reply()), quote(stderr).stream()).toList()
+          : quote(stderr);
+    }
+  }
+
+  /** The node wrote a line that is not a message. {@code line} may be only its beginning. */
+  record InvalidLine(String node, LineDefect defect, String line) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "not-a-message";
+    }
+
+    @Override
+    public String summary() {
+      String verdict = defect.kind() == LineDefect.Kind.TOO_LONG ? "%s" : "not a message (%s)";
+      return node + " wrote a line that is " + verdict.formatted(defect.description());
+    }
+
+    @Override
+    public List<String> details() {
+      return List.of("the line: " + line);
+    }
+  }
+
+  /** The node wrote a message whose {@code src} names no node, client or service. */
+  record UnknownSource(String node, String src) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "not-a-message";
+    }
+
+    @Override
+    public String summary() {
+      return node + " wrote a message from " + visible(src) + ", which does not exist";
+    }
+  }
+
+  /** The node wrote a message whose {@code dest} names no node, client or service. */
+  record UnknownDestination(String node, String dest) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "not-a-message";
+    }
+
+    @Override
+    public String summary() {
+      return node + " wrote to " + visible(dest) + ", which does not exist";
+    }
+  }
+
+  /** The node wrote more text after a message, on the same line. Maelstrom ignores that text. */
+  record TextAfterMessage(String node, String ignoredText) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "ignored-text";
+    }
+
+    @Override
+    public String summary() {
+      return "%s wrote more than one message on a line; Maelstrom reads the first and ignores this: %s"
+          .formatted(node, ignoredText);
+    }
+  }
+
+  /** The node replied to a client that had timed out and closed its connection. */
+  record LateReply(String node, String client, long timeoutMillis) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "late-answer";
+    }
+
+    @Override
+    public String summary() {
+      return "%s replied to %s, which had timed out after %d ms"
+          .formatted(node, client, timeoutMillis);
+    }
+  }
+
+  /** The node wrote to a client that had received its reply and closed its connection. */
+  record SecondReply(String node, String client, String requestType) implements ProtocolViolation {
+    @Override
+    public String kind() {
+      return "late-answer";
+    }
+
+    @Override
+    public String summary() {
+      return "%s replied to %s, which had already received its reply to %s"
+          .formatted(node, client, requestType);
+    }
+  }
+
+  /** The node's reply to an operation does not fit Maelstrom's schema for that reply. */
+  record MalformedReply(Operation operation, MalformedReplyException failure)
+      implements ProtocolViolation {
+    @Override
+    public String node() {
+      return operation.node();
+    }
+
+    @Override
+    public String kind() {
+      return "malformed-reply";
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(operation);
+    }
+
+    @Override
+    public String summary() {
+      return node() + " sent a reply that the client cannot accept: " + failure.reason();
+    }
+
+    @Override
+    public List<String> details() {
+      return List.of(failure.reply());
+    }
+  }
+
+  /**
+   * A violation that kills the thread with which Maelstrom reads the node's stdout. The node keeps
+   * running, but none of its messages is delivered until it restarts.
+   */
+  record Silenced(long timeNanos, ProtocolViolation violation) implements ProtocolViolation {
+    @Override
+    public String node() {
+      return violation.node();
+    }
+
+    @Override
+    public String kind() {
+      return violation.kind();
+    }
+
+    @Override
+    public String summary() {
+      return "%.3f s: %s".formatted(timeNanos / 1e9, summaryWithoutTime());
+    }
+
+    /** Returns the violation and its consequence. */
+    public String summaryWithoutTime() {
+      return violation.summary() + "; after that, Maelstrom reads nothing more from this node";
+    }
+
+    @Override
+    public List<String> details() {
+      return violation.details();
+    }
+  }
+
+  private static List<String> quote(List<String> stderr) {
+    return stderr.isEmpty()
+        ? List.of("it has written nothing to stderr")
+        : Stream.concat(Stream.of("from its stderr:"), stderr.stream()).toList();
+  }
+
+  private static String visible(String id) {
+    return id.isEmpty() ? "\"\"" : id;
+  }
+}

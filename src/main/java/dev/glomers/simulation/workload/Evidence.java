@@ -1,0 +1,57 @@
+package dev.glomers.simulation.workload;
+
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * The facts that prove an {@link Anomaly}: the operations, keys, values, nodes and times involved.
+ *
+ * <p>Each checker declares a small immutable record for each thing that it can find. Code that
+ * needs to know what happened reads the record's components. The sentences are only for people:
+ * they are made when an anomaly is shown or stored, and no code may match on them.
+ */
+public interface Evidence {
+  /** Returns one line that says what happened. */
+  String summary();
+
+  /** Returns further lines that support the summary, such as the steps of a cycle. */
+  default List<String> details() {
+    return List.of();
+  }
+
+  /**
+   * Returns the client operations that are involved, if any. The first is the operation that the
+   * anomaly is about, such as the read that returned a wrong value or the write that was lost.
+   */
+  List<Operation> operations();
+
+  /** Returns the value that was lost, duplicated or invented, if the anomaly is about one value. */
+  default OptionalLong subjectValue() {
+    return OptionalLong.empty();
+  }
+
+  /** Returns the summary, followed by the details on indented lines. */
+  default String description() {
+    StringBuilder text = new StringBuilder(summary());
+    details().forEach(line -> text.append("\n    ").append(line));
+    return text.toString();
+  }
+
+  /** Evidence of which only the text is known, because it was stored or a user supplied it. */
+  record Text(String description) implements Evidence {
+    @Override
+    public String summary() {
+      return description.split("\n", -1)[0];
+    }
+
+    @Override
+    public List<String> details() {
+      return List.of(description.split("\n", -1)).stream().skip(1).map(String::strip).toList();
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of();
+    }
+  }
+}
