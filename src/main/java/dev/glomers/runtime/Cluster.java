@@ -3,10 +3,18 @@ package dev.glomers.runtime;
 import java.util.List;
 
 /**
- * This node's id and the ids of all nodes, including this one, as {@code init} names them. Their
- * order is the same on every node.
+ * The membership of the cluster, as Maelstrom's {@code init} message announces it to one node. The
+ * membership never changes.
+ *
+ * @param self the id of this node, such as {@code n1}
+ * @param nodes the ids of all nodes, including this one, in the same order on every node
  */
 public record Cluster(String self, List<String> nodes) {
+  /**
+   * Creates the membership from a copy of the list of nodes.
+   *
+   * @throws IllegalArgumentException if {@code nodes} does not contain {@code self}
+   */
   public Cluster {
     nodes = List.copyOf(nodes);
     if (!nodes.contains(self)) {
@@ -14,16 +22,17 @@ public record Cluster(String self, List<String> nodes) {
     }
   }
 
-  /** This node's place in {@link #nodes}, from 0. */
+  /** Returns the zero-based position of this node in {@link #nodes}. */
   public int index() {
     return nodes.indexOf(self);
   }
 
+  /** Returns the number of nodes, including this one. */
   public int size() {
     return nodes.size();
   }
 
-  /** The other nodes. */
+  /** Returns the ids of all nodes except this one, in the order of {@link #nodes}. */
   public List<String> peers() {
     return nodes.stream().filter(node -> !node.equals(self)).toList();
   }

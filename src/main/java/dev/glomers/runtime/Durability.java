@@ -1,13 +1,22 @@
 package dev.glomers.runtime;
 
-/** Where a node keeps its state, to have it again after it was killed. */
+/**
+ * Where a node persists its state so that it can recover after a crash. The property {@code
+ * glomers.durability} selects the value.
+ */
 public enum Durability {
-  /** Nowhere else: the state may be lost if the node is killed. */
+  /** The node persists nothing, so a crash may lose its state. */
   MEMORY,
-  /** All of it, on the node's own disk. */
+
+  /** The node persists all of its state in a journal on its own disk. See {@link Storage}. */
   DISK,
-  /** The items that were added at the node, in {@code seq-kv}; not for consensus. */
+
+  /**
+   * The node persists the items that were added at this node in Maelstrom's sequentially consistent
+   * key-value store, {@code seq-kv}. Gossip supports this value, but consensus does not.
+   */
   SEQ_KV,
-  /** The same in {@code lin-kv}. */
+
+  /** Like {@link #SEQ_KV}, but uses Maelstrom's linearizable key-value store, {@code lin-kv}. */
   LIN_KV
 }

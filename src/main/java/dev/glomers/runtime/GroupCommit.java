@@ -3,85 +3,118 @@ package dev.glomers.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the changes of some state to its journal, one write at a time: the changes made during a
- * write share the next one. While the disk is full, it tries again every second.
+ * Batches the changes to some state into few writes to a {@link Storage}. At most one write is in
+ * progress, and all changes made during that write go into the next one. While the disk is full,
+ * the write is retried every second.
+ *
+ * <pre>{@code
+ * List<Long> unsaved = new ArrayList<>();
+ * GroupCommit commit = new GroupCommit(storage, scheduler, () -> {
+ *   List<Long> records = List.copyOf(unsaved);
+ *   return new Changes(false, records, () -> unsaved.subList(0, records.size()).clear());
+ * });
+ * on.request(Add.class, add -> {
+ *   unsaved.add(add.delta());
+ *   CompletableFuture<AddOk> reply = new CompletableFuture<>();
+ *   commit.whenDurable(() -> reply.complete(new AddOk()));
+ *   return reply;
+ * });
+ * }</pre>
  */
 public final class GroupCommit {
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final @Nullable Storage storage;
   private final Scheduler scheduler;
-  private final Supplier<Changes> changes;
+  private final Supplier<Changes> unsavedChanges;
 
-  /** Actions for when all changes that were made before them are durable. */
-  private List<Runnable> waiting = new ArrayList<>();
+  /** The actions passed to {@link #whenDurable} that will run when the next write has succeeded. */
+  private List<Runnable> waitingActions = new ArrayList<>();
 
-  private boolean busy;
-  private boolean full;
+  /** True while a write is in progress, and during the delay before a failed write is retried. */
+  private boolean writing;
+
+  private boolean diskFull;
 
   /**
-   * What a write brings.
+   * The contents of one write to the journal.
    *
-   * @param replace whether the records replace all earlier ones
-   * @param durable runs once the records are durable; at once if there are none
+   * @param replace true if the records replace the whole journal, as a snapshot does; false if they
+   *     are appended
+   * @param records the records to write; see {@link Storage#append}
+   * @param durable a callback that runs once the records are durable, or immediately if there are
+   *     no records. It does not run if the write fails.
    */
   public record Changes(boolean replace, List<?> records, Runnable durable) {}
 
   /**
-   * @param storage null if there is no journal: then all is durable at once
-   * @param changes tells what has changed since its last call whose write did not fail
+   * Creates a group commit, which writes nothing until {@link #write} or {@link #whenDurable} is
+   * called.
+   *
+   * @param storage an open journal, or null to persist nothing and treat every change as durable
+   *     immediately
+   * @param unsavedChanges is called before each write, and returns all changes that no successful
+   *     write has covered yet. After a failed write it must return that write's changes again.
    */
-  public GroupCommit(@Nullable Storage storage, Scheduler scheduler, Supplier<Changes> changes) {
+  public GroupCommit(
+      @Nullable Storage storage, Scheduler scheduler, Supplier<Changes> unsavedChanges) {
     this.storage = storage;
     this.scheduler = scheduler;
-    this.changes = changes;
+    this.unsavedChanges = unsavedChanges;
   }
 
-  /** Whether the disk was full at the last write. */
+  /** Returns whether the most recently finished write failed because the disk was full. */
   public boolean isFull() {
-    return full;
+    return diskFull;
   }
 
-  /** Runs an action once all changes so far are durable. */
+  /** Writes all changes made so far, and runs the action once they are durable. */
   public void whenDurable(Runnable action) {
-    waiting.add(action);
+    waitingActions.add(action);
     write();
   }
 
-  /** Writes what has changed, after the write that is under way. */
+  /** Writes the unsaved changes immediately, or after the current write if one is in progress. */
   public void write() {
-    if (busy) {
+    if (writing) {
       return;
     }
-    List<Runnable> then = waiting;
-    waiting = new ArrayList<>();
-    Changes next = changes.get();
-    then.add(0, next.durable());
-    if (storage == null || next.records().isEmpty()) {
-      then.forEach(Runnable::run);
+    List<Runnable> actions = waitingActions;
+    waitingActions = new ArrayList<>();
+    Changes changes = unsavedChanges.get();
+    if (storage == null || changes.records().isEmpty()) {
+      runCallbacks(changes, actions);
       return;
     }
-    busy = true;
-    (next.replace() ? storage.replace(next.records()) : storage.append(next.records()))
-        .whenComplete(
-            (done, failure) -> {
-              full = failure != null;
-              if (full) {
-                waiting.addAll(0, then.subList(1, then.size()));
-                scheduler.after(RETRY_DELAY, this::again);
-              } else {
-                then.forEach(Runnable::run);
-                again();
-              }
-            });
+    writing = true;
+    CompletionStage<Void> write =
+        changes.replace() ? storage.replace(changes.records()) : storage.append(changes.records());
+    write.whenComplete(
+        (unused, failure) -> {
+          // A full disk is the only failure that Storage reports. Any other failure ends the node.
+          diskFull = failure != null;
+          if (diskFull) {
+            waitingActions.addAll(0, actions);
+            scheduler.after(RETRY_DELAY, this::startNextWrite);
+          } else {
+            runCallbacks(changes, actions);
+            startNextWrite();
+          }
+        });
   }
 
-  private void again() {
-    busy = false;
+  private static void runCallbacks(Changes durableChanges, List<Runnable> actions) {
+    durableChanges.durable().run();
+    actions.forEach(Runnable::run);
+  }
+
+  private void startNextWrite() {
+    writing = false;
     write();
   }
 }

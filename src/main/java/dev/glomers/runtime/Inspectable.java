@@ -2,25 +2,41 @@ package dev.glomers.runtime;
 
 import dev.glomers.protocol.Json;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A challenge that keeps one version of each key. Only the simulation asks for it, to know the
- * order of versions instead of guessing it.
+ * Exposes the current version of each key in a transactional challenge to the simulator's checker.
+ *
+ * <p>A history of reads and writes does not always reveal the order in which a key's versions were
+ * installed. If the challenge implements this interface, the checker reads that order from the
+ * nodes and does not have to infer it. Only the simulator calls these methods.
+ *
+ * <pre>{@code
+ * private final Map<Json, Version> latest = new HashMap<>();
+ *
+ * public Set<Json> keys() {
+ *   return latest.keySet();
+ * }
+ *
+ * public Version version(Json key) {
+ *   return latest.get(key);
+ * }
+ * }</pre>
  */
 public interface Inspectable {
-  /** The keys that have a version here, in any order. */
+  /** Returns the keys for which this node holds a version, in any order. */
   Set<Json> keys();
 
-  /** The version of a key that a read here would see now; null if there is none. */
+  /** Returns the version that a read of the key at this node would see now, or null if none. */
   @Nullable Version version(Json key);
 
   /**
-   * A committed value. All versions that one transaction wrote carry its timestamp.
+   * A committed value of a key, with the timestamp of the transaction that wrote the value.
    *
-   * @param timestamp orders the versions, compared number by number; unique to its transaction
+   * @param timestamp orders the versions of a key, and is compared lexicographically. Each
+   *     transaction has a unique timestamp, such as {@code [logical clock, node index]}, which all
+   *     of its writes share.
    */
   record Version(Json value, List<Long> timestamp) implements Comparable<Version> {
     public Version {
@@ -29,14 +45,14 @@ public interface Inspectable {
 
     @Override
     public int compareTo(Version other) {
-      int length = Math.min(timestamp.size(), other.timestamp.size());
-      int i = 0;
-      while (i < length && Objects.equals(timestamp.get(i), other.timestamp.get(i))) {
-        i++;
+      int commonLength = Math.min(timestamp.size(), other.timestamp.size());
+      for (int i = 0; i < commonLength; i++) {
+        int order = timestamp.get(i).compareTo(other.timestamp.get(i));
+        if (order != 0) {
+          return order;
+        }
       }
-      return i < length
-          ? timestamp.get(i).compareTo(other.timestamp.get(i))
-          : Integer.compare(timestamp.size(), other.timestamp.size());
+      return Integer.compare(timestamp.size(), other.timestamp.size());
     }
   }
 }

@@ -15,66 +15,48 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of one of Maelstrom's key-value stores. Keys and values are anything with a JSON form.
+ * An asynchronous client for one of Maelstrom's key-value stores. The {@link Store} annotation
+ * selects the store. Keys and values may be any objects that can be converted to JSON.
  *
- * <p>Every operation may fail with the {@link RpcException} that the store sent, or with {@link
- * ErrorCode#TIMEOUT}, after which the operation may have been carried out.
+ * <pre>{@code
+ * SharedCounter(@Store("lin-kv") KvClient kv) {
+ *   this.kv = kv;
+ * }
+ *
+ * public void start(Cluster cluster, Handlers on) {
+ *   on.request(Add.class, add ->
+ *       kv.update("sum", Long.class, sum -> sum.orElse(0L) + add.delta())
+ *           .thenApply(sum -> new AddOk()));
+ *   on.request(Read.class, read ->
+ *       kv.read("sum", Long.class).thenApply(sum -> new ReadOk(sum.orElse(0L))));
+ * }
+ * }</pre>
+ *
+ * <p>An operation fails with an {@link RpcException} that carries the store's error code, or {@link
+ * ErrorCode#TIMEOUT} if no reply arrives in time. An operation that timed out may still take
+ * effect.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/services.md">Maelstrom's
  *     services</a>
  */
 public final class KvClient {
-  private static final Duration LAST_BACKOFF = Duration.ofSeconds(1);
+  private static final Duration INITIAL_BACKOFF = Duration.ofMillis(10);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
   private final String service;
   private final MessageBus bus;
   private final Scheduler scheduler;
-  private final boolean untilAnswered;
-  private final @Nullable Duration timeout;
+  private final OnTimeout onTimeout;
 
-  public KvClient(String service, MessageBus bus, Scheduler scheduler) {
-    this(service, bus, scheduler, false, null);
+  /** The timeout for every request, or null to use the message bus's adaptive timeout. */
+  private final @Nullable Duration fixedTimeout;
+
+  private enum OnTimeout {
+    FAIL,
+    RESEND
   }
 
-  /**
-   * @deprecated Leave the time-out to the bus, which learns it.
-   */
-  @Deprecated
-  public KvClient(String service, MessageBus bus, Scheduler scheduler, Duration timeout) {
-    this(service, bus, scheduler, false, timeout);
-  }
-
-  private KvClient(
-      String service,
-      MessageBus bus,
-      Scheduler scheduler,
-      boolean untilAnswered,
-      @Nullable Duration timeout) {
-    this.service = service;
-    this.bus = bus;
-    this.scheduler = scheduler;
-    this.untilAnswered = untilAnswered;
-    this.timeout = timeout;
-  }
-
-  /**
-   * A client of the same store that sends each request again until the first answer comes, however
-   * late, and so never fails with {@link ErrorCode#TIMEOUT}. A request may be carried out several
-   * times, and a cas that succeeded may fail on its precondition.
-   */
-  public KvClient untilAnswered() {
-    return new KvClient(service, bus, scheduler, true, null);
-  }
-
-  @SuppressWarnings("deprecation")
-  private <R extends Record> CompletionStage<R> request(Record body, Class<R> reply) {
-    if (timeout != null) {
-      return bus.request(service, body, reply, timeout);
-    }
-    return untilAnswered
-        ? bus.requestUntilAnswered(service, body, reply)
-        : bus.request(service, body, reply);
-  }
+  // The message bodies of Maelstrom's key-value protocol.
 
   record Read(Json key) {}
 
@@ -88,7 +70,51 @@ public final class KvClient {
 
   record CasOk() {}
 
-  /** The value of a key; empty if there is none. */
+  /**
+   * Creates a client whose timeout adapts to the store's round-trip time.
+   *
+   * @param service the store's address: {@code lin-kv}, {@code seq-kv} or {@code lww-kv}
+   */
+  public KvClient(String service, MessageBus bus, Scheduler scheduler) {
+    this(service, bus, scheduler, OnTimeout.FAIL, null);
+  }
+
+  /**
+   * Creates a client with a fixed timeout.
+   *
+   * @deprecated Use {@link #KvClient(String, MessageBus, Scheduler)}, whose timeout adapts to the
+   *     store's round-trip time.
+   */
+  @Deprecated
+  public KvClient(String service, MessageBus bus, Scheduler scheduler, Duration timeout) {
+    this(service, bus, scheduler, OnTimeout.FAIL, timeout);
+  }
+
+  private KvClient(
+      String service,
+      MessageBus bus,
+      Scheduler scheduler,
+      OnTimeout onTimeout,
+      @Nullable Duration fixedTimeout) {
+    this.service = service;
+    this.bus = bus;
+    this.scheduler = scheduler;
+    this.onTimeout = onTimeout;
+    this.fixedTimeout = fixedTimeout;
+  }
+
+  /**
+   * Returns a client for the same store that never fails with {@link ErrorCode#TIMEOUT}, because it
+   * sends every request with {@link MessageBus#requestUntilAnswered}.
+   *
+   * <p>The store may execute a resent request several times. A compare-and-set can therefore report
+   * {@link ErrorCode#PRECONDITION_FAILED} although an earlier copy of the request succeeded.
+   */
+  public KvClient untilAnswered() {
+    return new KvClient(service, bus, scheduler, OnTimeout.RESEND, null);
+  }
+
+  /** Reads the value of a key as the given type. The result is empty if the key does not exist. */
   public <T> CompletionStage<Optional<T>> read(Object key, Class<T> type) {
     return request(new Read(Json.of(key)), ReadOk.class)
         .handle(
@@ -96,71 +122,91 @@ public final class KvClient {
               if (failure == null) {
                 return Optional.of(reply.value().as(type));
               }
-              RpcException rpc = RpcException.from(failure);
-              if (rpc.is(ErrorCode.KEY_DOES_NOT_EXIST)) {
+              RpcException error = RpcException.from(failure);
+              if (error.is(ErrorCode.KEY_DOES_NOT_EXIST)) {
                 return Optional.empty();
               }
-              throw rpc;
+              throw error;
             });
   }
 
+  /** Sets the value of a key unconditionally, and creates the key if it does not exist. */
   public CompletionStage<Void> write(Object key, Object value) {
-    return request(new Write(Json.of(key), Json.of(value)), WriteOk.class).thenAccept(ok -> {});
+    return request(new Write(Json.of(key), Json.of(value)), WriteOk.class).thenAccept(unused -> {});
   }
 
   /**
-   * Replaces a value if it equals {@code from}. Fails with {@link ErrorCode#PRECONDITION_FAILED} if
-   * it does not, and with {@link ErrorCode#KEY_DOES_NOT_EXIST} if there is none.
+   * Compares and sets: changes the value of a key to {@code to} if the current value equals {@code
+   * from}. Fails with {@link ErrorCode#PRECONDITION_FAILED} if the current value differs, and with
+   * {@link ErrorCode#KEY_DOES_NOT_EXIST} if the key does not exist.
    */
   public CompletionStage<Void> cas(Object key, Object from, Object to) {
-    return cas(key, from, to, false);
-  }
-
-  /** As {@link #cas}, but creates a missing key. Not on {@code lww-kv}. */
-  public CompletionStage<Void> casOrCreate(Object key, Object from, Object to) {
-    return cas(key, from, to, true);
-  }
-
-  private CompletionStage<Void> cas(Object key, Object from, Object to, boolean create) {
-    return request(new Cas(Json.of(key), Json.of(from), Json.of(to), create), CasOk.class)
-        .thenAccept(ok -> {});
+    return sendCas(key, from, to, /* createIfNotExists= */ false);
   }
 
   /**
-   * Reads a value, changes it and writes it back with a cas, and retries until no other writer
-   * interferes. Any other failure ends this; after an indefinite one the change may have been made.
+   * Compares and sets like {@link #cas}, but creates a missing key with the value {@code to}. The
+   * store {@code lww-kv} does not support this operation.
+   */
+  public CompletionStage<Void> casOrCreate(Object key, Object from, Object to) {
+    return sendCas(key, from, to, /* createIfNotExists= */ true);
+  }
+
+  /**
+   * Updates a value with a read-modify-write loop: reads the value, computes the new value and
+   * writes it with a compare-and-set. If another writer changed the value in between, the loop
+   * starts again after a backoff. Any other failure fails the update. After an indefinite failure,
+   * such as a timeout, the new value may have been written.
    *
-   * @param change computes the next value from the present one, if any; may be called repeatedly
-   * @return the value that was written
+   * @param change computes the new value from the current value, which is empty if the key does not
+   *     exist. It is called again for each retry.
+   * @return a stage of the value that was written
    */
   public <T> CompletionStage<T> update(Object key, Class<T> type, Function<Optional<T>, T> change) {
-    Function<Optional<T>, CompletionStage<T>> replace =
-        present -> {
-          T next = change.apply(present);
-          // No value is ever null, so if two clients create a key, only one succeeds.
-          Object from = present.isPresent() ? present.get() : Json.NULL;
-          return casOrCreate(key, from, next).thenApply(done -> next);
+    Function<Optional<T>, CompletionStage<T>> writeBack =
+        current -> {
+          T updated = change.apply(current);
+          // No stored value is ever null. If two clients race to create a key, the compare-and-set
+          // from null therefore succeeds for only one of them.
+          Object expected = current.isPresent() ? current.get() : Json.NULL;
+          return casOrCreate(key, expected, updated).thenApply(unused -> updated);
         };
     return repeat(
-        () -> read(key, type).thenCompose(replace), rpc -> rpc.is(ErrorCode.PRECONDITION_FAILED));
+        () -> read(key, type).thenCompose(writeBack),
+        error -> error.is(ErrorCode.PRECONDITION_FAILED));
   }
 
-  /** Repeats an operation until it succeeds. An attempt that failed may have been carried out. */
+  /**
+   * Retries an operation after every kind of failure until it succeeds, with the backoff of {@link
+   * #repeat}. A failed attempt may have taken effect, so the operation must be safe to execute more
+   * than once.
+   *
+   * <pre>{@code
+   * kv.insist(() -> kv.write("owner", "n1")).thenRun(this::startServing);
+   * }</pre>
+   */
   public <T> CompletionStage<T> insist(Supplier<CompletionStage<T>> operation) {
-    return repeat(operation, failure -> true);
+    return repeat(operation, error -> true);
   }
 
-  /** Repeats an operation after failures of some kinds, with a growing, jittered backoff. */
+  /**
+   * Retries an operation until it succeeds or fails with an error that is not retryable. The delay
+   * before each retry is random, with an upper bound that starts at 10 ms and doubles up to 1 s
+   * (exponential backoff with full jitter).
+   *
+   * @param operation starts one attempt each time that it is called
+   * @param isRetryable returns true for the errors after which to retry
+   */
   public <T> CompletionStage<T> repeat(
-      Supplier<CompletionStage<T>> operation, Predicate<RpcException> again) {
+      Supplier<CompletionStage<T>> operation, Predicate<RpcException> isRetryable) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    attempt(operation, again, Duration.ofMillis(10), result);
+    attempt(operation, isRetryable, INITIAL_BACKOFF, result);
     return result;
   }
 
   private <T> void attempt(
       Supplier<CompletionStage<T>> operation,
-      Predicate<RpcException> again,
+      Predicate<RpcException> isRetryable,
       Duration backoff,
       CompletableFuture<T> result) {
     operation
@@ -169,14 +215,38 @@ public final class KvClient {
             (value, failure) -> {
               if (failure == null) {
                 result.complete(value);
-              } else if (again.test(RpcException.from(failure))) {
-                long jittered = scheduler.random().nextLong(backoff.toNanos()) + 1;
-                Duration longer = Collections.min(List.of(backoff.multipliedBy(2), LAST_BACKOFF));
+              } else if (isRetryable.test(RpcException.from(failure))) {
                 scheduler.after(
-                    Duration.ofNanos(jittered), () -> attempt(operation, again, longer, result));
+                    jitter(backoff),
+                    () -> attempt(operation, isRetryable, nextBackoff(backoff), result));
               } else {
                 result.completeExceptionally(RpcException.from(failure));
               }
             });
+  }
+
+  /** Returns a uniformly random delay that is greater than zero and at most {@code backoff}. */
+  private Duration jitter(Duration backoff) {
+    return Duration.ofNanos(scheduler.random().nextLong(backoff.toNanos()) + 1);
+  }
+
+  private static Duration nextBackoff(Duration backoff) {
+    return Collections.min(List.of(backoff.multipliedBy(2), MAX_BACKOFF));
+  }
+
+  private CompletionStage<Void> sendCas(
+      Object key, Object from, Object to, boolean createIfNotExists) {
+    Cas cas = new Cas(Json.of(key), Json.of(from), Json.of(to), createIfNotExists);
+    return request(cas, CasOk.class).thenAccept(unused -> {});
+  }
+
+  @SuppressWarnings("deprecation") // The deprecated constructor needs the fixed-timeout request.
+  private <R extends Record> CompletionStage<R> request(Record body, Class<R> replyType) {
+    if (fixedTimeout != null) {
+      return bus.request(service, body, replyType, fixedTimeout);
+    }
+    return onTimeout == OnTimeout.RESEND
+        ? bus.requestUntilAnswered(service, body, replyType)
+        : bus.request(service, body, replyType);
   }
 }

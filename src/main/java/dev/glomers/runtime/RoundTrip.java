@@ -7,66 +7,91 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures a peer's round trip and derives the time-out for its answers.
+ * Computes how long to wait for a peer's reply from samples of the round-trip time (RTT), in the
+ * way that TCP computes its retransmission timeout. The timeout is the smoothed RTT plus four times
+ * the RTT's variation, and it doubles after each missed reply.
  *
- * <p>Late answers must count too: without them, a time-out that is too short would never grow.
+ * <p>Callers must also report the RTT of replies that arrive after their timeout. Otherwise an
+ * estimate that is too short would never be corrected.
  *
  * @see <a href="https://www.rfc-editor.org/rfc/rfc6298">RFC 6298, Computing TCP's Retransmission
  *     Timer</a>
  */
 public final class RoundTrip {
-  /** The time-out before the first measurement: section 2.1. */
+  /** The timeout to use before any round-trip time has been measured (RFC 6298, section 2.1). */
   public static final Duration UNKNOWN = Duration.ofSeconds(1);
 
-  private final Duration leastMargin;
-  private final Duration longestBackoff;
-  private @Nullable Duration smoothed;
-  private Duration variation = Duration.ZERO;
+  /** The limit to which backoff can raise the timeout before the first RTT sample. */
+  private static final Duration MAX_INITIAL_BACKOFF = Duration.ofSeconds(4);
+
+  private final Duration minMargin;
+  private final Duration maxBackoff;
+
+  /** The moving average of the RTT samples (SRTT in the RFC), or null before the first sample. */
+  private @Nullable Duration smoothedRtt;
+
+  /** The moving average of the samples' deviation from the smoothed RTT (RTTVAR in the RFC). */
+  private Duration rttVariation = Duration.ZERO;
+
+  /** The current timeout, including any backoff (RTO in the RFC). */
   private Duration timeout = UNKNOWN;
 
   /**
-   * @param leastMargin the least time to wait beyond the smoothed round trip
-   * @param longestBackoff how far silence lengthens the time-out, once a round trip was measured
+   * Creates an estimator that has no samples yet.
+   *
+   * @param minMargin the minimum amount by which the timeout exceeds the smoothed RTT
+   * @param maxBackoff the limit to which backoff can raise the timeout after the first sample
    */
-  public RoundTrip(Duration leastMargin, Duration longestBackoff) {
-    this.leastMargin = leastMargin;
-    this.longestBackoff = longestBackoff;
+  public RoundTrip(Duration minMargin, Duration maxBackoff) {
+    this.minMargin = minMargin;
+    this.maxBackoff = maxBackoff;
   }
 
-  /** Takes a measurement: sections 2.2 and 2.3. It ends a backoff. */
-  public void measured(Duration roundTrip) {
-    // In nanoseconds: Duration multiplies and divides with slow BigDecimals.
-    long trip = roundTrip.toNanos();
-    if (smoothed == null) {
-      smoothed = roundTrip;
-      variation = Duration.ofNanos(trip / 2);
+  /**
+   * Adds a measured round-trip time to the estimate and resets the backoff (RFC 6298, sections 2.2
+   * and 2.3).
+   */
+  public void measured(Duration rtt) {
+    // Computes in nanoseconds, because Duration multiplies and divides through slow BigDecimals.
+    long rttNanos = rtt.toNanos();
+    if (smoothedRtt == null) {
+      smoothedRtt = rtt;
+      rttVariation = Duration.ofNanos(rttNanos / 2);
     } else {
-      long before = smoothed.toNanos();
-      variation = Duration.ofNanos((3 * variation.toNanos() + Math.abs(before - trip)) / 4);
-      smoothed = Duration.ofNanos((7 * before + trip) / 8);
+      long smoothedNanos = smoothedRtt.toNanos();
+      long deviationNanos = Math.abs(smoothedNanos - rttNanos);
+      // The new sample has the RFC's weights: 1/4 in the variation and 1/8 in the average.
+      rttVariation = Duration.ofNanos((3 * rttVariation.toNanos() + deviationNanos) / 4);
+      smoothedRtt = Duration.ofNanos((7 * smoothedNanos + rttNanos) / 8);
     }
-    timeout = base();
+    timeout = timeoutWithoutBackoff();
   }
 
-  /** The smoothed round trip; empty until one is measured. */
+  /** Returns the moving average of the round-trip time, or empty before the first sample. */
   public Optional<Duration> smoothed() {
-    return Optional.ofNullable(smoothed);
+    return Optional.ofNullable(smoothedRtt);
   }
 
+  /** Returns how long to wait for the reply to a request that is sent now. */
   public Duration timeout() {
     return timeout;
   }
 
-  /** Lengthens the time-out after a missing answer: section 5.5. */
+  /**
+   * Doubles the timeout after a missed reply, up to the backoff limit (RFC 6298, section 5.5). A
+   * timeout that the samples have already raised above that limit stays unchanged.
+   */
   public void expired() {
-    Duration silent = smoothed == null ? UNKNOWN.multipliedBy(4) : longestBackoff;
-    Duration longest = Collections.max(List.of(silent, base()));
-    timeout = Collections.min(List.of(timeout.multipliedBy(2), longest));
+    Duration backoffLimit = smoothedRtt == null ? MAX_INITIAL_BACKOFF : maxBackoff;
+    Duration maxTimeout = Collections.max(List.of(backoffLimit, timeoutWithoutBackoff()));
+    timeout = Collections.min(List.of(timeout.multipliedBy(2), maxTimeout));
   }
 
-  private Duration base() {
-    return smoothed == null
-        ? UNKNOWN
-        : smoothed.plusNanos(Math.max(leastMargin.toNanos(), 4 * variation.toNanos()));
+  private Duration timeoutWithoutBackoff() {
+    if (smoothedRtt == null) {
+      return UNKNOWN;
+    }
+    long marginNanos = Math.max(minMargin.toNanos(), 4 * rttVariation.toNanos());
+    return smoothedRtt.plusNanos(marginNanos);
   }
 }

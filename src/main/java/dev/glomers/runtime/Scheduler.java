@@ -4,41 +4,69 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 
-/** A node's only source of time, timers and randomness. */
+/**
+ * A node's clock, timers and random number generator. A challenge must use no other source of time
+ * or randomness. The simulator supplies a virtual clock and a seeded generator here, which makes
+ * every simulated run repeatable.
+ *
+ * <pre>{@code
+ * // Sends a heartbeat to a random node twice a second.
+ * Scheduler.Timer heartbeats = scheduler.every(Duration.ofMillis(500), () -> {
+ *   String node = cluster.nodes().get(scheduler.random().nextInt(cluster.size()));
+ *   bus.send(node, new Heartbeat());
+ * });
+ *
+ * // Stops the heartbeats after a minute.
+ * scheduler.after(Duration.ofMinutes(1), heartbeats::cancel);
+ * }</pre>
+ */
 public interface Scheduler {
-  /** Time since an arbitrary moment; never goes back. */
+  /**
+   * Returns the reading of a monotonic clock: the time since an arbitrary origin. Readings never
+   * decrease, but they cannot be compared between nodes or across a restart.
+   */
   Duration now();
 
-  /** The machine's wall clock; may stand still or jump either way. */
+  /** Returns the machine's wall-clock time, which may stand still or jump in either direction. */
   Instant wallClock();
 
-  /** The source of randomness; a restarted node draws different numbers. */
+  /** Returns the node's random number generator. A restarted node draws different numbers. */
   RandomGenerator random();
 
-  /** Runs a task once, on the event loop, when at least the delay has passed. */
+  /** Runs a task once, on the event loop, after at least the given delay. */
   Timer after(Duration delay, Runnable task);
 
-  /** Runs a task repeatedly, first after one interval. It goes on if the task fails. */
+  /**
+   * Runs a task repeatedly on the event loop until the returned timer is canceled. The first run is
+   * after one interval. An exception from the task does not stop later runs.
+   *
+   * @throws IllegalArgumentException if the interval is not positive
+   */
   default Timer every(Duration interval, Runnable task) {
     if (interval.isNegative() || interval.isZero()) {
-      throw new IllegalArgumentException("an interval of " + interval);
+      throw new IllegalArgumentException("the interval must be positive, but is " + interval);
     }
-    Timer[] next = new Timer[1];
-    Runnable turn =
-        new Runnable() {
-          @Override
-          public void run() {
-            next[0] = after(interval, this);
-            task.run();
-          }
-        };
-    next[0] = after(interval, turn);
-    return () -> next[0].cancel();
+    class RepeatingTimer implements Runnable, Timer {
+      private Timer nextRun = after(interval, this);
+
+      @Override
+      public void run() {
+        // Schedules the next run first, because the task may throw or cancel this timer.
+        nextRun = after(interval, this);
+        task.run();
+      }
+
+      @Override
+      public void cancel() {
+        nextRun.cancel();
+      }
+    }
+    return new RepeatingTimer();
   }
 
-  /** A scheduled task. */
+  /** A handle with which to cancel a scheduled task. */
   interface Timer {
-    /** Cancels the task; has no effect if it has run. */
+    /** Prevents all future runs of the task. Does nothing if a one-time task has already run. */
     void cancel();
   }
 }

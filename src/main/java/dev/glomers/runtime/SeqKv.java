@@ -5,6 +5,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
+ * Marks an injected {@link KvClient} as the client for Maelstrom's key-value store {@code seq-kv}.
+ *
  * @deprecated Use {@code @Store("seq-kv")}.
  */
 @Deprecated

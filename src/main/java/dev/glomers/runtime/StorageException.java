@@ -1,12 +1,18 @@
 package dev.glomers.runtime;
 
-/** The journal cannot be used; the message is one line for a human. */
+/**
+ * Signals that a node cannot read or write its {@linkplain Storage journal}. The exception's
+ * message is a single line that is shown to the user.
+ */
 public class StorageException extends RuntimeException {
   public StorageException(String message) {
     super(message);
   }
 
-  /** The disk is full; the journal is unchanged. */
+  /**
+   * Signals that a write failed because the disk is full. The journal is unchanged, and the write
+   * may be retried.
+   */
   public static final class Full extends StorageException {
     public Full(String message) {
       super(message);

@@ -4,13 +4,24 @@ import jakarta.inject.Qualifier;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
-/** The client of one of Maelstrom's stores, such as {@code seq-kv}. */
+/**
+ * Selects which of Maelstrom's key-value stores an injected {@link KvClient} talks to.
+ *
+ * <pre>{@code
+ * MyCounter(@Store("seq-kv") KvClient kv) {
+ *   this.kv = kv;
+ * }
+ * }</pre>
+ *
+ * <p>Use this annotation in a class, not in a record. Quarkus would mistake the record's annotated
+ * accessor for a second producer of the client.
+ */
 @Qualifier
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Store {
   /**
-   * {@code lin-kv}, which is linearizable; {@code seq-kv}, sequentially consistent; or {@code
-   * lww-kv}, eventually consistent: the last write wins.
+   * The name of the store: {@code lin-kv} (linearizable), {@code seq-kv} (sequentially consistent)
+   * or {@code lww-kv} (eventually consistent, and the last write wins).
    */
   String value();
 }

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A client of {@code lin-tso}, Maelstrom's linearizable timestamp oracle.
+ * A client for {@code lin-tso}, Maelstrom's linearizable timestamp oracle.
  *
- * @deprecated Send the request by {@link MessageBus#request(String, Record, Class)}.
+ * @deprecated Send the {@code ts} request with {@link MessageBus#request(String, Record, Class)}.
  */
 @Deprecated
 public final class TsoClient {
@@ -22,7 +22,7 @@ public final class TsoClient {
 
   record TsOk(long ts) {}
 
-  /** A timestamp greater than every one that was drawn before. */
+  /** Requests a timestamp that is greater than every timestamp that the oracle issued before. */
   public CompletionStage<Long> next() {
     return bus.request("lin-tso", new Ts(), TsOk.class, timeout).thenApply(TsOk::ts);
   }
