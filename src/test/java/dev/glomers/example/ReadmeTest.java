@@ -7,16 +7,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
+/** Checks that the code in the README is the code that this package compiles and tests. */
 class ReadmeTest {
   @Test
-  void itsExampleIsTheOneThatIsTested() throws IOException {
+  void readmeExampleMatchesTheCompiledRumorClass() throws IOException {
     String example = Files.readString(Path.of("src/test/java/dev/glomers/example/Rumor.java"));
     assertThat(Files.readString(Path.of("README.md")))
         .containsIgnoringWhitespaces(example.substring(example.indexOf("public record")) + "```");
   }
 
   @Test
-  void soIsItsTest() throws IOException {
+  void readmeTestSnippetAppearsInRumorTest() throws IOException {
     String readme = Files.readString(Path.of("README.md"));
     int start = readme.indexOf("var cluster");
     assertThat(Files.readString(Path.of("src/test/java/dev/glomers/example/RumorTest.java")))

@@ -4,7 +4,11 @@ import dev.glomers.runtime.*;
 import java.time.Duration;
 import java.util.*;
 
-/** The README's example. It is no bean here, so that a reader's copy can have its name. */
+/**
+ * The README's example challenge: a broadcast that sends each new value to all peers, and repairs
+ * losses by anti-entropy. This copy lacks the README's bean annotations, so that it does not clash
+ * with a copy that a reader adds under the same name.
+ */
 public record Rumor(MessageBus bus, Scheduler scheduler) implements Challenge {
   record Topology() {}
 

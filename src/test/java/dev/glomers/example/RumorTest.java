@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RumorTest {
   @ParameterizedTest
   @ValueSource(strings = {"partition", "loss"})
-  void repairsWhatAFaultHasCost(String fault) {
+  void broadcastHasNoAnomaliesAlthoughAFaultDropsMessages(String fault) {
     OfficialTest test =
         OfficialTest.of("broadcast")
             .timeLimit(20)
@@ -28,7 +28,7 @@ class RumorTest {
   }
 
   @Test
-  void aValueArrivesOnceTheNetworkIsHealed() {
+  void valueBroadcastDuringAPartitionArrivesAfterThePartitionHeals() {
     var cluster = new TestCluster<>(2, with -> new Rumor(with.bus(), with.scheduler()));
     cluster.cut(0, 1);
     cluster.request(0, new Rumor.Broadcast(7));
