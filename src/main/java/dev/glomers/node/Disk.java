@@ -14,21 +14,28 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.Set;
 
-/** The file operations of a journal; tests make them slow, full or failing. */
+/**
+ * The file system operations with which a journal is written. Tests override these methods to
+ * simulate a slow, full or failing disk.
+ */
 class Disk {
-  /** Opens a file; only its owner may read a new one. */
-  FileChannel open(Path file, StandardOpenOption... how) throws IOException {
-    Set<OpenOption> options = new HashSet<>(Set.of(how));
-    options.add(LinkOption.NOFOLLOW_LINKS);
+  private static final long LOCK_RETRY_DELAY_MILLIS = 100;
+
+  /** Opens a file, but not through a symbolic link. A new file is accessible to its owner only. */
+  FileChannel open(Path file, StandardOpenOption... options) throws IOException {
+    Set<OpenOption> allOptions = new HashSet<>(Set.of(options));
+    allOptions.add(LinkOption.NOFOLLOW_LINKS);
     return FileChannel.open(
         file,
-        options,
+        allOptions,
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
   }
 
-  void write(FileChannel file, ByteBuffer bytes, long position) throws IOException {
-    for (long at = position; bytes.hasRemaining(); ) {
-      at += file.write(bytes, at);
+  /** Writes all remaining bytes of the buffer to the file, starting at the given file offset. */
+  void write(FileChannel file, ByteBuffer bytes, long offset) throws IOException {
+    long nextOffset = offset;
+    while (bytes.hasRemaining()) {
+      nextOffset += file.write(bytes, nextOffset);
     }
   }
 
@@ -36,23 +43,28 @@ class Disk {
     file.truncate(length);
   }
 
-  /** Syncs the metadata too, because it includes the length. */
+  /** Makes a file's contents durable, and also its metadata, which includes the file's length. */
   void sync(FileChannel file) throws IOException {
     file.force(true);
   }
 
+  /** Renames a file atomically, and replaces any existing file with the new name. */
   void rename(Path from, Path to) throws IOException {
     Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
   }
 
+  /** Makes the creation and renaming of the files in a directory durable. */
   void syncDirectory(Path directory) throws IOException {
-    try (FileChannel entries = FileChannel.open(directory, StandardOpenOption.READ)) {
-      entries.force(true);
+    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 
-  /** Takes the lock until the file is closed; false if somebody else has it. */
-  boolean lock(FileChannel file) throws IOException {
+  /**
+   * Tries to take an exclusive lock on a file, which lasts until the channel is closed. Returns
+   * false if another process, or another channel in this process, holds the lock.
+   */
+  boolean tryLock(FileChannel file) throws IOException {
     try {
       return file.tryLock() != null;
     } catch (OverlappingFileLockException e) {
@@ -60,7 +72,7 @@ class Disk {
     }
   }
 
-  void pause() throws InterruptedException {
-    Thread.sleep(100);
+  void sleepBeforeLockRetry() throws InterruptedException {
+    Thread.sleep(LOCK_RETRY_DELAY_MILLIS);
   }
 }

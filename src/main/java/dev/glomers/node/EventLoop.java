@@ -1,6 +1,6 @@
 package dev.glomers.node;
 
-import dev.glomers.node.LineReader.ReadLines;
+import dev.glomers.node.LineReader.MessageBatch;
 import dev.glomers.protocol.Message;
 import dev.glomers.runtime.Node;
 import dev.glomers.runtime.StorageException;
@@ -9,26 +9,36 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The thread on which everything in a node happens. */
+/**
+ * The main loop of a real node. It runs all message handlers, timers and storage callbacks on a
+ * single thread, one at a time.
+ */
 final class EventLoop {
   private final Node node;
   private final RealScheduler scheduler;
-  private final LineQueue inbox;
+  private final Inbox inbox;
   private final LineWriter writer;
   private final Consumer<String> log;
   private final Consumer<String> onNewTest;
-  private final Backlog backlog;
-
-  /** No client has waited since before this time, however long its request lay in the pipe. */
-  private long clientsWaitFromNanos = Long.MIN_VALUE;
+  private final StallDetector stallDetector;
 
   /**
-   * @param onNewTest is given the node's name when Maelstrom begins a test, before the node starts
+   * The earliest time at which any client can have sent a request, on the scheduler's clock. It is
+   * a lower bound for estimated arrival times, so that a slow start does not make requests look
+   * old.
+   */
+  private long clientsStartNanos = Long.MIN_VALUE;
+
+  /**
+   * Creates an event loop, which does nothing until {@link #run} is called.
+   *
+   * @param onNewTest is called with the node's id when an {@code init} message begins a new
+   *     Maelstrom test, before the challenge starts
    */
   EventLoop(
       Node node,
       RealScheduler scheduler,
-      LineQueue inbox,
+      Inbox inbox,
       LineWriter writer,
       Consumer<String> log,
       Consumer<String> onNewTest) {
@@ -38,56 +48,100 @@ final class EventLoop {
     this.writer = writer;
     this.log = log;
     this.onNewTest = onNewTest;
-    backlog = new Backlog(scheduler.now().toNanos());
+    stallDetector = new StallDetector(scheduler.now().toNanos());
   }
 
   /**
-   * Runs until the input has ended, all output is written, and every request is answered or the
-   * time-out over; or until the output is closed. If the storage failed, throws its exception and
-   * leaves pending output unwritten.
+   * Runs the node on the calling thread until the input ends or the output is closed. After the end
+   * of the input, the loop finishes the pending requests and writes all remaining output.
+   *
+   * @param drainTimeout how long to wait for pending requests after the end of the input
+   * @throws StorageException if the journal fails. Buffered output is not flushed in that case.
    */
   void run(Duration drainTimeout) {
-    inbox.expect(node::bodyOf);
-    Thread writing = start("writer", () -> writer.write(this::closed));
+    inbox.setBodyTypes(node::bodyOf);
+    Thread writerThread = startDaemon("writer", () -> writer.writeUntilEnd(this::onOutputClosed));
     try {
-      while (!writer.closed() && !inbox.hasEnded()) {
-        step();
+      while (!writer.isOutputClosed() && !inbox.isInputExhausted()) {
+        runOnce();
       }
-      Duration deadline = scheduler.now().plus(drainTimeout);
-      // Or the last step would wait for longer
-      scheduler.after(drainTimeout, () -> {});
-      while (!writer.closed() && node.unanswered() > 0 && scheduler.now().compareTo(deadline) < 0) {
-        step();
-      }
-      writer.end();
-      writing.join();
+      drainPendingRequests(drainTimeout);
+      writer.endOutput();
+      writerThread.join();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  private void closed(IOException e) {
-    // Maelstrom just closes the pipe at the end
-    if (!"Broken pipe".equals(e.getMessage())) {
-      log.accept("cannot write: " + e.getMessage());
+  private void drainPendingRequests(Duration timeout) throws InterruptedException {
+    Duration deadline = scheduler.now().plus(timeout);
+    // This empty timer wakes the loop at the deadline, which it would otherwise sleep past.
+    scheduler.after(timeout, () -> {});
+    while (!writer.isOutputClosed()
+        && node.pendingRequestCount() > 0
+        && scheduler.now().compareTo(deadline) < 0) {
+      runOnce();
     }
-    inbox.wake();
   }
 
-  /** Handles some lines and what is due; if there is nothing, waits for it. */
-  private void step() throws InterruptedException {
-    ReadLines next = inbox.poll(0);
-    if (next == null) {
+  private void onOutputClosed(IOException cause) {
+    // A broken pipe is not worth logging: Maelstrom simply closes the pipe when a test ends.
+    if (!"Broken pipe".equals(cause.getMessage())) {
+      log.accept("cannot write: " + cause.getMessage());
+    }
+    inbox.wakeEventLoop();
+  }
+
+  /**
+   * Handles the available messages and then runs the tasks that are due. If no message is
+   * available, first flushes the output and waits for a message, a task or the next timer.
+   */
+  private void runOnce() throws InterruptedException {
+    MessageBatch batch = inbox.pollBatch(0);
+    if (batch == null) {
       writer.flush();
-      next = inbox.poll(scheduler.nanosUntilNext(Backlog.NAP_NANOS));
-      backlog.running(scheduler.now().toNanos());
+      long waitNanos = scheduler.nanosUntilNextTimer(StallDetector.HEARTBEAT_INTERVAL_NANOS);
+      batch = inbox.pollBatch(waitNanos);
+      stallDetector.recordHeartbeat(scheduler.now().toNanos());
     }
-    // Lines that came before a timer was due are received before it runs, however long that takes.
-    for (int i = 0; next != null; i++) {
-      receive(next);
-      next = i < LineQueue.CAPACITY ? inbox.poll(0) : null;
+    // Handles a full inbox before any timer, so that a timeout does not fire while the reply is
+    // already queued. The limit keeps a steady stream of messages from starving the timers.
+    for (int batchCount = 1; batch != null; batchCount++) {
+      deliver(batch);
+      batch = batchCount <= Inbox.MAX_BATCHES ? inbox.pollBatch(0) : null;
     }
-    for (Runnable task = task(); task != null; task = task()) {
+    runDueTasks();
+  }
+
+  private void deliver(MessageBatch batch) {
+    stallDetector.recordHeartbeat(scheduler.now().toNanos());
+    long readNanos = scheduler.toSchedulerNanos(batch.arrivalNanos());
+    long arrivalNanos = stallDetector.earliestArrivalNanos(readNanos);
+    for (Message message : batch.messages()) {
+      Duration arrival = Duration.ofNanos(Math.max(arrivalNanos, clientsStartNanos));
+      if (!node.isInitialized() && "init".equals(message.type())) {
+        deliverInit(message, arrival);
+      } else {
+        node.receive(message, arrival);
+      }
+    }
+  }
+
+  private void deliverInit(Message init, Duration arrival) {
+    NodeStart start = NodeStart.of(init).orElse(null);
+    if (start != null && start.reason() == NodeStart.Reason.NEW_TEST) {
+      onNewTest.accept(start.nodeId());
+    }
+    node.receive(init, arrival);
+    // Clients send requests only after init_ok, unless the node is restarting during a test.
+    if (start == null || start.reason() != NodeStart.Reason.RESTART) {
+      clientsStartNanos = scheduler.now().toNanos();
+    }
+  }
+
+  /** Runs tasks until none is due. A task's exception is logged, unless the journal has failed. */
+  private void runDueTasks() {
+    for (Runnable task = pollDueTask(); task != null; task = pollDueTask()) {
       try {
         task.run();
       } catch (StorageException e) {
@@ -98,38 +152,17 @@ final class EventLoop {
     }
   }
 
-  private void receive(ReadLines arrival) {
-    backlog.running(scheduler.now().toNanos());
-    long cameNanos = backlog.since(scheduler.nanos(arrival.sinceNanos()));
-    for (Message message : arrival.messages()) {
-      Duration came = Duration.ofNanos(Math.max(cameNanos, clientsWaitFromNanos));
-      if (!node.isInitialised() && "init".equals(message.type())) {
-        initialise(message, came);
-      } else {
-        node.receive(message, came);
-      }
-    }
+  /** Removes and returns the next task to run. Tasks from other threads go before due timers. */
+  private @Nullable Runnable pollDueTask() {
+    Runnable posted = inbox.pollTask();
+    return posted != null ? posted : scheduler.pollDueTimer();
   }
 
-  private void initialise(Message init, Duration came) {
-    NodeStart start = NodeStart.of(init).orElse(null);
-    if (start != null && start.reason() == NodeStart.Reason.NEW_TEST) {
-      onNewTest.accept(start.nodeId());
-    }
-    node.receive(init, came);
-    // Clients begin only after init_ok, except when the node is restarted during a test.
-    if (start == null || start.reason() != NodeStart.Reason.RESTART) {
-      clientsWaitFromNanos = scheduler.now().toNanos();
-    }
-  }
-
-  private @Nullable Runnable task() {
-    Runnable posted = inbox.task();
-    return posted == null ? scheduler.takeDue() : posted;
-  }
-
-  /** Starts a thread that does not keep the process alive, because a read may block for ever. */
-  static Thread start(String name, Runnable body) {
+  /**
+   * Starts a daemon thread. The node's helper threads must not keep the process alive, because they
+   * may block forever, for example while reading stdin.
+   */
+  static Thread startDaemon(String name, Runnable body) {
     Thread thread = new Thread(body, name);
     thread.setDaemon(true);
     thread.start();

@@ -19,85 +19,105 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Storage on a real disk. A separate thread does everything that may block, and posts each result
- * to the event loop as a task. A failure that ends the node is a {@link StorageException} that such
- * a task throws; the thread has ended by then, so no stage completes any more. A process locks its
- * journal while it lives.
+ * The implementation of {@link Storage} on a real disk.
+ *
+ * <p>A dedicated storage thread does all blocking I/O, and posts each result to the event loop as a
+ * task. Appends that queue up during one sync share the next sync. The thread holds a file lock for
+ * as long as it runs, so that no second process can open the same journal.
+ *
+ * <p>On a fatal failure the storage thread posts a task that throws a {@link StorageException},
+ * which ends the node. The thread then exits, so no pending or later write ever completes.
  */
 final class FileStorage implements Storage {
-  private final Optional<String> directory;
+  /**
+   * How many times to try to lock the journal, over about five seconds. A process that is killed
+   * during a sync keeps its locks until the sync ends, so its successor may have to wait.
+   */
+  private static final int MAX_LOCK_ATTEMPTS = 50;
+
+  private final Optional<String> dataDirectory;
   private final String challenge;
   private final Disk disk;
-  private final Consumer<Runnable> loop;
-  private final BlockingQueue<Work> queue = new LinkedBlockingQueue<>();
+  private final Consumer<Runnable> eventLoop;
+  private final BlockingQueue<PendingWrite> pendingWrites = new LinkedBlockingQueue<>();
 
-  private record Work(List<?> records, boolean replaces, CompletableFuture<Void> done) {}
+  private enum WriteMode {
+    APPEND,
+    REPLACE
+  }
 
-  /** Without a directory, it uses one of {@link TemporaryDirectories}. */
-  FileStorage(Optional<String> directory, String challenge, Disk disk, Consumer<Runnable> loop) {
-    this.directory = directory;
+  /** A call of {@link #append} or {@link #replace} that waits for the storage thread. */
+  private record PendingWrite(WriteMode mode, List<?> records, CompletableFuture<Void> durable) {}
+
+  /**
+   * Creates a storage that touches no file until it is opened.
+   *
+   * @param dataDirectory the directory for the journal, or empty to use one of the {@link
+   *     TemporaryDirectories}
+   * @param challenge the name of the challenge, which the journal's header must match
+   * @param eventLoop accepts a task from any thread and runs it on the node's event loop
+   */
+  FileStorage(
+      Optional<String> dataDirectory, String challenge, Disk disk, Consumer<Runnable> eventLoop) {
+    this.dataDirectory = dataDirectory;
     this.challenge = challenge;
     this.disk = disk;
-    this.loop = loop;
+    this.eventLoop = eventLoop;
   }
 
   @Override
-  public CompletionStage<Void> open(String node, Consumer<Json> record) {
+  public CompletionStage<Void> open(String node, Consumer<Json> replay) {
     CompletableFuture<Void> opened = new CompletableFuture<>();
-    EventLoop.start("storage", () -> run(node, record, opened));
+    EventLoop.startDaemon("storage", () -> runStorageThread(node, replay, opened));
     return opened;
   }
 
   @Override
   public CompletionStage<Void> append(List<?> records) {
-    return enqueue(records, false);
+    return enqueue(WriteMode.APPEND, records);
   }
 
   @Override
   public CompletionStage<Void> replace(List<?> records) {
-    return enqueue(records, true);
+    return enqueue(WriteMode.REPLACE, records);
   }
 
-  private CompletionStage<Void> enqueue(List<?> records, boolean replaces) {
-    Work work = new Work(records, replaces, new CompletableFuture<>());
-    queue.add(work);
-    return work.done;
+  private CompletionStage<Void> enqueue(WriteMode mode, List<?> records) {
+    PendingWrite write = new PendingWrite(mode, records, new CompletableFuture<>());
+    pendingWrites.add(write);
+    return write.durable();
   }
 
-  private void run(String node, Consumer<Json> record, CompletableFuture<Void> opened) {
+  /** Locks and replays the journal, and then commits pending writes until a fatal failure. */
+  private void runStorageThread(
+      String node, Consumer<Json> replay, CompletableFuture<Void> opened) {
     try {
-      TemporaryDirectories temporary = TemporaryDirectories.ofSystem();
-      Path path =
-          directory.isPresent()
-              ? create(Path.of(directory.get()).toAbsolutePath())
-              : temporary.open(TemporaryDirectories.parentProcess());
-      NodeFiles files = new NodeFiles(path, node);
-      Path locked = files.lock();
-      try (FileChannel lock = disk.open(locked, CREATE, WRITE)) {
-        for (int attempt = 1; !disk.lock(lock); attempt++) {
-          // A process that is killed during a sync keeps its locks until the sync ends.
-          if (attempt == 50) {
-            throw new StorageException(locked + ": another process has this journal open");
-          }
-          disk.pause();
-        }
-        JournalFile journal = new JournalFile(disk, files.journal(), challenge, record);
-        loop.accept(() -> opened.complete(null));
-        if (directory.isEmpty()) {
-          temporary.clean();
+      TemporaryDirectories temporaryDirectories = TemporaryDirectories.ofSystem();
+      Path directory =
+          dataDirectory.isPresent()
+              ? createDirectories(Path.of(dataDirectory.get()).toAbsolutePath())
+              : temporaryDirectories.getOrCreate(TemporaryDirectories.parentPid());
+      NodeFiles files = new NodeFiles(directory, node);
+      try (FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE)) {
+        acquireLock(lockFile, files.lockFile());
+        JournalFile journal = new JournalFile(disk, files.journal(), challenge, replay);
+        eventLoop.accept(() -> opened.complete(null));
+        if (dataDirectory.isEmpty()) {
+          temporaryDirectories.deleteAbandoned();
         }
         while (true) {
-          commit(journal, takeGroup());
+          commit(journal, takeNextBatch());
         }
       }
     } catch (Throwable e) {
       StorageException failure =
-          e instanceof StorageException known
-              ? known
+          e instanceof StorageException storageException
+              ? storageException
               : new StorageException("the journal of " + node + " cannot be relied on: " + e);
-      loop.accept(
+      eventLoop.accept(
           () -> {
             opened.completeExceptionally(failure);
             throw failure;
@@ -105,45 +125,65 @@ final class FileStorage implements Storage {
     }
   }
 
-  /** Creates a directory and its missing ancestors, durably. */
-  private Path create(Path path) throws IOException {
-    Path parent = path.getParent();
-    if (parent != null && !Files.isDirectory(path)) {
-      create(parent);
+  private void acquireLock(FileChannel lockFile, Path path)
+      throws IOException, InterruptedException {
+    for (int attempt = 1; !disk.tryLock(lockFile); attempt++) {
+      if (attempt == MAX_LOCK_ATTEMPTS) {
+        throw new StorageException(path + ": another process has this journal open");
+      }
+      disk.sleepBeforeLockRetry();
+    }
+  }
+
+  /** Creates a directory and its missing ancestors durably, and returns the directory. */
+  private Path createDirectories(Path directory) throws IOException {
+    Path parent = directory.getParent();
+    if (parent != null && !Files.isDirectory(directory)) {
+      createDirectories(parent);
       try {
         // Unlike createDirectory, this succeeds if another node has just created the directory.
-        Files.createDirectories(path);
+        Files.createDirectories(directory);
       } catch (FileAlreadyExistsException e) {
-        throw new StorageException("glomers.data-dir: " + path + " is not a directory");
+        throw new StorageException("glomers.data-dir: " + directory + " is not a directory");
       }
       disk.syncDirectory(parent);
     }
-    return path;
+    return directory;
   }
 
-  /** Waits for work and takes all that may share one write. */
-  private List<Work> takeGroup() throws InterruptedException {
-    List<Work> group = new ArrayList<>();
-    Work next = queue.take();
-    group.add(next);
-    while (!next.replaces && (next = queue.peek()) != null && !next.replaces) {
-      group.add(queue.remove());
+  /**
+   * Waits for a pending write, and then takes all writes that can share one sync: either a run of
+   * consecutive appends or a single replacement.
+   */
+  private List<PendingWrite> takeNextBatch() throws InterruptedException {
+    PendingWrite first = pendingWrites.take();
+    List<PendingWrite> batch = new ArrayList<>();
+    batch.add(first);
+    while (isAppend(first) && isAppend(pendingWrites.peek())) {
+      batch.add(pendingWrites.remove());
     }
-    return group;
+    return batch;
   }
 
-  private void commit(JournalFile journal, List<Work> group) throws IOException {
+  private static boolean isAppend(@Nullable PendingWrite write) {
+    return write != null && write.mode() == WriteMode.APPEND;
+  }
+
+  /** Writes a batch to the journal, and completes the stages of its writes on the event loop. */
+  private void commit(JournalFile journal, List<PendingWrite> batch) throws IOException {
     List<Object> records = new ArrayList<>();
-    group.forEach(work -> records.addAll(work.records));
+    for (PendingWrite write : batch) {
+      records.addAll(write.records());
+    }
     try {
-      if (group.get(0).replaces) {
+      if (batch.get(0).mode() == WriteMode.REPLACE) {
         journal.replace(records);
       } else if (!records.isEmpty()) {
         journal.append(records);
       }
-      loop.accept(() -> group.forEach(work -> work.done.complete(null)));
+      eventLoop.accept(() -> batch.forEach(write -> write.durable().complete(null)));
     } catch (StorageException.Full e) {
-      loop.accept(() -> group.forEach(work -> work.done.completeExceptionally(e)));
+      eventLoop.accept(() -> batch.forEach(write -> write.durable().completeExceptionally(e)));
     }
   }
 }

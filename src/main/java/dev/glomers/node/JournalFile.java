@@ -1,6 +1,7 @@
 package dev.glomers.node;
 
-import static dev.glomers.node.JournalReader.HEAD;
+import static dev.glomers.node.JournalFormat.LENGTH_FIELD_OFFSET;
+import static dev.glomers.node.JournalFormat.RECORD_HEADER_SIZE;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
@@ -17,117 +18,159 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * A journal in a file, as {@link JournalReader} describes it. After an {@link IOException} nothing
- * is known about what is on disk.
+ * An open journal file, with blocking methods that write records durably in the {@link
+ * JournalFormat}. The methods fail in two ways:
+ *
+ * <ul>
+ *   <li>After a {@link StorageException.Full}, the journal is unchanged and remains usable.
+ *   <li>After an {@link IOException}, the contents on disk are unknown, and the journal must not be
+ *       used any more.
+ * </ul>
  */
 final class JournalFile {
+  private static final int INITIAL_BUFFER_SIZE = 64 * 1024;
+
   private final Disk disk;
   private final Path path;
-  private final Path successor;
-  private final byte[] firstLine;
-  private ByteBuffer block = ByteBuffer.allocate(1 << 16);
-  private FileChannel file;
-  private long end;
 
   /**
-   * Opens the file, cuts off a bad end and passes on all records, which are durable then; or
-   * creates it whole, so that one without its first line is damaged.
+   * The temporary file in which a new journal is prepared before it is renamed to {@link #path}.
    */
-  JournalFile(Disk disk, Path path, String challenge, Consumer<Json> record) throws IOException {
+  private final Path stagingPath;
+
+  private final byte[] headerLine;
+
+  /** Collects encoded records, so that many small records need only one system call. */
+  private ByteBuffer buffer = ByteBuffer.allocate(INITIAL_BUFFER_SIZE);
+
+  private FileChannel file;
+
+  /** The file offset just after the last record, where the next append begins. */
+  private long endOffset;
+
+  /**
+   * Opens a journal, replays its records and truncates a torn last write. All replayed records are
+   * durable when this constructor returns. A missing journal is created atomically, so a file
+   * without a complete header line always counts as damaged.
+   *
+   * @throws StorageException if {@link JournalReader#replay} rejects the file
+   */
+  JournalFile(Disk disk, Path path, String challenge, Consumer<Json> replay) throws IOException {
     this.disk = disk;
     this.path = path;
-    this.firstLine = JournalReader.firstLine(challenge);
-    this.successor = path.resolveSibling(path.getFileName() + ".new");
-    Files.deleteIfExists(successor);
-    this.file = Files.notExists(path) ? create(List.of()) : disk.open(path, READ, WRITE);
-    this.end = new JournalReader(path, file).read(challenge, record);
-    if (end < file.size()) {
-      disk.truncate(file, end);
+    this.headerLine = JournalFormat.headerLine(challenge);
+    this.stagingPath = path.resolveSibling(path.getFileName() + ".new");
+    Files.deleteIfExists(stagingPath);
+    this.file = Files.notExists(path) ? installNewFile(List.of()) : disk.open(path, READ, WRITE);
+    this.endOffset = new JournalReader(path, file).replay(challenge, replay);
+    if (endOffset < file.size()) {
+      disk.truncate(file, endOffset);
     }
-    // The node may have been killed between a write and its sync.
+    // The previous process may have been killed between a write and its sync, so the replayed
+    // records may exist only in the page cache.
     disk.sync(file);
-    disk.syncDirectory(path.resolveSibling(""));
+    syncDirectory();
   }
 
-  /** Appends records, durably or not at all. */
+  /** Appends records and syncs them. If the append fails, its records are removed from the file. */
   void append(List<?> records) throws IOException {
-    long from = end;
+    long startOffset = endOffset;
     try {
-      end = write(file, from, records);
+      endOffset = writeRecords(file, startOffset, records);
     } catch (IOException e) {
-      // Whatever the error was (its text may be in any language), nothing is written if this works.
-      disk.truncate(file, from);
+      // The error's text may be in any language, so a full disk cannot be recognized by it. Every
+      // write error counts as a full disk, provided that this rollback succeeds.
+      disk.truncate(file, startOffset);
       disk.sync(file);
-      throw full(e);
+      throw diskFull(e);
     }
     try {
       disk.sync(file);
     } catch (IOException e) {
-      // After a restart the system may show data that is not on disk, and report it as synced.
-      disk.truncate(file, from);
+      // After a failed sync the page cache may hold data that never reaches the disk, while later
+      // syncs report success. Truncating keeps a restarted node from trusting that data.
+      disk.truncate(file, startOffset);
       throw e;
     }
   }
 
-  /** Replaces all records, durably or not at all. */
+  /** Replaces all records atomically and durably. */
   void replace(List<?> records) throws IOException {
-    FileChannel former = file;
-    file = create(records);
-    former.close();
+    FileChannel oldFile = file;
+    file = installNewFile(records);
+    oldFile.close();
   }
 
-  private FileChannel create(List<?> records) throws IOException {
-    FileChannel created = null;
-    long length;
+  /**
+   * Writes a complete journal to the staging file, syncs it, and renames it to the journal's path.
+   * Updates {@link #endOffset} and returns the new file, which is still open.
+   */
+  private FileChannel installNewFile(List<?> records) throws IOException {
+    FileChannel newFile = null;
+    long newEndOffset;
     try {
-      created = disk.open(successor, CREATE, TRUNCATE_EXISTING, READ, WRITE);
-      disk.write(created, ByteBuffer.wrap(firstLine), 0);
-      length = write(created, firstLine.length, records);
+      newFile = disk.open(stagingPath, CREATE, TRUNCATE_EXISTING, READ, WRITE);
+      disk.write(newFile, ByteBuffer.wrap(headerLine), 0);
+      newEndOffset = writeRecords(newFile, headerLine.length, records);
     } catch (IOException e) {
-      if (created != null) {
-        created.close();
+      if (newFile != null) {
+        newFile.close();
       }
-      Files.deleteIfExists(successor);
-      throw full(e);
+      Files.deleteIfExists(stagingPath);
+      throw diskFull(e);
     }
-    disk.sync(created);
-    disk.rename(successor, path);
-    disk.syncDirectory(path.resolveSibling(""));
-    end = length;
-    return created;
+    disk.sync(newFile);
+    disk.rename(stagingPath, path);
+    syncDirectory();
+    endOffset = newEndOffset;
+    return newFile;
   }
 
-  /** Writes records from a position on; returns where they end. */
-  private long write(FileChannel to, long position, List<?> records) throws IOException {
-    long at = position;
-    block.clear();
-    for (Object each : records) {
-      Json record = Json.of(each);
-      int size = HEAD + record.length();
-      if (block.remaining() < size) {
-        at = flush(to, at);
-        if (block.capacity() < size) {
-          block = ByteBuffer.allocate(size);
+  /** Writes records at a file offset without syncing, and returns the offset just after them. */
+  private long writeRecords(FileChannel target, long startOffset, List<?> records)
+      throws IOException {
+    // The file offset at which the buffer's first byte belongs.
+    long bufferOffset = startOffset;
+    buffer.clear();
+    for (Object record : records) {
+      Json payload = Json.of(record);
+      int recordSize = RECORD_HEADER_SIZE + payload.length();
+      if (buffer.remaining() < recordSize) {
+        bufferOffset = flushBuffer(target, bufferOffset);
+        if (buffer.capacity() < recordSize) {
+          buffer = ByteBuffer.allocate(recordSize);
         }
       }
-      int start = block.position();
-      boolean first = at + start == position;
-      record.copyTo(block.array(), start + HEAD);
-      block.putInt(start + 4, first ? -record.length() : record.length());
-      block.putInt(start, JournalReader.checksum(at + start, block.array(), start, size));
-      block.position(start + size);
+      long recordOffset = bufferOffset + buffer.position();
+      boolean startsWrite = recordOffset == startOffset;
+      bufferRecord(recordOffset, startsWrite ? -payload.length() : payload.length(), payload);
     }
-    return flush(to, at);
+    return flushBuffer(target, bufferOffset);
   }
 
-  private long flush(FileChannel to, long position) throws IOException {
-    int count = block.position();
-    disk.write(to, block.flip(), position);
-    block.clear();
-    return position + count;
+  /** Adds one record to the buffer, which must have room for it. */
+  private void bufferRecord(long fileOffset, int lengthField, Json payload) {
+    int start = buffer.position();
+    int recordSize = RECORD_HEADER_SIZE + payload.length();
+    buffer.putInt(start + LENGTH_FIELD_OFFSET, lengthField);
+    payload.copyTo(buffer.array(), start + RECORD_HEADER_SIZE);
+    buffer.putInt(start, JournalFormat.checksum(fileOffset, buffer.array(), start, recordSize));
+    buffer.position(start + recordSize);
   }
 
-  private StorageException full(IOException e) {
-    return new StorageException.Full("cannot write " + path + ": " + e.getMessage());
+  /** Writes and empties the buffer, and returns the file offset just after the written bytes. */
+  private long flushBuffer(FileChannel target, long offset) throws IOException {
+    int byteCount = buffer.position();
+    disk.write(target, buffer.flip(), offset);
+    buffer.clear();
+    return offset + byteCount;
+  }
+
+  private void syncDirectory() throws IOException {
+    disk.syncDirectory(path.resolveSibling(""));
+  }
+
+  private StorageException diskFull(IOException cause) {
+    return new StorageException.Full("cannot write " + path + ": " + cause.getMessage());
   }
 }

@@ -1,5 +1,12 @@
 package dev.glomers.node;
 
+import static dev.glomers.node.JournalFormat.LENGTH_FIELD_OFFSET;
+import static dev.glomers.node.JournalFormat.MAGIC;
+import static dev.glomers.node.JournalFormat.MAX_PAYLOAD_SIZE;
+import static dev.glomers.node.JournalFormat.RECORD_HEADER_SIZE;
+import static dev.glomers.node.JournalFormat.VERSION;
+import static dev.glomers.node.JournalFormat.VERSION_2_HEADER;
+
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
@@ -8,165 +15,197 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.CRC32C;
 
 /**
- * Reads a journal, and tells an unfinished last write from damage.
+ * Reads a file in the {@link JournalFormat} during recovery, and distinguishes a torn write from
+ * damage.
  *
- * <p>A journal is a line that names the format, its version and the challenge, then records. A
- * record is a checksum, a length (4 bytes each, big-endian) and its JSON text. The length is
- * negative in the first record of each write. The checksum is the CRC-32C of length and text, XORed
- * with both halves of the record's position, so that a record is valid nowhere else.
+ * <p>A <em>torn write</em> is a last write that a crash interrupted before its sync. It was never
+ * reported as durable, so it can be discarded. <em>Damage</em> is the corruption of a record that
+ * had been durable, and the node must refuse to start. When the reader meets an invalid record, it
+ * searches the rest of the file for valid records and decides as follows:
  *
- * <p>The journal is cut off at the first bad record, if no durable record is lost with it. A write
- * begins after the previous one was synced. So if a write begins later in the file, the bad record
- * had been durable: damage. If only records of the same write follow, the system may have written
- * its later pages and not its earlier ones, which are then a hole of zeros; without a hole it is
- * damage too. If nothing follows, the write was unfinished.
+ * <ol>
+ *   <li>If no valid record follows, the write counts as torn. Damage to the very last record looks
+ *       the same, so that record is discarded too.
+ *   <li>If a valid record follows that starts a new write, the journal is damaged. A write starts
+ *       only after the previous write has been synced, so the invalid record had been durable.
+ *   <li>Otherwise only records of the same write follow. The operating system may have stored that
+ *       write's later pages but not its earlier ones, and a page that was not stored reads as
+ *       zeros. The write was torn if such a hole of zeros lies before the first valid record, and
+ *       the journal is damaged if not.
+ * </ol>
  */
 final class JournalReader {
-  private static final String NAME = "glomers journal ";
-  private static final String VERSION = "3";
+  /** The smallest unit, in bytes, that a disk either stores completely or not at all. */
+  private static final int SECTOR_SIZE = 512;
 
-  /** Has the same records, but does not name its challenge. */
-  private static final String VERSION_2 = NAME + "2\n";
+  /** The number of bytes that are examined to explain why a header line was rejected. */
+  private static final int MAX_HEADER_PREVIEW = 512;
 
-  static final int HEAD = 8;
-  private static final int SECTOR = 512;
+  private static final int INITIAL_WINDOW_SIZE = 64 * 1024;
 
   private final Path path;
   private final FileChannel file;
-  private final long size;
+  private final long fileSize;
 
-  /** A section of the file up to its position, and where in the file it begins. */
-  private ByteBuffer window = ByteBuffer.allocate(1 << 16);
+  /**
+   * A read buffer that caches one section of the file. The section begins at {@link #windowOffset},
+   * and the buffer's position is the section's length.
+   */
+  private ByteBuffer window = ByteBuffer.allocate(INITIAL_WINDOW_SIZE);
 
-  private long from;
-  private long end;
+  /** The file offset of the first byte in the read buffer. */
+  private long windowOffset;
 
   JournalReader(Path path, FileChannel file) throws IOException {
     this.path = path;
     this.file = file;
-    this.size = file.size();
+    this.fileSize = file.size();
   }
 
   /**
-   * Passes on all records up to the end or a bad end; returns where they end.
+   * Passes the payload of each record to a consumer, up to the end of the file or a torn write.
    *
-   * @throws StorageException if there is damage before the end, or the journal is of another
-   *     challenge or an unknown version
+   * @return the file offset just after the last replayed record
+   * @throws StorageException if the journal is damaged, belongs to another challenge or has an
+   *     unknown version
    */
-  long read(String challenge, Consumer<Json> record) throws IOException {
-    end = endOfFirstLine(challenge);
-    for (int length = valid(end); length > 0; length = valid(end)) {
-      record.accept(Json.ofTrustedText(copy(end + HEAD, length)));
-      end += HEAD + length;
+  long replay(String challenge, Consumer<Json> consumer) throws IOException {
+    long offset = readHeaderLine(challenge);
+    for (int size = validPayloadSize(offset); size > 0; size = validPayloadSize(offset)) {
+      consumer.accept(Json.ofTrustedText(readBytes(offset + RECORD_HEADER_SIZE, size)));
+      offset += RECORD_HEADER_SIZE + size;
     }
-    long survivor = survivor();
-    if (survivor < size) {
+    OptionalLong proof = findProofOfDamage(offset);
+    if (proof.isPresent()) {
       throw new StorageException(
-          path + ": damaged at offset " + end + ": a bad record, but a good one at " + survivor);
+          "%s: damaged at offset %s: the record there is invalid, but a valid one follows at %s"
+              .formatted(path, offset, proof.getAsLong()));
     }
-    return end;
+    return offset;
   }
 
-  static byte[] firstLine(String challenge) {
-    return (NAME + VERSION + " " + challenge + "\n").getBytes(StandardCharsets.UTF_8);
+  /** Checks that the challenge may open this journal, and returns the header line's length. */
+  private int readHeaderLine(String challenge) throws IOException {
+    byte[] expected = JournalFormat.headerLine(challenge);
+    if (fileSize >= expected.length && Arrays.equals(readBytes(0, expected.length), expected)) {
+      return expected.length;
+    }
+    byte[] firstBytes = readBytes(0, (int) Math.min(fileSize, MAX_HEADER_PREVIEW));
+    String preview = new String(firstBytes, StandardCharsets.UTF_8);
+    if (preview.startsWith(VERSION_2_HEADER)) {
+      return VERSION_2_HEADER.length();
+    }
+    throw new StorageException(path + ": " + explainRejectedHeader(preview, challenge));
   }
 
-  private int endOfFirstLine(String challenge) throws IOException {
-    byte[] own = firstLine(challenge);
-    if (size >= own.length && Arrays.equals(copy(0, own.length), own)) {
-      return own.length;
+  private static String explainRejectedHeader(String preview, String challenge) {
+    // \PC matches any printable character.
+    Matcher otherChallenge = Pattern.compile(MAGIC + VERSION + " (\\PC+)\n").matcher(preview);
+    if (otherChallenge.lookingAt()) {
+      return "a journal of the challenge %s, not of %s; choose another glomers.data-dir"
+          .formatted(otherChallenge.group(1), challenge);
     }
-    String start = new String(copy(0, (int) Math.min(size, SECTOR)), StandardCharsets.UTF_8);
-    if (start.startsWith(VERSION_2)) {
-      return VERSION_2.length();
+    Matcher unknownVersion = Pattern.compile(MAGIC + "(?![23]\\b)(\\d+)\\s").matcher(preview);
+    if (unknownVersion.lookingAt()) {
+      return "a journal of version %s; this glomers reads versions 2 to %s"
+          .formatted(unknownVersion.group(1), VERSION);
     }
-    Matcher line =
-        Pattern.compile(NAME + "(?:" + VERSION + " (\\PC+)\n|(?![23]\\b)(\\d+)\\s)").matcher(start);
-    if (!line.lookingAt()) {
-      throw new StorageException(path + ": damaged at offset 0: does not begin as a journal does");
-    }
-    throw new StorageException(
-        line.group(1) != null
-            ? "%s: a journal of the challenge %s, not of %s; choose another glomers.data-dir"
-                .formatted(path, line.group(1), challenge)
-            : "%s: a journal of version %s; this glomers reads versions 2 to %s"
-                .formatted(path, line.group(2), VERSION));
+    return "damaged at offset 0: the file does not begin with a journal header";
   }
 
-  /** The position of a record that proves the bad one to be damage; the size if there is none. */
-  private long survivor() throws IOException {
-    boolean torn = false;
-    for (long at = end + 1; at < size; ) {
-      int length = valid(at);
-      if (length == 0) {
-        at++;
-      } else if (window.getInt(index(at, HEAD) + 4) < 0 || !(torn || hole(at))) {
-        return at;
-      } else {
-        torn = true;
-        at += HEAD + length;
+  /**
+   * Searches the bytes after an invalid record for a valid record that rules out a torn write, by
+   * the rules in the class comment. Returns the offset of that valid record, if there is one.
+   */
+  private OptionalLong findProofOfDamage(long invalidOffset) throws IOException {
+    boolean foundHole = false;
+    long offset = invalidOffset + 1;
+    while (offset < fileSize) {
+      int payloadSize = validPayloadSize(offset);
+      if (payloadSize == 0) {
+        offset++;
+        continue;
       }
+      boolean startsNewWrite = readLengthField(offset) < 0;
+      foundHole = foundHole || containsHole(invalidOffset, offset);
+      if (startsNewWrite || !foundHole) {
+        return OptionalLong.of(offset);
+      }
+      offset += RECORD_HEADER_SIZE + payloadSize;
     }
-    return size;
+    return OptionalLong.empty();
   }
 
-  /** Whether a sector, or the bad record's part of its first sector, never reached the disk. */
-  private boolean hole(long until) throws IOException {
-    long next;
-    for (long at = end; (next = (at / SECTOR + 1) * SECTOR) <= until; at = next) {
-      byte[] sector = copy(at, (int) (next - at));
+  /**
+   * Returns whether a range of the file contains a sector of zeros, which is how a sector reads if
+   * it never reached the disk. In the range's first sector, only the bytes from {@code startOffset}
+   * on must be zero, because the bytes before them may belong to an earlier write.
+   */
+  private boolean containsHole(long startOffset, long endOffset) throws IOException {
+    long offset = startOffset;
+    long sectorEnd = (startOffset / SECTOR_SIZE + 1) * SECTOR_SIZE;
+    while (sectorEnd <= endOffset) {
+      byte[] sector = readBytes(offset, (int) (sectorEnd - offset));
       if (Arrays.equals(sector, new byte[sector.length])) {
         return true;
       }
+      offset = sectorEnd;
+      sectorEnd += SECTOR_SIZE;
     }
     return false;
   }
 
-  /** The text length of the record at a position; 0 if there is no valid one. */
-  private int valid(long position) throws IOException {
-    long most = Math.min(size - position - HEAD, 1 << 30);
-    if (most <= 0) {
+  /**
+   * Returns the payload size of the record at a file offset, or 0 if no complete record with a
+   * correct checksum begins there.
+   */
+  private int validPayloadSize(long offset) throws IOException {
+    long maxPayloadSize = Math.min(fileSize - offset - RECORD_HEADER_SIZE, MAX_PAYLOAD_SIZE);
+    if (maxPayloadSize <= 0) {
       return 0;
     }
-    int length = Math.abs(window.getInt(index(position, HEAD) + 4));
-    if (length <= 0 || length > most) {
+    int payloadSize = Math.abs(readLengthField(offset));
+    if (payloadSize <= 0 || payloadSize > maxPayloadSize) {
       return 0;
     }
-    int start = index(position, HEAD + length);
-    int sum = checksum(position, window.array(), start, HEAD + length);
-    return window.getInt(start) == sum ? length : 0;
+    int recordSize = RECORD_HEADER_SIZE + payloadSize;
+    int start = loadIntoWindow(offset, recordSize);
+    int checksum = JournalFormat.checksum(offset, window.array(), start, recordSize);
+    return window.getInt(start) == checksum ? payloadSize : 0;
   }
 
-  private byte[] copy(long position, int count) throws IOException {
-    int start = index(position, count);
+  private int readLengthField(long recordOffset) throws IOException {
+    int start = loadIntoWindow(recordOffset, RECORD_HEADER_SIZE);
+    return window.getInt(start + LENGTH_FIELD_OFFSET);
+  }
+
+  private byte[] readBytes(long offset, int count) throws IOException {
+    int start = loadIntoWindow(offset, count);
     return Arrays.copyOfRange(window.array(), start, start + count);
   }
 
-  /** The index of a section of the file in the window, which is moved if needed. */
-  private int index(long position, int count) throws IOException {
-    if (position < from || position + count > from + window.position()) {
+  /**
+   * Ensures that the read buffer holds {@code count} bytes from a file offset, and returns the
+   * index of the first of those bytes in the buffer.
+   */
+  private int loadIntoWindow(long offset, int count) throws IOException {
+    boolean isCached = offset >= windowOffset && offset + count <= windowOffset + window.position();
+    if (!isCached) {
       if (window.capacity() < count) {
         window = ByteBuffer.allocate(count);
       }
       window.clear();
-      while (window.hasRemaining() && file.read(window, position + window.position()) > 0) {
-        // Reads as much as there is
+      while (window.hasRemaining() && file.read(window, offset + window.position()) > 0) {
+        // Keeps reading until the buffer is full or the file ends.
       }
-      from = position;
+      windowOffset = offset;
     }
-    return (int) (position - from);
-  }
-
-  /** The checksum of a record that begins at {@code start}, and in the file at a position. */
-  static int checksum(long position, byte[] bytes, int start, int size) {
-    CRC32C crc = new CRC32C();
-    crc.update(bytes, start + 4, size - 4);
-    return (int) crc.getValue() ^ Long.hashCode(position);
+    return (int) (offset - windowOffset);
   }
 }

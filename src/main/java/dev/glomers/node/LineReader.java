@@ -10,94 +10,138 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads lines, as many at a time as have arrived. */
+/**
+ * Splits an input stream into lines and decodes each line as a message. All complete lines that one
+ * read from the stream yields are returned together, as a batch.
+ */
 final class LineReader {
-  private static final int BLOCK = 1 << 16;
+  private static final int DEFAULT_BUFFER_SIZE = 64 * 1024;
 
   private final InputStream in;
-  private final int longestLine;
+  private final int maxLineLength;
 
-  private boolean skipping;
-  private int length;
+  /** Between reads, holds the beginning of a line whose line break has not arrived yet. */
+  private byte[] buffer = new byte[DEFAULT_BUFFER_SIZE];
 
-  /** Holds {@code length} bytes that are not handed out yet: the beginning of a line. */
-  private byte[] block = new byte[BLOCK];
+  /** The number of bytes at the start of {@link #buffer} that hold input. */
+  private int bufferedLength;
 
-  /** Lines that came together, and since when they may have waited, by {@link System#nanoTime}. */
-  record ReadLines(List<Message> messages, long sinceNanos) {}
+  /** True while the reader skips the rest of a line that exceeded the maximum length. */
+  private boolean discardingLine;
 
-  /** A line of more than {@code longestLine} bytes is dropped, and a problem handed out for it. */
-  LineReader(InputStream in, int longestLine) {
+  /**
+   * Messages that were read together.
+   *
+   * @param arrivalNanos the time at which the messages are taken to have reached this process, on
+   *     the {@link System#nanoTime} scale
+   */
+  record MessageBatch(List<Message> messages, long arrivalNanos) {}
+
+  /**
+   * Creates a reader for a stream.
+   *
+   * @param maxLineLength the maximum length of a line in bytes, without its line break. The reader
+   *     discards a longer line, and returns an {@linkplain Message#unreadable unreadable message}
+   *     in its place.
+   */
+  LineReader(InputStream in, int maxLineLength) {
     this.in = in;
-    this.longestLine = longestLine;
+    this.maxLineLength = maxLineLength;
   }
 
-  /** Waits for whole lines; null at the end of the input. */
-  @Nullable ReadLines next(Bodies bodies) throws IOException {
+  /**
+   * Blocks until at least one line is complete, and returns the decoded lines. Returns null at the
+   * end of the input. The last line of the input needs no line break.
+   */
+  @Nullable MessageBatch readBatch(Bodies bodyTypes) throws IOException {
     while (true) {
-      if (length > longestLine) {
-        length = 0;
-        if (!skipping) {
-          skipping = true;
-          String problem = "a line of more than " + longestLine + " bytes";
-          return new ReadLines(List.of(Message.unreadable(problem)), System.nanoTime());
+      if (bufferedLength > maxLineLength) {
+        bufferedLength = 0;
+        if (!discardingLine) {
+          discardingLine = true;
+          String problem = "a line of more than " + maxLineLength + " bytes";
+          return new MessageBatch(List.of(Message.unreadable(problem)), System.nanoTime());
         }
-      } else if (length == block.length) {
-        // One byte more than the longest line, for its end.
-        block = Arrays.copyOf(block, (int) Math.min(longestLine + 1L, 2L * length));
+      } else if (bufferedLength == buffer.length) {
+        // The buffer grows until it can hold the longest allowed line and its line break.
+        buffer = Arrays.copyOf(buffer, (int) Math.min(maxLineLength + 1L, 2L * bufferedLength));
       }
-      int fresh = length;
-      int count = in.read(block, length, block.length - length);
-      if (count < 0) {
-        ReadLines last =
-            length == 0 || skipping ? null : decode(Arrays.copyOf(block, length), bodies);
-        length = 0;
-        return last;
+      int newBytesStart = bufferedLength;
+      int byteCount = in.read(buffer, newBytesStart, buffer.length - newBytesStart);
+      if (byteCount < 0) {
+        byte[] lastLine = takeUnterminatedLine();
+        return lastLine.length == 0 ? null : decode(lastLine, bodyTypes);
       }
-      length += count;
-      ReadLines arrival = take(fresh, bodies);
-      if (arrival != null) {
-        return arrival;
+      bufferedLength += byteCount;
+      byte[] lines = takeCompleteLines(newBytesStart);
+      if (lines.length > 0) {
+        return decode(lines, bodyTypes);
       }
     }
   }
 
-  /** The lines that end in the new bytes, without a dropped one; null if there are none. */
-  private @Nullable ReadLines take(int fresh, Bodies bodies) {
-    int end = length;
-    while (end > fresh && block[end - 1] != '\n') {
+  /**
+   * Empties the buffer at the end of the input, and returns its bytes unless they are discarded.
+   */
+  private byte[] takeUnterminatedLine() {
+    byte[] line = Arrays.copyOf(buffer, discardingLine ? 0 : bufferedLength);
+    bufferedLength = 0;
+    return line;
+  }
+
+  /**
+   * Removes all complete lines from the buffer and returns their bytes, except for the remainder of
+   * a line that is being discarded.
+   *
+   * @param newBytesStart the index at which the latest read began. No line break precedes it.
+   */
+  private byte[] takeCompleteLines(int newBytesStart) {
+    int end = bufferedLength;
+    while (end > newBytesStart && buffer[end - 1] != '\n') {
       end--;
     }
-    if (end == fresh) {
-      return null;
+    if (end == newBytesStart) {
+      return new byte[0];
     }
-    int start = 0;
-    if (skipping) {
-      start = fresh;
-      while (block[start++] != '\n') {
-        // Up to the end of the line.
-      }
-      skipping = false;
-    }
-    // The messages keep their lines. A new block for each read would cost a node 16 fresh pages.
-    byte[] lines = Arrays.copyOfRange(block, start, end);
-    byte[] whole = block;
-    block = block.length == BLOCK ? block : new byte[Math.max(BLOCK, length - end)];
-    System.arraycopy(whole, end, block, 0, length - end);
-    length -= end;
-    return start == end ? null : decode(lines, bodies);
+    int start = discardingLine ? endOfLine(buffer, newBytesStart) + 1 : 0;
+    discardingLine = false;
+    // Decoded messages keep a reference to their bytes, so they get a copy. Giving them the buffer
+    // and allocating a new one would touch 16 fresh memory pages for every read.
+    byte[] lines = Arrays.copyOfRange(buffer, start, end);
+    removeFromBuffer(end);
+    return lines;
   }
 
-  private static ReadLines decode(byte[] lines, Bodies bodies) {
-    int end = lines.length;
-    long readNanos = System.nanoTime();
-    List<Message> messages = new ArrayList<>();
-    for (int from = 0, to; from < end; from = to + 1) {
-      for (to = from; to < end && lines[to] != '\n'; ) {
-        to++;
-      }
-      messages.add(Codec.decode(lines, from, to - from, bodies));
+  /** Drops the buffer's first bytes, and shrinks the buffer if a long line has enlarged it. */
+  private void removeFromBuffer(int byteCount) {
+    byte[] source = buffer;
+    bufferedLength -= byteCount;
+    if (buffer.length != DEFAULT_BUFFER_SIZE) {
+      buffer = new byte[Math.max(DEFAULT_BUFFER_SIZE, bufferedLength)];
     }
-    return new ReadLines(messages, readNanos);
+    System.arraycopy(source, byteCount, buffer, 0, bufferedLength);
+  }
+
+  private static MessageBatch decode(byte[] lines, Bodies bodyTypes) {
+    long arrivalNanos = System.nanoTime();
+    List<Message> messages = new ArrayList<>();
+    int start = 0;
+    while (start < lines.length) {
+      int end = endOfLine(lines, start);
+      messages.add(Codec.decode(lines, start, end - start, bodyTypes));
+      start = end + 1;
+    }
+    return new MessageBatch(messages, arrivalNanos);
+  }
+
+  /**
+   * Returns the index of the first line break from {@code start} on, or else the array's length.
+   */
+  private static int endOfLine(byte[] bytes, int start) {
+    int end = start;
+    while (end < bytes.length && bytes[end] != '\n') {
+      end++;
+    }
+    return end;
   }
 }

@@ -9,90 +9,125 @@ import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Gathers lines on the event loop and writes them on a separate thread. */
+/**
+ * The {@link Transport} of a real node. The event loop collects outgoing lines into batches, and a
+ * separate writer thread writes the batches to the output stream.
+ */
 final class LineWriter implements Transport {
-  private static final byte[] END = {};
+  /** The size at which a batch is queued for writing without a call of {@link #flush}. */
+  private static final int AUTO_FLUSH_BYTES = 64 * 1024;
 
-  /** Clients give up a little later. */
-  private static final long LONGEST_STOP_NANOS = 4_000_000_000L;
+  private static final int MAX_QUEUED_BATCHES = 16;
+
+  /**
+   * A batch is dropped if a stall of the process has delayed it by more than this time. The limit
+   * is slightly below the five seconds after which Maelstrom's clients time out.
+   */
+  private static final long MAX_STALL_NANOS = 4_000_000_000L;
+
+  /** The marker in the queue that makes the writer thread exit. */
+  private static final Batch END_OF_OUTPUT = new Batch(new byte[0], 0);
 
   private final OutputStream out;
-  private final LongSupplier clock;
-  private final BlockingQueue<WrittenLines> batches = new ArrayBlockingQueue<>(16);
-  private final ByteArrayOutputStream gathered = new ByteArrayOutputStream();
-  private long firstSentNanos;
-  private volatile boolean closed;
+  private final LongSupplier nanoClock;
+  private final BlockingQueue<Batch> queue = new ArrayBlockingQueue<>(MAX_QUEUED_BATCHES);
 
-  LineWriter(OutputStream out, LongSupplier clock) {
-    this.out = out;
-    this.clock = clock;
+  /** The lines that were sent since the last flush. Only the event loop accesses this buffer. */
+  private final ByteArrayOutputStream unflushed = new ByteArrayOutputStream();
+
+  /** The time at which the oldest line in {@link #unflushed} was sent. */
+  private long oldestUnflushedNanos;
+
+  private volatile boolean outputClosed;
+
+  /** Lines that are written together, with the time at which the first of them was sent. */
+  private static final class Batch {
+    final byte[] lines;
+    final long sentNanos;
+
+    Batch(byte[] lines, long sentNanos) {
+      this.lines = lines;
+      this.sentNanos = sentNanos;
+    }
   }
 
-  private record WrittenLines(byte[] lines, long sentNanos) {}
+  LineWriter(OutputStream out, LongSupplier nanoClock) {
+    this.out = out;
+    this.nanoClock = nanoClock;
+  }
 
   @Override
   public void send(String dest, byte[] line, int length) {
-    if (gathered.size() == 0) {
-      firstSentNanos = clock.getAsLong();
+    if (unflushed.size() == 0) {
+      oldestUnflushedNanos = nanoClock.getAsLong();
     }
-    gathered.write(line, 0, length);
-    if (gathered.size() >= 1 << 16) {
+    unflushed.write(line, 0, length);
+    if (unflushed.size() >= AUTO_FLUSH_BYTES) {
       flush();
     }
   }
 
-  /** Hands the gathered lines to the writing thread; waits while that is far behind. */
+  /** Queues the collected lines for the writer thread. Blocks while the queue is full. */
   void flush() {
-    if (gathered.size() > 0) {
-      hand(gathered.toByteArray());
-      gathered.reset();
+    if (unflushed.size() > 0) {
+      enqueue(new Batch(unflushed.toByteArray(), oldestUnflushedNanos));
+      unflushed.reset();
     }
   }
 
-  /** Ends {@link #write} once everything is written. */
-  void end() {
+  /** Flushes, and makes {@link #writeUntilEnd} return once it has written all queued lines. */
+  void endOutput() {
     flush();
-    hand(END);
+    enqueue(END_OF_OUTPUT);
   }
 
-  boolean closed() {
-    return closed;
+  /** Returns whether a write has failed, which usually means that the pipe's reader has gone. */
+  boolean isOutputClosed() {
+    return outputClosed;
   }
 
-  private void hand(byte[] lines) {
+  private void enqueue(Batch batch) {
     try {
-      batches.put(new WrittenLines(lines, firstSentNanos));
+      queue.put(batch);
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }
   }
 
   /**
-   * Writes batch after batch until {@link #end}. If the process was stopped for long before it
-   * could write a batch, it drops it, as a network might: there may be answers in it for clients
-   * that have given up since. If nothing more can be written, it calls {@code onClosed} and drops
-   * all later lines, so that the event loop never waits for it.
+   * Writes the queued batches until {@link #endOutput} is called. The writer thread runs this.
+   *
+   * <p>If a long stall of the process has delayed a batch, the batch may contain replies to clients
+   * that have timed out since. Such a batch is dropped, as a network might drop it. A batch that
+   * was delayed by a slow reader of the output is still written.
+   *
+   * @param onOutputClosed is called when a write fails. All later batches are then discarded, so
+   *     that the event loop never blocks on a full queue.
    */
-  void write(Consumer<IOException> onClosed) {
+  void writeUntilEnd(Consumer<IOException> onOutputClosed) {
     try {
-      long freeNanos = clock.getAsLong();
-      for (WrittenLines batch = batches.take(); batch.lines() != END; batch = batches.take()) {
-        // A batch may also wait for one before it, while the reader of the output is slow.
-        boolean waited = batch.sentNanos() - freeNanos < 0;
-        boolean late = clock.getAsLong() - batch.sentNanos() > LONGEST_STOP_NANOS;
-        if (!closed && (waited || !late)) {
-          try {
-            out.write(batch.lines());
-            out.flush();
-          } catch (IOException e) {
-            closed = true;
-            onClosed.accept(e);
-          }
-          freeNanos = clock.getAsLong();
+      long lastWriteEndNanos = nanoClock.getAsLong();
+      for (Batch batch = queue.take(); batch != END_OF_OUTPUT; batch = queue.take()) {
+        boolean waitedForEarlierWrite = batch.sentNanos - lastWriteEndNanos < 0;
+        boolean isOld = nanoClock.getAsLong() - batch.sentNanos > MAX_STALL_NANOS;
+        boolean delayedByStall = isOld && !waitedForEarlierWrite;
+        if (!outputClosed && !delayedByStall) {
+          write(batch, onOutputClosed);
+          lastWriteEndNanos = nanoClock.getAsLong();
         }
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  private void write(Batch batch, Consumer<IOException> onOutputClosed) {
+    try {
+      out.write(batch.lines);
+      out.flush();
+    } catch (IOException e) {
+      outputClosed = true;
+      onOutputClosed.accept(e);
     }
   }
 }

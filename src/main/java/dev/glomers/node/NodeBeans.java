@@ -16,9 +16,11 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.time.Duration;
 
-/** The beans that a challenge may inject, on stdio and the real clock. */
+/**
+ * Produces the collaborators that Quarkus injects into a challenge when the challenge runs as a
+ * real process. The simulator supplies its own implementations instead.
+ */
 @Singleton
-@SuppressWarnings("deprecation") // Challenges may still ask for those
 final class NodeBeans {
   @Produces
   @Singleton
@@ -26,7 +28,7 @@ final class NodeBeans {
     return new LineWriter(new FileOutputStream(FileDescriptor.out), System::nanoTime);
   }
 
-  /** Also the {@link MessageBus}. */
+  /** Produces the messenger, which a challenge injects as its {@link MessageBus}. */
   @Produces
   @Singleton
   Messenger messenger(Scheduler scheduler, LineWriter writer) {
@@ -36,6 +38,7 @@ final class NodeBeans {
   @Produces
   @Store("seq-kv")
   @SeqKv
+  @SuppressWarnings("deprecation") // Older challenges still use the SeqKv qualifier.
   KvClient seqKv(MessageBus bus, Scheduler scheduler) {
     return new KvClient("seq-kv", bus, scheduler);
   }
@@ -43,6 +46,7 @@ final class NodeBeans {
   @Produces
   @Store("lin-kv")
   @LinKv
+  @SuppressWarnings("deprecation") // Older challenges still use the LinKv qualifier.
   KvClient linKv(MessageBus bus, Scheduler scheduler) {
     return new KvClient("lin-kv", bus, scheduler);
   }
@@ -50,11 +54,13 @@ final class NodeBeans {
   @Produces
   @Store("lww-kv")
   @LwwKv
+  @SuppressWarnings("deprecation") // Older challenges still use the LwwKv qualifier.
   KvClient lwwKv(MessageBus bus, Scheduler scheduler) {
     return new KvClient("lww-kv", bus, scheduler);
   }
 
   @Produces
+  @SuppressWarnings("deprecation") // Older challenges still inject a TsoClient.
   TsoClient tso(MessageBus bus) {
     return new TsoClient(bus, Duration.ofSeconds(1));
   }
@@ -63,6 +69,6 @@ final class NodeBeans {
   @Singleton
   Storage storage(NodeConfig config) {
     return new FileStorage(
-        config.dataDir(), config.challenge(), new Disk(), StdioNode.stdin()::post);
+        config.dataDir(), config.challenge(), new Disk(), StdioNode.inbox()::post);
   }
 }

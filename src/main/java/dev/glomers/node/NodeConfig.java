@@ -6,24 +6,31 @@ import io.smallrye.config.WithDefault;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The settings of every node, whichever challenge it runs. */
+/** The configuration properties that apply to every node, whichever challenge it runs. */
 @ConfigMapping(prefix = "glomers")
 public interface NodeConfig {
-  /** The {@code @Named} name of the challenge; a command that runs no node needs none. */
+  /**
+   * The challenge to run, identified by the value of its {@code @Named} annotation. The default is
+   * a placeholder for commands that run no node.
+   */
   @WithDefault("none")
   String challenge();
 
-  /** Where a node keeps its state: {@code memory}, {@code disk}, {@code seq-kv}, {@code lin-kv}. */
+  /**
+   * Where a node persists its state: {@code memory} (not at all), {@code disk}, {@code seq-kv} or
+   * {@code lin-kv}.
+   */
   @WithDefault("memory")
   Durability durability();
 
-  /** How long to wait for unanswered requests after the end of the input. */
+  /** How long a node keeps working on pending requests after stdin has ended, before it exits. */
   @WithDefault("1s")
   Duration drainTimeout();
 
   /**
-   * The directory for journals, which is created if needed and never emptied. Without it, the nodes
-   * share a temporary directory, in which every test of Maelstrom starts without journals.
+   * The directory for the nodes' journals, which is created if necessary and never emptied. If this
+   * property is not set, the nodes share a temporary directory, in which every Maelstrom test
+   * starts without journals.
    */
   Optional<String> dataDir();
 }

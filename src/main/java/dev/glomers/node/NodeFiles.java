@@ -4,17 +4,17 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Names the files that one node keeps in a data directory. */
+/** The paths of one node's journal and lock file within a data directory. */
 record NodeFiles(Path directory, String node) {
   Path journal() {
     return file(".journal");
   }
 
-  Path lock() {
+  Path lockFile() {
     return file(".lock");
   }
 
-  /** Every node id gives a valid file name, and different ids give different names. */
+  /** URL-encodes the node id, so that every id yields a valid and distinct file name. */
   private Path file(String extension) {
     return directory.resolve(URLEncoder.encode(node, StandardCharsets.UTF_8) + extension);
   }

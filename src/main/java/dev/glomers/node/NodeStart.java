@@ -9,53 +9,67 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Why this process was started, as far as its {@code init} message shows.
+ * The reason why this process was started, inferred from its {@code init} message. The node needs
+ * the reason to decide whether an existing journal belongs to the current test.
  *
  * <p>With {@code --test-count}, one Maelstrom process runs several tests, so the parent process
- * does not identify a test. But Maelstrom numbers messages and clients from 0 in each test. A test
- * of n nodes begins with n {@code init} messages from the clients 0 to n - 1. A node is restarted
- * only after all of these are answered, and its new {@code init} comes from a new client.
+ * does not identify a test. The {@code init} message does, for these reasons:
  *
- * @param nodeId the name that {@code init} gives the node
+ * <ol>
+ *   <li>Maelstrom puts a sequence number, {@code id}, in the envelope of every message. In each
+ *       test it numbers the messages and the clients from 0.
+ *   <li>A test with n nodes begins with n {@code init} messages, from the clients c0 to c(n - 1).
+ *   <li>Maelstrom restarts a node only after all n nodes have replied, so the {@code init} of a
+ *       restart has an id of at least 2n. That {@code init} also comes from a new client.
+ * </ol>
+ *
+ * @param nodeId the id that {@code init} assigns to the node
  */
 record NodeStart(String nodeId, Reason reason) {
   enum Reason {
-    /** Maelstrom is beginning a test, so nothing that the node has stored belongs to this test. */
+    /** Maelstrom is beginning a test, so anything that the node has stored is from another test. */
     NEW_TEST,
-    /** Maelstrom has killed the node during a test, and clients are already sending requests. */
+    /** Maelstrom has restarted the node during a test, and clients are already sending requests. */
     RESTART,
-    /** The message has no {@code id}, so it comes from a person or a script. */
-    BY_HAND
+    /** A person or a script started the node: unlike Maelstrom's, its message has no {@code id}. */
+    MANUAL
   }
 
-  private record MessageId(Optional<Long> id) {}
+  /** The part of a message's envelope that holds Maelstrom's sequence number for the message. */
+  private record Envelope(Optional<Long> id) {}
 
   private record Init(String nodeId, List<String> nodeIds) {}
 
-  /** Classifies an {@code init} message; empty if it is malformed, which the node will report. */
+  /**
+   * Classifies an {@code init} message. Returns empty if the message is malformed, and leaves it to
+   * the node to report the error.
+   */
   static Optional<NodeStart> of(Message message) {
     try {
       Init init = message.body(Init.class);
-      Optional<Long> id = wholeLine(message).as(MessageId.class).id();
+      Optional<Long> id = extractLine(message).as(Envelope.class).id();
       Reason reason =
-          id.isEmpty() ? Reason.BY_HAND : reason(id.get(), message, init.nodeIds().size());
+          id.isEmpty() ? Reason.MANUAL : classify(id.get(), message, init.nodeIds().size());
       return Optional.of(new NodeStart(init.nodeId(), reason));
     } catch (RpcException malformed) {
       return Optional.empty();
     }
   }
 
-  private static Reason reason(long messageId, Message init, long nodes) {
-    if (messageId < 2 * nodes) {
+  private static Reason classify(long messageId, Message init, long nodeCount) {
+    if (messageId < 2 * nodeCount) {
       return Reason.NEW_TEST;
     }
-    // Nodes that started sooner may have exchanged a few messages each before this init was sent.
-    boolean isEarly = messageId < 4 * nodes * nodes;
-    return isEarly && isFromOneOfTheFirstClients(init, nodes) ? Reason.NEW_TEST : Reason.RESTART;
+    // The init of a new test can have a higher id too, because nodes that were initialized sooner
+    // may already have sent a few messages to each of their peers. In that range of ids, the sender
+    // of the init decides.
+    boolean isEarlyInTest = messageId < 4 * nodeCount * nodeCount;
+    return isEarlyInTest && isFromInitialClient(init, nodeCount) ? Reason.NEW_TEST : Reason.RESTART;
   }
 
-  private static boolean isFromOneOfTheFirstClients(Message init, long count) {
-    for (long client = 0; client < count; client++) {
+  /** Returns whether the sender is one of the clients that initialize the nodes of a new test. */
+  private static boolean isFromInitialClient(Message init, long nodeCount) {
+    for (long client = 0; client < nodeCount; client++) {
       if (("c" + client).equals(init.src())) {
         return true;
       }
@@ -63,17 +77,20 @@ record NodeStart(String nodeId, Reason reason) {
     return false;
   }
 
-  /** The message's own line, out of the block of lines that was read with it. */
-  private static Json wholeLine(Message message) {
-    byte[] block = message.line();
+  /**
+   * Returns the complete JSON line of a message. The message's byte array may also contain the
+   * other lines that were read in the same batch.
+   */
+  private static Json extractLine(Message message) {
+    byte[] lines = message.line();
     int start = message.bodyOffset();
-    while (start > 0 && block[start - 1] != '\n') {
+    while (start > 0 && lines[start - 1] != '\n') {
       start--;
     }
     int end = message.bodyOffset() + message.bodyLength();
-    while (end < block.length && block[end] != '\n') {
+    while (end < lines.length && lines[end] != '\n') {
       end++;
     }
-    return Json.ofTrustedText(new String(block, start, end - start, UTF_8).strip());
+    return Json.ofTrustedText(new String(lines, start, end - start, UTF_8).strip());
   }
 }

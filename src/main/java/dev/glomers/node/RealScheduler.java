@@ -12,23 +12,33 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The real clock and its timers. Only the event loop uses it. */
+/**
+ * The {@link Scheduler} of a real node, based on the system clock. It has no thread of its own: the
+ * event loop polls it for due timers and runs them. Only the event loop may use it.
+ */
 @Singleton
 final class RealScheduler implements Scheduler {
-  private final LongSupplier clock;
-  private final long startNanos;
-  private final TreeMap<Due, Runnable> timers = new TreeMap<>();
-  private long count;
+  private final LongSupplier nanoClock;
+
+  /** The reading of {@link #nanoClock} at which {@link #now} is zero. */
+  private final long originNanos;
+
+  private final TreeMap<Deadline, Runnable> timers = new TreeMap<>();
+  private long nextSequenceNumber;
   private @Nullable RandomGenerator random;
 
-  /** Timers that are due at the same time run in the order in which they were set. */
-  private record Due(long nanos, long number) implements Comparable<Due> {
-    // No Comparator.comparing: a class archive cannot hold its lambdas.
+  /**
+   * The sort key of a timer. The sequence number makes timers that are due at the same time run in
+   * the order in which they were scheduled.
+   */
+  private record Deadline(long dueNanos, long sequenceNumber) implements Comparable<Deadline> {
+    // Avoids Comparator.comparing, because the AppCDS archive cannot store that method's lambdas
+    // and creating them would slow the node's start.
     @Override
-    public int compareTo(Due other) {
-      return nanos == other.nanos
-          ? Long.compare(number, other.number)
-          : Long.compare(nanos, other.nanos);
+    public int compareTo(Deadline other) {
+      return dueNanos == other.dueNanos
+          ? Long.compare(sequenceNumber, other.sequenceNumber)
+          : Long.compare(dueNanos, other.dueNanos);
     }
   }
 
@@ -37,19 +47,19 @@ final class RealScheduler implements Scheduler {
     this(System::nanoTime);
   }
 
-  RealScheduler(LongSupplier clock) {
-    this.clock = clock;
-    this.startNanos = clock.getAsLong();
+  RealScheduler(LongSupplier nanoClock) {
+    this.nanoClock = nanoClock;
+    this.originNanos = nanoClock.getAsLong();
   }
 
   @Override
   public Duration now() {
-    return Duration.ofNanos(nanos(clock.getAsLong()));
+    return Duration.ofNanos(toSchedulerNanos(nanoClock.getAsLong()));
   }
 
-  /** A time of the clock as nanoseconds of {@link #now}. */
-  long nanos(long clockNanos) {
-    return clockNanos - startNanos;
+  /** Converts a reading of {@link System#nanoTime} to nanoseconds on the scale of {@link #now}. */
+  long toSchedulerNanos(long systemNanos) {
+    return systemNanos - originNanos;
   }
 
   @Override
@@ -59,7 +69,7 @@ final class RealScheduler implements Scheduler {
 
   @Override
   public RandomGenerator random() {
-    // Created on first use: it takes time and few challenges need it.
+    // The generator is created on first use, because seeding is slow and few challenges need it.
     if (random == null) {
       random = new SplittableRandom(new SecureRandom().nextLong());
     }
@@ -68,17 +78,25 @@ final class RealScheduler implements Scheduler {
 
   @Override
   public Timer after(Duration delay, Runnable task) {
-    Due due = new Due(now().plus(delay).toNanos(), count++);
-    timers.put(due, task);
-    return () -> timers.remove(due);
+    Deadline deadline = new Deadline(now().plus(delay).toNanos(), nextSequenceNumber++);
+    timers.put(deadline, task);
+    return () -> timers.remove(deadline);
   }
 
-  /** The time until the next timer is due: 0 or less if it is due, and at most {@code most}. */
-  long nanosUntilNext(long most) {
-    return timers.isEmpty() ? most : Math.min(most, timers.firstKey().nanos - now().toNanos());
+  /**
+   * Returns the time until the earliest timer is due, which is zero or negative if that timer is
+   * already due. Returns {@code maxNanos} if no timer is due sooner than that.
+   */
+  long nanosUntilNextTimer(long maxNanos) {
+    if (timers.isEmpty()) {
+      return maxNanos;
+    }
+    return Math.min(maxNanos, timers.firstKey().dueNanos() - now().toNanos());
   }
 
-  @Nullable Runnable takeDue() {
-    return nanosUntilNext(1) <= 0 ? timers.pollFirstEntry().getValue() : null;
+  /** Removes the earliest timer and returns its task, or returns null if no timer is due yet. */
+  @Nullable Runnable pollDueTimer() {
+    boolean isDue = nanosUntilNextTimer(Long.MAX_VALUE) <= 0;
+    return isDue ? timers.pollFirstEntry().getValue() : null;
   }
 }

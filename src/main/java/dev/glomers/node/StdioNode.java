@@ -17,11 +17,17 @@ import java.util.Objects;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** The node on stdin and stdout, running the challenge that the configuration names. */
+/**
+ * The entry point of a real node, which runs the configured challenge on stdin and stdout. The main
+ * method calls {@link #open} before it starts Quarkus, and {@link #run} afterward.
+ */
 @Singleton
 public final class StdioNode {
-  // Static, because reading begins before Quarkus creates the instance.
-  private static @Nullable LineQueue stdin;
+  /** The longest input line that the node accepts: 64 MiB. */
+  private static final int MAX_LINE_BYTES = 64 * 1024 * 1024;
+
+  /** The inbox is static because reading stdin begins before Quarkus creates this bean. */
+  private static @Nullable Inbox inbox;
 
   private final NodeConfig config;
   private final Instance<Challenge> challenges;
@@ -44,57 +50,59 @@ public final class StdioNode {
   }
 
   /**
-   * Starts logging and reading on a second core while the container starts, which would spend a
-   * good part of that on logging; {@code init} is decoded by then.
+   * Reserves stdout for messages and starts the thread that reads stdin. That thread also
+   * initializes the logging framework, which would otherwise take a large part of Quarkus's startup
+   * time. Both jobs run on a second core while Quarkus starts, so {@code init} is already decoded
+   * when {@link #run} is called.
    */
   public static void open() {
-    // stdout carries only messages, wherever other code would print or log
+    // Stdout must carry only messages, so anything that other code prints or logs goes to stderr.
     System.setOut(System.err);
-    // Quarkus sets this too, but perhaps later than logging needs it.
+    // Quarkus sets this property too, but possibly after the reader thread has initialized logging.
     System.setProperty("logging.initial-configurator.min-level", "WARNING");
-    LineQueue lines =
-        new LineQueue(
-            new LineReader(new FileInputStream(FileDescriptor.in), 1 << 26),
-            System.err::println,
-            StdioNode::createdNanos);
-    stdin = lines;
-    EventLoop.start(
+    LineReader reader = new LineReader(new FileInputStream(FileDescriptor.in), MAX_LINE_BYTES);
+    Inbox newInbox = new Inbox(reader, System.err::println, StdioNode::processStartNanos);
+    inbox = newInbox;
+    EventLoop.startDaemon(
         "reader",
         () -> {
+          // Requesting any logger initializes the logging framework.
           Logger.getLogger(StdioNode.class);
-          lines.read();
+          newInbox.readUntilEnd();
         });
   }
 
-  private static long createdNanos() {
+  /** Returns when this process was created, on the {@link System#nanoTime} scale. */
+  private static long processStartNanos() {
     Instant now = Instant.now();
-    Instant created = ProcessHandle.current().info().startInstant().orElse(now);
-    return System.nanoTime() - Duration.between(created, now).toNanos();
+    Instant start = ProcessHandle.current().info().startInstant().orElse(now);
+    return System.nanoTime() - Duration.between(start, now).toNanos();
   }
 
-  /** Runs until the input ends or the output is closed. */
+  /** Runs the node on the calling thread until stdin ends or stdout is closed. */
   public void run() {
-    Instance<Challenge> named = challenges.select(NamedLiteral.of(config.challenge()));
-    if (!named.isResolvable()) {
+    Instance<Challenge> selected = challenges.select(NamedLiteral.of(config.challenge()));
+    if (!selected.isResolvable()) {
       throw new NoSuchElementException("glomers.challenge: no challenge " + config.challenge());
     }
-    // Maelstrom keeps each node's stderr in a file.
-    Node node = new Node(named.get(), messenger, System.err::println);
-    new EventLoop(node, scheduler, stdin(), writer, System.err::println, this::beginTest)
+    // The node logs to stderr, which Maelstrom saves in one file per node.
+    Node node = new Node(selected.get(), messenger, System.err::println);
+    new EventLoop(node, scheduler, inbox(), writer, System.err::println, this::deleteStaleJournal)
         .run(config.drainTimeout());
   }
 
   /**
-   * Deletes the journal of an earlier test. This happens before the node answers init, because
-   * Maelstrom may kill it at once after that. A directory that the user chose is left alone.
+   * Deletes the journal that an earlier test left in the temporary directory. The deletion must
+   * precede the reply to {@code init}, because Maelstrom may kill the node right after that reply.
+   * A journal in a directory that the user configured is never deleted.
    */
-  private void beginTest(String nodeId) {
+  private void deleteStaleJournal(String nodeId) {
     if (config.dataDir().isEmpty()) {
-      TemporaryDirectories.ofSystem().deleteJournal(TemporaryDirectories.parentProcess(), nodeId);
+      TemporaryDirectories.ofSystem().deleteJournal(TemporaryDirectories.parentPid(), nodeId);
     }
   }
 
-  static LineQueue stdin() {
-    return Objects.requireNonNull(stdin, "not opened");
+  static Inbox inbox() {
+    return Objects.requireNonNull(inbox, "the node has not started to read stdin");
   }
 }

@@ -16,58 +16,84 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The default directories for journals: one for each Maelstrom process, readable by its owner
- * alone. All nodes are children of that process (the launcher execs java), so the directory is
- * named after the parent's process id and start time, and a restarted node finds it again. When the
- * same process begins another test, each node deletes its journal ({@link NodeStart}). A later node
- * deletes the directories whose parent has ended.
+ * Manages the directories that hold journals when {@code glomers.data-dir} is not set. There is one
+ * directory for each Maelstrom process, and only its owner can access it.
+ *
+ * <p>The launcher script {@code exec}s java, so every node is a direct child of the Maelstrom
+ * process. The directory is named {@code glomers-<pid>-<start time>} after that parent, which lets
+ * a restarted node find its journal again. When the same Maelstrom process begins another test,
+ * each node deletes its own journal (see {@link NodeStart}). After a Maelstrom process has exited,
+ * a node of a later run deletes its directory.
  */
 final class TemporaryDirectories {
   private static final String OWNER_ONLY = "rwx------";
-  private static final Pattern NAME = Pattern.compile("glomers-(\\d{1,18})-(\\d+)");
 
-  private final Path temporary;
+  /** Matches a directory's name, and captures the parent process's pid and start time. */
+  private static final Pattern DIRECTORY_NAME = Pattern.compile("glomers-(\\d{1,18})-(\\d+)");
 
-  TemporaryDirectories(Path temporary) {
-    this.temporary = temporary;
+  /** A glob that matches the files that nodes create in a directory. */
+  private static final String NODE_FILES = "*.{journal,journal.new,lock}";
+
+  /**
+   * The index of a process's start time among the fields that follow the command name in {@code
+   * /proc/<pid>/stat}. The start time is the file's 22nd field, and the command name is its second.
+   */
+  private static final int START_TIME_INDEX = 19;
+
+  /** The directory in which the journal directories are created, such as {@code /tmp}. */
+  private final Path root;
+
+  TemporaryDirectories(Path root) {
+    this.root = root;
   }
 
+  /** Returns an instance that works in the system's temporary directory. */
   static TemporaryDirectories ofSystem() {
     return new TemporaryDirectories(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath());
   }
 
-  /** The id of this process's parent; negative if no parent is visible. */
-  static long parentProcess() {
+  /** Returns the pid of this process's parent, or -1 if no parent is visible. */
+  static long parentPid() {
     return ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(-1L);
   }
 
-  private Optional<Path> locate(long parent) {
-    return start(parent).map(start -> temporary.resolve("glomers-" + parent + "-" + start));
+  /** Returns the directory's path for a parent process, or empty if there is no such process. */
+  private Optional<Path> pathFor(long parentPid) {
+    return startTime(parentPid).map(start -> root.resolve("glomers-" + parentPid + "-" + start));
   }
 
-  /** The directory for the children of a process, created if needed. */
-  Path open(long parent) throws IOException {
-    Path path =
-        locate(parent)
-            .orElseThrow(
-                () -> new StorageException("glomers.data-dir: needed, as no parent is visible"));
+  /**
+   * Returns the directory that the children of a process share, and creates it if necessary.
+   *
+   * @throws StorageException if there is no such process, or if the path exists but is not a
+   *     private directory of the current user
+   */
+  Path getOrCreate(long parentPid) throws IOException {
+    Optional<Path> path = pathFor(parentPid);
+    if (path.isEmpty()) {
+      throw new StorageException(
+          "glomers.data-dir: must be set, because the node cannot identify its parent process");
+    }
+    Path directory = path.get();
     try {
       Files.createDirectory(
-          path, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
+          directory,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
     } catch (FileAlreadyExistsException e) {
-      // Created by an earlier start, by another node, or by somebody who wants to read our files.
-      if (!isOurs(path)) {
-        throw new StorageException(path + ": not a directory that only this user may access");
+      // Usually another node, or this node before a restart, created the directory. But another
+      // user could also have created it in order to read the journals.
+      if (!isPrivateDirectory(directory)) {
+        throw new StorageException(directory + ": not a directory that only this user may access");
       }
     }
-    return path;
+    return directory;
   }
 
-  /** Deletes a node's journal from the directory of a process's children, if there is one. */
-  void deleteJournal(long parent, String node) {
-    Path directory = locate(parent).orElse(null);
+  /** Deletes a node's journal from the directory for a parent process, if the journal exists. */
+  void deleteJournal(long parentPid, String node) {
+    Path directory = pathFor(parentPid).orElse(null);
     try {
-      if (directory != null && Files.exists(directory) && isOurs(directory)) {
+      if (directory != null && Files.exists(directory) && isPrivateDirectory(directory)) {
         Files.deleteIfExists(new NodeFiles(directory, node).journal());
       }
     } catch (IOException e) {
@@ -75,67 +101,83 @@ final class TemporaryDirectories {
     }
   }
 
-  void clean() {
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(temporary, "glomers-*")) {
-      for (Path path : all) {
-        Matcher name = NAME.matcher(path.getFileName().toString());
-        if (name.matches()
-            && !start(Long.parseLong(name.group(1))).equals(Optional.of(name.group(2)))) {
-          delete(path);
+  /** Deletes the directories whose parent process has exited. Failures are ignored. */
+  void deleteAbandoned() {
+    try (DirectoryStream<Path> candidates = Files.newDirectoryStream(root, "glomers-*")) {
+      for (Path candidate : candidates) {
+        Matcher name = DIRECTORY_NAME.matcher(candidate.getFileName().toString());
+        if (name.matches() && !isRunning(Long.parseLong(name.group(1)), name.group(2))) {
+          deleteDirectory(candidate);
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // A later node will try again.
+      // The cleanup is best effort, and the next node that opens a journal repeats it.
     }
   }
 
-  private void delete(Path path) {
-    String ours = "*.{journal,journal.new,lock}";
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(path, ours)) {
-      if (isOurs(path)) {
+  /** Returns whether a process is running. The start time guards against a reused pid. */
+  private static boolean isRunning(long pid, String startTime) {
+    return startTime(pid).equals(Optional.of(startTime));
+  }
+
+  /**
+   * Deletes the journals and lock files in a private directory, and the directory if it is empty.
+   */
+  private void deleteDirectory(Path directory) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, NODE_FILES)) {
+      if (isPrivateDirectory(directory)) {
         for (Path file : files) {
           if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             Files.deleteIfExists(file);
           }
         }
-        Files.deleteIfExists(path);
+        Files.deleteIfExists(directory);
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // Another user's directory, or one with foreign files, or another node is deleting it too.
+      // The directory belongs to another user, contains unrelated files, or is being deleted by
+      // another node. In all of these cases it is left alone.
     }
   }
 
-  private boolean isOurs(Path path) throws IOException {
-    PosixFileAttributes found =
+  /**
+   * Returns whether a path is a directory (not a symbolic link) that the current user owns and that
+   * no other user can access.
+   */
+  private boolean isPrivateDirectory(Path path) throws IOException {
+    PosixFileAttributes attributes =
         Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    // The owner of a file that we create shows which user we are.
-    Path probe = Files.createTempFile(temporary, "glomers", null);
+    // The owner of a newly created file reveals which user this process runs as.
+    Path probe = Files.createTempFile(root, "glomers", null);
     try {
-      return found.isDirectory()
-          && found.owner().equals(Files.getOwner(probe, LinkOption.NOFOLLOW_LINKS))
-          && PosixFilePermissions.toString(found.permissions()).equals(OWNER_ONLY);
+      return attributes.isDirectory()
+          && attributes.owner().equals(Files.getOwner(probe, LinkOption.NOFOLLOW_LINKS))
+          && PosixFilePermissions.toString(attributes.permissions()).equals(OWNER_ONLY);
     } finally {
       Files.deleteIfExists(probe);
     }
   }
 
   /**
-   * When a process started, in the system's own unit; empty if there is no such process. Linux
-   * counts from its boot. Java's instant moves when the clock is set, and a test would lose its
-   * directory. Systems without /proc, such as macOS, record an instant that does not move.
+   * Returns the start time of a process in a unit that depends on the operating system, or empty if
+   * there is no such process.
+   *
+   * <p>On Linux the time is read from {@code /proc}, which counts from boot. The start time that
+   * Java reports there shifts when the wall clock is set, and a restarted node would then look in
+   * the wrong directory. On systems without {@code /proc}, such as macOS, Java's value is stable.
    */
-  private static Optional<String> start(long process) {
-    if (process < 0) {
+  private static Optional<String> startTime(long pid) {
+    if (pid < 0) {
       return Optional.empty();
     }
-    Path stat = Path.of("/proc", String.valueOf(process), "stat");
+    Path statFile = Path.of("/proc", String.valueOf(pid), "stat");
     try {
-      String text = Files.readString(stat, StandardCharsets.ISO_8859_1);
-      // The 22nd field; the second is a name in brackets, and may contain anything.
-      return Optional.of(text.substring(text.lastIndexOf(')') + 2).split(" ", -1)[19]);
+      String stat = Files.readString(statFile, StandardCharsets.ISO_8859_1);
+      // The command name is in parentheses, and may itself contain spaces and parentheses.
+      String afterCommandName = stat.substring(stat.lastIndexOf(')') + 2);
+      return Optional.of(afterCommandName.split(" ", -1)[START_TIME_INDEX]);
     } catch (IOException e) {
-      return ProcessHandle.of(process)
-          .flatMap(alive -> alive.info().startInstant())
+      return ProcessHandle.of(pid)
+          .flatMap(process -> process.info().startInstant())
           .map(instant -> String.valueOf(instant.toEpochMilli()));
     }
   }

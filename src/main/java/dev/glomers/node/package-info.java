@@ -1,16 +1,42 @@
 /**
- * The node that Maelstrom starts: a challenge on stdin, stdout and the real clock.
+ * Runs a challenge as a real process under Maelstrom, with messages on stdin and stdout, the system
+ * clock, and a journal on disk. Begin reading at {@link StdioNode}, and then {@link EventLoop}.
  *
- * <p>Three threads overlap: one reads and decodes lines, the event loop runs every handler and
- * timer and encodes what they send, and one writes. They exchange batches, so a busy node hands
- * over many messages together, and an idle one each at once. A journal has a fourth thread.
+ * <h2>Threads</h2>
  *
- * <p>Maelstrom starts all nodes at once and gives each ten seconds to answer, and 25 JVMs on two
- * cores need more than that by default. So a node starts without the command line's machinery and
- * looks for its configuration in {@code config/} alone. Its classes come from an archive (AppCDS)
- * that the build records in a training run. The archive fits that JDK and that path only (on 17, a
- * path without spaces); without it a node starts slower. The launcher {@code exec}s java with the
- * C1 compiler alone and the serial collector. {@code ./mvnw -Pbenchmark verify
- * -Dbaseline=<launcher>} measures start, memory and speed beside another echo node.
+ * <pre>{@code
+ *          reader thread              event loop     writer thread
+ * stdin --> LineReader --> Inbox ---> EventLoop ---> LineWriter --> stdout
+ *                            ^            |
+ *                completions |            | writes
+ *                            |            v
+ *                            +------ FileStorage --> JournalFile --> Disk
+ *                                   storage thread
+ * }</pre>
+ *
+ * <p>The reader thread reads and decodes lines. The event loop runs every handler and timer, and
+ * encodes the messages that they send. The writer thread writes those messages. The threads
+ * exchange batches, so a busy node passes on many messages together, while an idle node passes on
+ * each message immediately. The storage thread exists only if the challenge opens a journal, whose
+ * layout {@link JournalFormat} describes.
+ *
+ * <h2>Startup time</h2>
+ *
+ * <p>Maelstrom starts all nodes at once and gives each node ten seconds to reply to {@code init}.
+ * With default settings, 25 JVMs on two cores need longer than that. These measures shorten the
+ * start:
+ *
+ * <ul>
+ *   <li>A node bypasses the command-line parser, and looks for its configuration only in {@code
+ *       config/}.
+ *   <li>The JVM loads classes from an AppCDS archive that the build records in a training run. The
+ *       archive is valid only for the JDK and the path of that build, and on JDK 17 the path must
+ *       contain no spaces. Without the archive, a node still works but starts more slowly.
+ *   <li>The launcher script {@code exec}s java with only the C1 compiler and with the serial
+ *       garbage collector.
+ * </ul>
+ *
+ * <p>{@code ./mvnw -Pbenchmark verify -Dbaseline=<launcher>} compares startup time, memory and
+ * speed with those of another echo node.
  */
 package dev.glomers.node;

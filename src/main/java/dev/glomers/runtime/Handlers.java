@@ -14,75 +14,155 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The message table of a challenge. A body's type is its record's name in snake case.
+ * The registry in which a {@link Challenge} declares one handler for each type of message that it
+ * receives.
  *
- * <p>A request's handler returns the record to reply with, or a {@link CompletionStage} of it. If
- * the handler or its stage fails with an {@link RpcException}, the node sends that exception's
- * code; any other failure is answered with {@link ErrorCode#CRASH}. A body that does not fit its
- * record is answered with {@link ErrorCode#MALFORMED_REQUEST} and never reaches the handler.
+ * <pre>{@code
+ * record Read() {}              // {"type": "read"}
+ * record ReadOk(long value) {}  // {"type": "read_ok", "value": 7}
+ * record Total(long maxSeen) {} // {"type": "total", "max_seen": 7}
+ *
+ * public void start(Cluster cluster, Handlers on) {
+ *   // The handler's result is the reply.
+ *   on.request(Read.class, read -> new ReadOk(total));
+ *   // A one-way message gets no reply.
+ *   on.message(Total.class, (src, message) -> total = Math.max(total, message.maxSeen()));
+ * }
+ * }</pre>
+ *
+ * <p>The body of a message is a record. On the wire, the body's {@code type} is the record's simple
+ * name in snake case, and the body's fields are the record's components in snake case. Fields that
+ * the record does not declare are ignored.
+ *
+ * <p>A request handler returns the record to reply with, or a {@link CompletionStage} of that
+ * record to reply later. The node replies with an error in these cases:
+ *
+ * <ul>
+ *   <li>If the handler or its stage fails with an {@link RpcException}, the error has that
+ *       exception's code.
+ *   <li>If the handler or its stage fails with any other exception, the error is {@link
+ *       ErrorCode#CRASH}.
+ *   <li>If the body cannot be converted to the record, the error is {@link
+ *       ErrorCode#MALFORMED_REQUEST}, and the handler is not called.
+ *   <li>If the body's type has no handler, the error is {@link ErrorCode#NOT_SUPPORTED}.
+ * </ul>
  */
 public interface Handlers {
-  /** Answers a request. */
-  default <Q extends Record> void request(Class<Q> body, Function<Q, ?> handler) {
-    request(body, (src, request) -> handler.apply(request));
+  /**
+   * The maximum number of messages that {@link #message(Class, CompletableFuture, Receipt)} buffers
+   * for one message type. Further messages are dropped, as a network might drop them.
+   */
+  int MAX_BUFFERED_MESSAGES = 1000;
+
+  /**
+   * The former name of {@link #MAX_BUFFERED_MESSAGES}.
+   *
+   * @deprecated Use {@link #MAX_BUFFERED_MESSAGES}.
+   */
+  @Deprecated int MOST_EARLY = MAX_BUFFERED_MESSAGES;
+
+  /** Registers a handler that maps a request to its reply, or to a stage of its reply. */
+  default <Q extends Record> void request(Class<Q> bodyType, Function<Q, ?> handler) {
+    request(bodyType, (src, request) -> handler.apply(request));
   }
 
-  /** Answers a request; the handler is also given the sender. */
-  <Q extends Record> void request(Class<Q> body, BiFunction<String, Q, ?> handler);
+  /**
+   * Registers a handler that maps the sender's id and a request to the reply, or to a stage of the
+   * reply.
+   *
+   * @throws IllegalStateException if the message type already has a handler
+   */
+  <Q extends Record> void request(Class<Q> bodyType, BiFunction<String, Q, ?> handler);
 
-  /** Handles a message that needs no reply; the handler is also given the sender. */
-  default <M extends Record> void message(Class<M> body, BiConsumer<String, M> handler) {
+  /**
+   * Registers a handler for a one-way message, which gets no reply. The handler receives the
+   * sender's id and the message.
+   */
+  default <M extends Record> void message(Class<M> bodyType, BiConsumer<String, M> handler) {
     request(
-        body,
+        bodyType,
         (src, message) -> {
           handler.accept(src, message);
           return null;
         });
   }
 
-  /** So many messages wait for their receiver; more are dropped, as a network would drop them. */
-  int MOST_EARLY = 1000;
-
-  /** Lets an object handle a message. What comes before it exists waits for it, in order. */
+  /**
+   * Registers a handler for a one-way message whose receiver object is created asynchronously, for
+   * example after the node has read its journal. Up to {@link #MAX_BUFFERED_MESSAGES} messages that
+   * arrive earlier are buffered, and are handled in arrival order when the receiver is available.
+   *
+   * <pre>{@code
+   * CompletableFuture<Replica> replica = recoverFromJournal();
+   * on.message(Update.class, replica, Replica::onUpdate);
+   * }</pre>
+   */
   default <T, M extends Record> void message(
-      Class<M> body, CompletableFuture<T> receiver, Receipt<T, M> handler) {
-    Queue<CompletableFuture<T>> early = new ArrayDeque<>();
-    receiver.thenAccept(
-        made -> {
-          early.forEach(turn -> turn.complete(made));
-          early.clear();
-        });
-    // A request, so that the node logs what fails later too; nobody waits for its reply.
+      Class<M> bodyType, CompletableFuture<T> receiver, Receipt<T, M> handler) {
+    // Each buffered message has a future of its own, and completing that future handles the
+    // message. The callbacks of a single future would run in no guaranteed order.
+    Queue<CompletableFuture<T>> buffered = new ArrayDeque<>();
+    // The callback cannot fail, because each trigger captures the exception of its own handler.
+    var unused =
+        receiver.thenAccept(
+            target -> {
+              buffered.forEach(trigger -> trigger.complete(target));
+              buffered.clear();
+            });
+    // A request handler can return a stage, which lets the node log a buffered message's failure.
+    // The node still sends no reply, because a one-way message has no msg_id.
     request(
-        body,
+        bodyType,
         (src, message) -> {
           if (receiver.isDone()) {
             handler.accept(receiver.join(), src, message);
-          } else if (early.size() < MOST_EARLY) {
-            CompletableFuture<T> turn = new CompletableFuture<>();
-            early.add(turn);
-            return turn.thenAccept(made -> handler.accept(made, src, message));
+          } else if (buffered.size() < MAX_BUFFERED_MESSAGES) {
+            CompletableFuture<T> trigger = new CompletableFuture<>();
+            buffered.add(trigger);
+            CompletionStage<Void> handled =
+                trigger.thenAccept(target -> handler.accept(target, src, message));
+            return handled;
           }
           return null;
         });
   }
 
+  /**
+   * A handler that passes a one-way message to a receiver object. It is usually a method reference,
+   * such as {@code Replica::onUpdate}.
+   *
+   * @param <T> the type of the receiver object
+   * @param <M> the type of the message's body
+   */
   interface Receipt<T, M> {
+    /** Lets {@code receiver} handle a message from the sender whose id is {@code src}. */
     void accept(T receiver, String src, M message);
   }
 
-  /** For what runs below a challenge, such as gossip: simulations observe this, too. */
-  @SuppressWarnings("deprecation") // Tables of others pass these two on.
-  default void observe(Observed part) {
-    always(part::invariants);
-    shows(part::shows);
+  /**
+   * Lets the simulator check the invariants and display the state of a component that the challenge
+   * uses, such as the gossip engine. A challenge that itself implements {@link Observed} is
+   * registered automatically.
+   */
+  @SuppressWarnings("deprecation") // Older implementations override only always and shows.
+  default void observe(Observed component) {
+    always(component::invariants);
+    shows(component::shows);
   }
 
-  /** Replaced by {@link Observed}. */
+  /**
+   * Registers a callback that states invariants, like {@link Observed#invariants}.
+   *
+   * @deprecated Implement {@link Observed} instead.
+   */
   @Deprecated
-  default void always(Consumer<Invariants> claims) {}
+  default void always(Consumer<Invariants> invariants) {}
 
-  /** Replaced by {@link Observed}. */
+  /**
+   * Registers a supplier of state for the visualizer to display, like {@link Observed#shows}.
+   *
+   * @deprecated Implement {@link Observed} instead.
+   */
   @Deprecated
-  default void shows(Supplier<Map<String, ?>> held) {}
+  default void shows(Supplier<Map<String, ?>> state) {}
 }

@@ -14,22 +14,37 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Sends a node's messages, and matches replies to its requests; all on the node's event loop. */
+/**
+ * The implementation of {@link MessageBus}. It encodes a node's outgoing messages, matches replies
+ * to the node's requests, and times out the requests that get no reply. All calls must come from
+ * the node's event loop.
+ */
 public final class Messenger implements MessageBus {
-  /** How long a request is kept after its time-out, so that a late reply gives a round trip. */
-  private static final Duration MEMORY = Duration.ofSeconds(60);
+  /**
+   * How long a request is remembered after its timeout, so that a late reply still yields a sample
+   * of the round-trip time.
+   */
+  private static final Duration LATE_REPLY_WINDOW = Duration.ofSeconds(60);
 
-  final Scheduler scheduler;
-  final WaitingClients clients = new WaitingClients();
+  /** The number of characters of a message that a log line or an error text quotes. */
+  private static final int MAX_QUOTE_LENGTH = 200;
+
+  private final Scheduler scheduler;
   private final Transport transport;
-  private final JsonWriter line = new JsonWriter();
+  private final RequestAgeEstimator requestAges = new RequestAgeEstimator();
+
+  /** The buffer into which every outgoing message is encoded. */
+  private final JsonWriter lineBuffer = new JsonWriter();
+
+  /** The sent requests for which a reply is still accepted, by {@code msg_id}. */
   private final Map<Long, Attempt> attempts = new HashMap<>();
-  private final Map<String, Timeout> timeouts = new HashMap<>();
 
-  /** The node's name; null until {@code init} tells it. */
-  @Nullable String self;
+  private final Map<String, AdaptiveTimeout> timeoutsByDest = new HashMap<>();
 
-  /** Starts at random, so that a late reply to a former life answers no new request; 0 at first. */
+  /** The id of this node, or null until the {@code init} message provides it. */
+  private @Nullable String nodeId;
+
+  /** The {@code msg_id} of the most recent request, or 0 before the first request. */
   private long lastMsgId;
 
   public Messenger(Scheduler scheduler, Transport transport) {
@@ -39,52 +54,26 @@ public final class Messenger implements MessageBus {
 
   @Override
   public void send(String dest, Record body) {
-    send(dest, null, body);
+    transmit(requireNodeId(), dest, null, null, body);
   }
 
   @Override
-  public <R extends Record> CompletionStage<R> request(String dest, Record body, Class<R> reply) {
-    return ask(new Question<>(dest, body, reply, false, new CompletableFuture<>()), null);
+  public <R extends Record> CompletionStage<R> request(
+      String dest, Record body, Class<R> replyType) {
+    return call(new Rpc<>(dest, body, replyType, OnTimeout.FAIL), null);
   }
 
   @Deprecated
   @Override
   public <R extends Record> CompletionStage<R> request(
-      String dest, Record body, Class<R> reply, Duration timeout) {
-    return ask(new Question<>(dest, body, reply, false, new CompletableFuture<>()), timeout);
+      String dest, Record body, Class<R> replyType, Duration timeout) {
+    return call(new Rpc<>(dest, body, replyType, OnTimeout.FAIL), timeout);
   }
 
   @Override
   public <R extends Record> CompletionStage<R> requestUntilAnswered(
-      String dest, Record body, Class<R> reply) {
-    return ask(new Question<>(dest, body, reply, true, new CompletableFuture<>()), null);
-  }
-
-  private <R> CompletionStage<R> ask(Question<R> question, @Nullable Duration fixed) {
-    if (lastMsgId == 0) {
-      lastMsgId = scheduler.random().nextInt(Integer.MAX_VALUE);
-    }
-    long msgId = ++lastMsgId;
-    Duration sent = scheduler.now();
-    Timeout timeout = timeouts.computeIfAbsent(question.dest(), first -> new Timeout(sent));
-    Duration patience = fixed != null ? fixed : timeout.roundTrip.timeout();
-    Scheduler.Timer timer =
-        scheduler.after(
-            patience,
-            () -> {
-              scheduler.after(MEMORY, () -> attempts.remove(msgId));
-              timeout.expired(sent, scheduler.now());
-              if (!question.untilAnswered()) {
-                String who = question.dest();
-                String text = "no reply from " + who + " within " + patience.toMillis() + " ms";
-                question.fail(ErrorCode.TIMEOUT.code(), text);
-              } else if (!question.result().isDone()) {
-                ask(question, fixed);
-              }
-            });
-    attempts.put(msgId, new Attempt(question, sent, timeout, timer));
-    send(question.dest(), msgId, question.body());
-    return question.result();
+      String dest, Record body, Class<R> replyType) {
+    return call(new Rpc<>(dest, body, replyType, OnTimeout.RESEND), null);
   }
 
   @Override
@@ -93,100 +82,192 @@ public final class Messenger implements MessageBus {
   }
 
   @Override
-  public void tookAtMost(Duration longest) {
-    clients.tookAtMost(longest);
+  public void tookAtMost(Duration maxLatency) {
+    requestAges.recordLatencyBound(maxLatency);
   }
 
-  void settle(Message message, long inReplyTo) {
+  private <R> CompletionStage<R> call(Rpc<R> rpc, @Nullable Duration fixedTimeout) {
+    sendAttempt(rpc, fixedTimeout);
+    return rpc.result();
+  }
+
+  /** Sends the RPC's request under a new {@code msg_id}, and starts the timer for its timeout. */
+  private void sendAttempt(Rpc<?> rpc, @Nullable Duration fixedTimeout) {
+    long msgId = allocateMsgId();
+    Duration sentAt = scheduler.now();
+    AdaptiveTimeout destTimeout =
+        timeoutsByDest.computeIfAbsent(rpc.dest(), unused -> new AdaptiveTimeout(sentAt));
+    Duration timeout = fixedTimeout != null ? fixedTimeout : destTimeout.current();
+    Scheduler.Timer timer =
+        scheduler.after(
+            timeout,
+            () -> {
+              scheduler.after(LATE_REPLY_WINDOW, () -> attempts.remove(msgId));
+              destTimeout.backOff(sentAt, scheduler.now());
+              if (rpc.onTimeout() == OnTimeout.FAIL) {
+                rpc.failWithTimeout(timeout);
+              } else if (!rpc.result().isDone()) {
+                sendAttempt(rpc, fixedTimeout);
+              }
+            });
+    attempts.put(msgId, new Attempt(rpc, sentAt, destTimeout, timer));
+    transmit(requireNodeId(), rpc.dest(), msgId, null, rpc.body());
+  }
+
+  private long allocateMsgId() {
+    if (lastMsgId == 0) {
+      // Ids start at a random number, so that a late reply to a request from before a restart is
+      // not mistaken for the reply to a new request.
+      lastMsgId = scheduler.random().nextInt(Integer.MAX_VALUE);
+    }
+    return ++lastMsgId;
+  }
+
+  /** Completes the RPC that a reply belongs to. A reply to an unknown request is discarded. */
+  void receiveReply(Message reply, long inReplyTo) {
     Attempt attempt = attempts.remove(inReplyTo);
     if (attempt == null) {
-      // It answers a former life, so it may have taken as long as this one.
-      tookAtMost(scheduler.now());
-    } else {
-      Duration taken = scheduler.now().minus(attempt.sent());
-      tookAtMost(taken);
-      attempt.timer().cancel();
-      // A late reply counts too: unlike in Karn's case its unique number names its request.
-      attempt.timeout().roundTrip.measured(taken);
-      attempt.question().settle(message);
+      // The request may date from before a restart, so the reply's latency is unknown.
+      assumeWorstCaseLatency();
+      return;
     }
+    Duration rtt = scheduler.now().minus(attempt.sentAt());
+    requestAges.recordLatencyBound(rtt);
+    attempt.timer().cancel();
+    // Karn's algorithm ignores replies to retransmitted requests because they are ambiguous. Here
+    // every attempt has its own msg_id, so every reply is a valid sample, even a late one.
+    attempt.destTimeout().addSample(rtt);
+    attempt.rpc().complete(reply);
   }
 
-  private void send(String dest, @Nullable Long msgId, Record body) {
-    if (self == null) {
-      throw new IllegalStateException("a message before init");
-    }
-    transmit(self, dest, msgId, null, body);
+  /** Assumes that the message being handled was in the network for the node's whole uptime. */
+  void assumeWorstCaseLatency() {
+    requestAges.recordLatencyBound(scheduler.now());
   }
 
+  /** Encodes one message and passes it to the transport. */
   void transmit(
       String src, String dest, @Nullable Long msgId, @Nullable Long inReplyTo, Object body) {
-    line.clear();
-    Codec.encode(line, src, dest, msgId, inReplyTo, body);
-    transport.send(dest, line.bytes(), line.length());
+    lineBuffer.clear();
+    Codec.encode(lineBuffer, src, dest, msgId, inReplyTo, body);
+    transport.send(dest, lineBuffer.bytes(), lineBuffer.length());
   }
 
-  static String type(Message message) {
-    return Objects.requireNonNull(message.type());
+  Duration now() {
+    return scheduler.now();
   }
 
-  /** Enough of a message to recognise it in a log. */
-  static String brief(Message message) {
+  RequestAgeEstimator requestAges() {
+    return requestAges;
+  }
+
+  @Nullable String nodeId() {
+    return nodeId;
+  }
+
+  void setNodeId(@Nullable String nodeId) {
+    this.nodeId = nodeId;
+  }
+
+  private String requireNodeId() {
+    if (nodeId == null) {
+      throw new IllegalStateException("a node cannot send messages before it has received init");
+    }
+    return nodeId;
+  }
+
+  /** Returns the text of a message, shortened to a length that suits a log line. */
+  static String quote(Message message) {
     String text = message.toString();
-    return text.length() <= 200 ? text : text.substring(0, 200) + "...";
+    return text.length() <= MAX_QUOTE_LENGTH ? text : text.substring(0, MAX_QUOTE_LENGTH) + "...";
   }
 
-  /** How long to wait for the replies of one receiver. */
-  private static final class Timeout {
-    /** The minimum of RFC 6298, section 2.4: a needless request costs more than a longer wait. */
-    final RoundTrip roundTrip = new RoundTrip(Duration.ofSeconds(1), Duration.ofSeconds(4));
+  /** The timeout for requests to one destination, which follows its round-trip time. */
+  private static final class AdaptiveTimeout {
+    /**
+     * The minimum timeout of RFC 6298, section 2.4, used as the margin above the round-trip time. A
+     * needless retry costs more than a longer wait.
+     */
+    private static final Duration MIN_MARGIN = Duration.ofSeconds(1);
 
-    /** When a missing reply last lengthened the time-out. */
-    private Duration lengthened;
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
-    Timeout(Duration now) {
-      lengthened = now;
+    private final RoundTrip estimator = new RoundTrip(MIN_MARGIN, MAX_BACKOFF);
+
+    /** The time of the most recent backoff, or of the first request if there was no backoff yet. */
+    private Duration lastBackoffAt;
+
+    AdaptiveTimeout(Duration now) {
+      lastBackoffAt = now;
     }
 
-    /** Counts requests that were sent together and expire together only once. */
-    void expired(Duration sent, Duration now) {
-      if (sent.compareTo(lengthened) >= 0) {
-        lengthened = now;
-        roundTrip.expired();
+    Duration current() {
+      return estimator.timeout();
+    }
+
+    void addSample(Duration rtt) {
+      estimator.measured(rtt);
+    }
+
+    /**
+     * Doubles the timeout because a request got no reply. Requests that were sent before the last
+     * backoff do not count, so many requests that time out together double the timeout only once.
+     */
+    void backOff(Duration requestSentAt, Duration now) {
+      if (requestSentAt.compareTo(lastBackoffAt) >= 0) {
+        lastBackoffAt = now;
+        estimator.expired();
       }
     }
   }
 
+  private enum OnTimeout {
+    FAIL,
+    RESEND
+  }
+
+  /** The body of an error reply, without its optional {@code text} field. */
   record ErrorReply(int code) {}
 
+  /** One transmission of an RPC's request. A resent request is a new attempt. */
   private record Attempt(
-      Question<?> question, Duration sent, Timeout timeout, Scheduler.Timer timer) {}
+      Rpc<?> rpc, Duration sentAt, AdaptiveTimeout destTimeout, Scheduler.Timer timer) {}
 
-  /** A request, which may be asked again after each time-out instead of failing. */
-  private record Question<R>(
+  /** A request that this node makes, with the future that receives the reply. */
+  private record Rpc<R>(
       String dest,
       Record body,
-      Class<R> reply,
-      boolean untilAnswered,
+      Class<R> replyType,
+      OnTimeout onTimeout,
       CompletableFuture<R> result) {
-    /** Completes the result, unless it has timed out. */
-    void settle(Message message) {
+    Rpc(String dest, Record body, Class<R> replyType, OnTimeout onTimeout) {
+      this(dest, body, replyType, onTimeout, new CompletableFuture<>());
+    }
+
+    /** Completes the result from a reply, unless a timeout or an earlier reply has completed it. */
+    void complete(Message reply) {
+      String type = Objects.requireNonNull(reply.type());
       try {
-        if (type(message).equals("error")) {
-          // The text is optional, so the whole message is quoted instead.
-          fail(message.body(ErrorReply.class).code(), brief(message));
-        } else if (type(message).equals(Body.type(reply))) {
-          result.complete(message.body(reply));
+        if (type.equals("error")) {
+          // An error need not have a text, so the exception quotes the whole message instead.
+          fail(reply.body(ErrorReply.class).code(), quote(reply));
+        } else if (type.equals(Body.type(replyType))) {
+          result.complete(reply.body(replyType));
         } else {
-          fail(ErrorCode.CRASH.code(), "expected " + Body.type(reply) + ", not " + message);
+          fail(ErrorCode.CRASH.code(), "expected " + Body.type(replyType) + ", not " + reply);
         }
-      } catch (RpcException misfit) {
-        // The reply is malformed, but the request may have been carried out.
-        fail(ErrorCode.CRASH.code(), misfit.getMessage() + ": " + message);
+      } catch (RpcException malformed) {
+        // The receiver may have executed the request, so the error code must be an indefinite one.
+        fail(ErrorCode.CRASH.code(), malformed.getMessage() + ": " + reply);
       }
     }
 
-    void fail(int code, String text) {
+    void failWithTimeout(Duration timeout) {
+      String text = "no reply from " + dest + " within " + timeout.toMillis() + " ms";
+      fail(ErrorCode.TIMEOUT.code(), text);
+    }
+
+    private void fail(int code, String text) {
       result.completeExceptionally(new RpcException(code, text));
     }
   }

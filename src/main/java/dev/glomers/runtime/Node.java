@@ -1,295 +1,299 @@
 package dev.glomers.runtime;
 
-import static dev.glomers.runtime.Messenger.brief;
-import static dev.glomers.runtime.Messenger.type;
+import static dev.glomers.runtime.Messenger.quote;
 
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.HandlerRegistry.Handler;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node: hands messages to a challenge's handlers and replies to requests. All calls must come
- * from the node's event loop. Until {@code init} names the node, it tells clients to retry and
- * keeps its peers' messages, which may overtake its {@code init}.
+ * Hosts a {@link Challenge}: starts it when the {@code init} message arrives, dispatches incoming
+ * messages to its handlers, and turns the handlers' results and exceptions into replies. All calls
+ * must come from the node's event loop, unless a method says otherwise.
+ *
+ * <p>Other messages can overtake {@code init}. Until the node is initialized, it buffers messages
+ * from peers, and rejects client requests with {@link ErrorCode#TEMPORARILY_UNAVAILABLE}.
  */
 public final class Node {
-  /** Further messages of peers before {@code init} are dropped, as a network would drop them. */
-  private static final int MAX_EARLY = 100_000;
+  /**
+   * The maximum number of messages from peers that are buffered before {@code init}. Further
+   * messages are dropped, as a network might drop them.
+   */
+  private static final int MAX_MESSAGES_BEFORE_INIT = 100_000;
+
+  /** A regular expression that matches any Unicode line break. */
+  private static final String LINE_BREAK = "\\r\\n?|[\\n\\x0b\\f\\x85\\u2028\\u2029]";
 
   private final Challenge challenge;
   private final Messenger messenger;
-  private final Consumer<String> log;
-  private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
-  private final Queue<Request> early = new ArrayDeque<>();
-  private final List<Consumer<Invariants>> claims = new ArrayList<>();
-  private final List<Supplier<Map<String, ?>>> shows = new ArrayList<>();
+  private final Consumer<String> logSink;
+  private final HandlerRegistry handlers = new HandlerRegistry();
+  private final Queue<Request> receivedBeforeInit = new ArrayDeque<>();
+
+  /** The cluster's membership, or null until the challenge has started successfully. */
   private @Nullable Cluster cluster;
-  private int unanswered;
 
-  public Node(Challenge challenge, Messenger messenger, Consumer<String> log) {
-    this.challenge = challenge;
-    this.messenger = messenger;
-    // A log may have many nodes, so each line names its node. A quoted message must not break it.
-    this.log =
-        text -> {
-          String self = Objects.requireNonNullElse(messenger.self, "?");
-          log.accept(
-              self + ": " + text.replaceAll("\\r\\n?|[\\n\\x0b\\f\\x85\\u2028\\u2029]", " "));
-        };
-  }
-
-  /** The record for a type of message; null if it has no handler. May be called on any thread. */
-  public @Nullable Class<?> bodyOf(String type) {
-    Handler handler = handlers.get(type);
-    return handler == null ? null : handler.body();
-  }
-
-  /** Makes the challenge's claims, if it has started. */
-  public void invariants(Invariants always) {
-    for (int i = 0; i < claims.size(); i++) {
-      claims.get(i).accept(always);
-    }
-  }
-
-  /** The state that the challenge shows; empty before it has started. */
-  public Map<String, Object> shown() {
-    Map<String, Object> shown = new LinkedHashMap<>();
-    shows.forEach(each -> shown.putAll(each.get()));
-    return shown;
-  }
-
-  /** Whether the node has accepted an {@code init} message. */
-  public boolean isInitialised() {
-    return cluster != null;
-  }
-
-  /** The number of requests that a handler has yet to answer. */
-  public int unanswered() {
-    return unanswered;
-  }
+  private int pendingRequestCount;
 
   /**
-   * Handles one message, which may have waited for this process since it came, by the scheduler's
-   * clock. Never fails: problems are logged and, where possible, answered.
+   * An incoming message that is being handled.
+   *
+   * @param earliestSendTime the earliest time at which the message may have been sent, if the
+   *     sender is a client. It determines whether the client is still waiting for a reply.
    */
-  public void receive(Message message, Duration came) {
-    boolean ofServer = message.src() != null && !isClient(message.src());
-    Request request = new Request(message, messenger.clients.since(ofServer, came));
-    if (message.problem() != null) {
-      refuse(request, ErrorCode.MALFORMED_REQUEST, message.problem());
-    } else if (message.inReplyTo() != null) {
-      messenger.settle(message, message.inReplyTo());
-    } else if (type(message).equals("init")) {
-      // Answered in any case: its sender waits for longer, and gives up the whole test.
-      init(new Request(message, now()));
-    } else if (cluster != null) {
-      dispatch(request);
-    } else if (!ofServer) {
-      refuse(request, ErrorCode.TEMPORARILY_UNAVAILABLE, "not initialised yet");
-    } else if (early.size() < MAX_EARLY) {
-      early.add(request);
-      // It waits for init, and would tell too late.
-      messenger.tookAtMost(now());
-    } else {
-      log.accept("dropped, too many messages before init: " + brief(message));
-    }
-  }
-
-  // Maelstrom names its clients c0, c1, ...
-  private static boolean isClient(String id) {
-    return !id.isEmpty() && id.charAt(0) == 'c';
-  }
-
-  private Duration now() {
-    return messenger.scheduler.now();
-  }
-
-  /** A message, and since when its sender, if it is a client, may have waited. */
-  private record Request(Message message, Duration since) {}
+  private record Request(Message message, Duration earliestSendTime) {}
 
   record Init(String nodeId, List<String> nodeIds) {}
 
   record InitOk() {}
 
-  private void init(Request request) {
-    try {
-      Init init = request.message().body(Init.class);
-      Cluster told = new Cluster(init.nodeId(), init.nodeIds());
-      if (cluster == null) {
-        start(told);
-      } else if (!cluster.equals(told)) {
-        throw new RpcException(
-            ErrorCode.PRECONDITION_FAILED, "already initialised as " + cluster.self());
-      }
-      reply(request, new InitOk());
-      for (Request next = early.poll(); next != null; next = early.poll()) {
-        dispatch(next);
-      }
-    } catch (IllegalArgumentException e) {
-      refuse(request, ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
-    } catch (RuntimeException e) {
-      fail(request, e);
+  record ErrorBody(int code, String text) {}
+
+  /**
+   * Creates a node that is not initialized yet.
+   *
+   * @param messenger the message bus through which the challenge sends its messages
+   * @param logSink receives the node's log, one line per call
+   */
+  public Node(Challenge challenge, Messenger messenger, Consumer<String> logSink) {
+    this.challenge = challenge;
+    this.messenger = messenger;
+    this.logSink = logSink;
+  }
+
+  /**
+   * Returns the record class that the handler for a message type expects, or null if the type has
+   * no handler. This method may be called on any thread.
+   */
+  public @Nullable Class<?> bodyOf(String type) {
+    Handler<?> handler = handlers.find(type);
+    return handler == null ? null : handler.bodyType();
+  }
+
+  /** Passes the challenge's invariants to a checker. Does nothing before the challenge starts. */
+  public void invariants(Invariants checker) {
+    handlers.checkInvariants(checker);
+  }
+
+  /**
+   * Returns the challenge's state for the visualizer, as {@link Observed#shows} describes it. The
+   * map is empty before the challenge starts.
+   */
+  public Map<String, Object> shown() {
+    return handlers.displayedState();
+  }
+
+  /** Returns whether the node has accepted an {@code init} message. */
+  public boolean isInitialized() {
+    return cluster != null;
+  }
+
+  /** Returns the number of messages whose handler returned a stage that has not completed yet. */
+  public int pendingRequestCount() {
+    return pendingRequestCount;
+  }
+
+  /**
+   * Handles one incoming message. A malformed message or an exception in a handler does not
+   * propagate: the node logs it and, if the sender expects a reply, replies with an error.
+   *
+   * @param arrival the earliest time at which the message may have reached this process, as a
+   *     reading of {@link Scheduler#now}. It lies in the past if the process was stalled.
+   */
+  public void receive(Message message, Duration arrival) {
+    boolean fromServer = message.src() != null && !isClient(message.src());
+    RequestAgeEstimator requestAges = messenger.requestAges();
+    if (fromServer) {
+      requestAges.recordServerMessage(arrival);
+    } else {
+      requestAges.recordClientMessage(arrival);
+    }
+    Request request = new Request(message, requestAges.earliestSendTime(arrival));
+
+    if (message.problem() != null) {
+      reject(request, ErrorCode.MALFORMED_REQUEST, message.problem());
+    } else if (message.inReplyTo() != null) {
+      messenger.receiveReply(message, message.inReplyTo());
+    } else if ("init".equals(message.type())) {
+      // The node replies to init however old it is. Maelstrom waits longer for this reply than for
+      // others, and aborts the whole test without it.
+      initialize(new Request(message, messenger.now()));
+    } else if (isInitialized()) {
+      dispatch(request);
+    } else if (fromServer) {
+      bufferUntilInit(request);
+    } else {
+      reject(request, ErrorCode.TEMPORARILY_UNAVAILABLE, "not initialized yet");
     }
   }
 
-  private void start(Cluster told) {
-    // Named before the start, because a challenge may send at once.
-    messenger.self = told.self();
-    Table table = new Table();
+  /** Returns whether an id belongs to a client. Maelstrom names its clients c0, c1 and so on. */
+  private static boolean isClient(String id) {
+    return !id.isEmpty() && id.charAt(0) == 'c';
+  }
+
+  private void bufferUntilInit(Request request) {
+    if (receivedBeforeInit.size() >= MAX_MESSAGES_BEFORE_INIT) {
+      log("dropped a message, because too many arrived before init: " + quote(request.message()));
+      return;
+    }
+    receivedBeforeInit.add(request);
+    // The handler runs only after init, too late to report this message's latency.
+    messenger.assumeWorstCaseLatency();
+  }
+
+  /** Handles an {@code init} message. Repeating the same {@code init} is idempotent. */
+  private void initialize(Request request) {
+    try {
+      Init init = request.message().body(Init.class);
+      Cluster announced = new Cluster(init.nodeId(), init.nodeIds());
+      if (cluster == null) {
+        startChallenge(announced);
+      } else if (!cluster.equals(announced)) {
+        throw new RpcException(
+            ErrorCode.PRECONDITION_FAILED, "already initialized as " + cluster.self());
+      }
+      sendReply(request, new InitOk());
+      while (!receivedBeforeInit.isEmpty()) {
+        dispatch(receivedBeforeInit.remove());
+      }
+    } catch (IllegalArgumentException e) {
+      reject(request, ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+    } catch (RuntimeException e) {
+      replyWithFailure(request, e);
+    }
+  }
+
+  private void startChallenge(Cluster announced) {
+    // The messenger needs the node's id first, because the challenge may send while it starts.
+    messenger.setNodeId(announced.self());
     try {
       if (challenge instanceof Observed observed) {
-        table.observe(observed);
+        handlers.observe(observed);
       }
-      challenge.start(told, table);
-      cluster = told;
+      challenge.start(announced, handlers);
+      cluster = announced;
     } catch (RuntimeException e) {
-      // The next init may try again.
-      messenger.self = null;
+      // Undoes the partial start, so that another init message can try again.
+      messenger.setNodeId(null);
       handlers.clear();
-      claims.clear();
-      shows.clear();
       throw e;
     }
   }
 
   private void dispatch(Request request) {
-    Message message = request.message();
-    Handler handler = handlers.get(type(message));
+    String type = Objects.requireNonNull(request.message().type());
+    Handler<?> handler = handlers.find(type);
     if (handler == null) {
-      refuse(request, ErrorCode.NOT_SUPPORTED, "no such type: " + type(message));
+      reject(request, ErrorCode.NOT_SUPPORTED, "unsupported message type: " + type);
       return;
     }
     try {
-      Object result = handler.function().apply(message);
-      if (message.msgId() != null
-          && result instanceof CompletableFuture<?> future
-          && succeeded(future)) {
-        reply(request, future.join());
-      } else if (result instanceof CompletionStage<?> stage) {
-        answerLater(request, stage);
+      Object result = handler.handle(request.message());
+      if (result instanceof CompletionStage<?> stage) {
+        replyWhenComplete(request, stage);
       } else {
-        reply(request, result);
+        replyWithResult(request, result);
       }
     } catch (RuntimeException e) {
-      fail(request, e);
+      replyWithFailure(request, e);
     }
   }
 
-  /** Most stages have at once. One of a subclass may refuse to tell. */
-  private static boolean succeeded(CompletableFuture<?> future) {
-    return future.getClass() == CompletableFuture.class
-        && future.isDone()
-        && !future.isCompletedExceptionally();
-  }
-
-  private void answerLater(Request request, CompletionStage<?> stage) {
+  private void replyWhenComplete(Request request, CompletionStage<?> stage) {
     if (request.message().msgId() == null) {
-      // It waits for its receiver, who would tell too late.
-      messenger.tookAtMost(now());
+      // A stage for a one-way message means that the message is buffered until its receiver object
+      // exists. The receiver will run too late to report this message's latency.
+      messenger.assumeWorstCaseLatency();
     }
-    unanswered++;
+    pendingRequestCount++;
     stage
-        .thenAccept(result -> reply(request, result))
+        .thenAccept(result -> replyWithResult(request, result))
         .whenComplete(
-            (done, failure) -> {
-              unanswered--;
+            (unused, failure) -> {
+              pendingRequestCount--;
               if (failure != null) {
-                fail(request, failure);
+                replyWithFailure(request, failure);
               }
             });
   }
 
-  private void reply(Request request, @Nullable Object result) {
+  /** Replies with a handler's result. A null result is a bug unless the message was one-way. */
+  private void replyWithResult(Request request, @Nullable Object result) {
     if (result != null) {
-      answer(request, result);
+      sendReply(request, result);
     } else if (request.message().msgId() != null) {
-      fail(request, new IllegalStateException("no reply"));
+      replyWithFailure(request, new IllegalStateException("the handler returned no reply"));
     }
   }
 
-  private void fail(Request request, Throwable failure) {
-    RpcException rpc = RpcException.from(failure);
-    String text = String.valueOf(rpc.getMessage());
-    answer(request, new ErrorBody(rpc.code(), text));
-    Throwable bug = rpc.getCause();
+  /**
+   * Replies with the error that corresponds to a handler's exception. Bugs and malformed requests
+   * are also logged, but any other {@link RpcException} is an ordinary outcome and is not.
+   */
+  private void replyWithFailure(Request request, Throwable failure) {
+    RpcException error = RpcException.from(failure);
+    String text = String.valueOf(error.getMessage());
+    sendReply(request, new ErrorBody(error.code(), text));
+    Throwable bug = error.getCause();
     if (bug != null) {
       StackTraceElement[] stack = bug.getStackTrace();
-      String place = stack.length == 0 ? "" : " at " + stack[0];
-      log.accept("handler failed: " + text + place + ": " + brief(request.message()));
-    } else if (rpc.is(ErrorCode.MALFORMED_REQUEST)) {
-      log.accept(text + ": " + brief(request.message()));
+      String location = stack.length == 0 ? "" : " at " + stack[0];
+      log("handler failed: " + text + location + ": " + quote(request.message()));
+    } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
+      log(text + ": " + quote(request.message()));
     }
   }
 
-  private void refuse(Request request, ErrorCode code, String text) {
-    answer(request, new ErrorBody(code.code(), text));
-    log.accept(text + ": " + brief(request.message()));
+  /** Replies with an error to a message that reaches no handler, and logs the message. */
+  private void reject(Request request, ErrorCode code, String text) {
+    sendReply(request, new ErrorBody(code.code(), text));
+    log(text + ": " + quote(request.message()));
   }
 
-  record ErrorBody(int code, String text) {}
-
-  /** Answers a request, if its sender and its number are known, and a client still waits. */
-  private void answer(Request request, Object body) {
+  /**
+   * Sends a reply, unless the message was not a request, its sender is unknown, or its sender is a
+   * client that may have timed out.
+   */
+  private void sendReply(Request request, Object body) {
     Message message = request.message();
-    String client = message.src();
-    // Before init, it answers under the name that the message is addressed to.
-    String self = messenger.self == null ? message.dest() : messenger.self;
-    if (client == null || message.msgId() == null || message.inReplyTo() != null || self == null) {
+    String sender = message.src();
+    // Before init the node does not know its id, so it uses the id that the sender addressed.
+    String self = messenger.nodeId() == null ? message.dest() : messenger.nodeId();
+    boolean expectsReply = message.msgId() != null && message.inReplyTo() == null;
+    if (!expectsReply || sender == null || self == null) {
       return;
     }
-    if (!isClient(client)
-        || WaitingClients.wait(request.since(), now())
+    if (!isClient(sender)
+        || RequestAgeEstimator.isClientWaiting(request.earliestSendTime(), messenger.now())
         || challenge.mayReplyLate()) {
-      messenger.transmit(self, client, null, message.msgId(), body);
+      messenger.transmit(self, sender, null, message.msgId(), body);
     } else {
-      long waitedMillis = now().minus(request.since()).toMillis();
-      log.accept(
+      long waitedMillis = messenger.now().minus(request.earliestSendTime()).toMillis();
+      log(
           "withheld a reply, because the client may have timed out after waiting up to "
               + waitedMillis
               + " ms: "
-              + brief(message));
+              + quote(message));
     }
   }
 
-  private record Handler(Class<?> body, Function<Message, ?> function) {}
-
-  private final class Table implements Handlers {
-    @Override
-    @Deprecated
-    public void always(Consumer<Invariants> stated) {
-      claims.add(stated);
-    }
-
-    @Override
-    @Deprecated
-    public void shows(Supplier<Map<String, ?>> held) {
-      shows.add(held);
-    }
-
-    @Override
-    public <Q extends Record> void request(Class<Q> body, BiFunction<String, Q, ?> handler) {
-      Function<Message, ?> function =
-          message -> handler.apply(Objects.requireNonNull(message.src()), message.body(body));
-      if (handlers.put(Body.type(body), new Handler(body, function)) != null) {
-        throw new IllegalStateException("two handlers for " + Body.type(body));
-      }
-    }
+  /**
+   * Logs exactly one line, even if the text quotes a message that contains line breaks. The line
+   * begins with the node's id, because several nodes may share a log.
+   */
+  private void log(String text) {
+    String self = Objects.requireNonNullElse(messenger.nodeId(), "?");
+    logSink.accept(self + ": " + text.replaceAll(LINE_BREAK, " "));
   }
 }

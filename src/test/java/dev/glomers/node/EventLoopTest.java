@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
@@ -31,18 +32,24 @@ import org.junit.jupiter.api.Timeout;
 class EventLoopTest {
   private static final String INIT =
       message("'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1']");
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration ONE_MINUTE = Duration.ofMinutes(1);
+  private static final Challenge PING_CHALLENGE =
+      (cluster, on) -> on.request(Ping.class, ping -> new PingOk());
 
   private final RealScheduler scheduler = new RealScheduler();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<String> newTests = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private LongSupplier created = System::nanoTime;
-  private LineQueue inbox = queue(InputStream.nullInputStream());
+  private LongSupplier processStartNanos = System::nanoTime;
+  private Inbox inbox = newInbox(InputStream.nullInputStream());
 
-  record Ask() {}
+  record Ping() {}
 
-  record AskOk() {}
+  record PingOk() {}
+
+  private String output() {
+    return out.toString(StandardCharsets.UTF_8);
+  }
 
   private static String message(String body) {
     return "{'src':'c1','dest':'n1','body':{%s}}\n".formatted(body).replace('\'', '"');
@@ -52,115 +59,114 @@ class EventLoopTest {
     return new ByteArrayInputStream(String.join("", lines).getBytes(StandardCharsets.UTF_8));
   }
 
-  private static String ask(int msgId) {
-    return message("'type':'ask','msg_id':" + msgId);
+  private static String ping(int msgId) {
+    return message("'type':'ping','msg_id':" + msgId);
   }
 
-  private LineQueue queue(InputStream in) {
-    return new LineQueue(new LineReader(in, 1 << 20), log::add, created);
+  private Inbox newInbox(InputStream in) {
+    return new Inbox(new LineReader(in, 1 << 20), log::add, processStartNanos);
   }
 
-  private void run(Challenge challenge, InputStream in, OutputStream to, Duration drainTimeout) {
-    LineWriter writer = new LineWriter(to, System::nanoTime);
+  /** Runs the challenge in an event loop on the given streams, until the loop ends. */
+  private void run(
+      Challenge challenge, InputStream in, OutputStream output, Duration drainTimeout) {
+    LineWriter writer = new LineWriter(output, System::nanoTime);
     Node node = new Node(challenge, new Messenger(scheduler, writer), log::add);
-    inbox = queue(in);
-    EventLoop.start("reader", inbox::read);
+    inbox = newInbox(in);
+    EventLoop.startDaemon("reader", inbox::readUntilEnd);
     new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add).run(drainTimeout);
   }
 
-  private static final Challenge ANSWERING =
-      (cluster, on) -> on.request(Ask.class, ask -> new AskOk());
-
   @Test
-  void answersAllThatCameBeforeTheEndOfTheInput() {
-    StringBuilder asks = new StringBuilder();
+  void loopRepliesToEveryRequestBeforeItExitsAtTheEndOfInput() {
+    StringBuilder pings = new StringBuilder();
     for (int i = 2; i < 5_000; i++) {
-      asks.append(ask(i));
+      pings.append(ping(i));
     }
-    run(ANSWERING, input(INIT, asks.toString()), out, LONG);
-    assertThat(out.toString(StandardCharsets.UTF_8).lines()).hasSize(4_999);
+    run(PING_CHALLENGE, input(INIT, pings.toString()), out, ONE_MINUTE);
+    assertThat(output().lines()).hasSize(4_999);
     assertThat(log).isEmpty();
   }
 
   @Test
-  void answersRequestsThatWaitedDuringASlowStart() {
-    created = () -> System.nanoTime() - LONG.toNanos();
-    run(ANSWERING, input(INIT, ask(2), ask(3)), out, LONG);
-    assertThat(out.toString(StandardCharsets.UTF_8).lines()).hasSize(3);
+  void slowFirstStartDoesNotMakeRequestsCountAsTimedOut() {
+    processStartNanos = () -> System.nanoTime() - ONE_MINUTE.toNanos();
+    run(PING_CHALLENGE, input(INIT, ping(2), ping(3)), out, ONE_MINUTE);
+    assertThat(output().lines()).hasSize(3);
   }
 
   @Test
-  void withholdsRepliesToClientsThatTimedOutDuringASlowRestart() {
-    created = () -> System.nanoTime() - LONG.toNanos();
-    run(ANSWERING, input(initNumbered(700), ask(2)), out, LONG);
-    assertThat(out.toString(StandardCharsets.UTF_8).lines())
-        .singleElement()
-        .asString()
-        .contains("init_ok");
+  void replyIsWithheldIfItsRequestMayHaveWaitedThroughASlowRestart() {
+    processStartNanos = () -> System.nanoTime() - ONE_MINUTE.toNanos();
+    run(PING_CHALLENGE, input(initWithId(700), ping(2)), out, ONE_MINUTE);
+    assertThat(output().lines()).singleElement().asString().contains("init_ok");
     assertThat(log).singleElement().asString().contains("withheld a reply");
   }
 
   @Test
-  void announcesANewTestOnceAndBeforeTheChallengeStarts() {
+  void newTestCallbackRunsOnceAndBeforeTheChallengeStarts() {
     Challenge recording = (cluster, on) -> newTests.add("started");
-    run(recording, input(initNumbered(0), initNumbered(1)), out, LONG);
+    run(recording, input(initWithId(0), initWithId(1)), out, ONE_MINUTE);
     assertThat(newTests).containsExactly("n1", "started");
   }
 
-  private static String initNumbered(int id) {
+  /**
+   * Returns an init line with the envelope id that Maelstrom adds. A low id signals a new test, and
+   * a high id signals a restart.
+   */
+  private static String initWithId(int id) {
     return "{\"id\":" + id + "," + INIT.substring(1);
   }
 
   @Test
-  void goesOnAfterTheEndUntilEveryRequestIsAnswered() {
+  void loopFinishesPendingRequestsAfterTheInputEnds() {
     run(
-        (cluster, on) ->
-            on.request(
-                Ask.class,
-                ask -> {
-                  CompletableFuture<AskOk> later = new CompletableFuture<>();
-                  scheduler.after(Duration.ofMillis(1), () -> later.complete(new AskOk()));
-                  return later;
-                }),
-        input(INIT, ask(2), ask(3)),
+        (cluster, on) -> on.request(Ping.class, ping -> delayedReply()),
+        input(INIT, ping(2), ping(3)),
         out,
-        LONG);
-    assertThat(out.toString(StandardCharsets.UTF_8))
-        .contains("\"in_reply_to\":2", "\"in_reply_to\":3");
+        ONE_MINUTE);
+    assertThat(output()).contains("\"in_reply_to\":2", "\"in_reply_to\":3");
+  }
+
+  private CompletionStage<PingOk> delayedReply() {
+    CompletableFuture<PingOk> reply = new CompletableFuture<>();
+    scheduler.after(Duration.ofMillis(1), () -> reply.complete(new PingOk()));
+    return reply;
   }
 
   @Test
-  void doesNotWaitForEverForARequestThatIsNeverAnswered() {
+  void loopAbandonsAPendingRequestAfterTheDrainTimeout() {
     run(
-        (cluster, on) -> on.request(Ask.class, ask -> new CompletableFuture<AskOk>()),
-        input(INIT, ask(2)),
+        (cluster, on) -> on.request(Ping.class, ping -> new CompletableFuture<PingOk>()),
+        input(INIT, ping(2)),
         out,
         Duration.ofMillis(1));
-    assertThat(out.toString(StandardCharsets.UTF_8).lines()).hasSize(1);
+    assertThat(output().lines()).hasSize(1);
   }
 
   @Test
-  void answersWhileTheInputStaysOpen() throws IOException, InterruptedException {
+  void repliesAreFlushedWhileTheInputIsStillOpen() throws IOException, InterruptedException {
     PipedOutputStream stdin = new PipedOutputStream();
     PipedInputStream in = new PipedInputStream(stdin);
-    PipedOutputStream to = new PipedOutputStream();
+    PipedOutputStream nodeOutput = new PipedOutputStream();
     BufferedReader stdout =
-        new BufferedReader(new InputStreamReader(new PipedInputStream(to), StandardCharsets.UTF_8));
-    Thread loop = new Thread(() -> run(ANSWERING, in, to, LONG));
+        new BufferedReader(
+            new InputStreamReader(new PipedInputStream(nodeOutput), StandardCharsets.UTF_8));
+    Thread loop = new Thread(() -> run(PING_CHALLENGE, in, nodeOutput, ONE_MINUTE));
     loop.start();
 
     stdin.write(INIT.getBytes(StandardCharsets.UTF_8));
     stdin.flush();
     assertThat(stdout.readLine()).contains("init_ok");
-    stdin.write(ask(2).getBytes(StandardCharsets.UTF_8));
+    stdin.write(ping(2).getBytes(StandardCharsets.UTF_8));
     stdin.flush();
-    assertThat(stdout.readLine()).contains("ask_ok");
+    assertThat(stdout.readLine()).contains("ping_ok");
     stdin.close();
     loop.join();
   }
 
   @Test
-  void endsWhenNobodyReadsTheOutput() throws IOException {
+  void loopExitsSilentlyWhenTheOutputPipeIsBroken() throws IOException {
     try (PipedOutputStream stdin = new PipedOutputStream();
         InputStream in = new PipedInputStream(stdin)) {
       stdin.write(INIT.getBytes(StandardCharsets.UTF_8));
@@ -172,76 +178,78 @@ class EventLoopTest {
               throw new IOException("Broken pipe");
             }
           };
-      // Returns though the input stays open.
-      run(ANSWERING, in, closed, LONG);
+      // The loop must return although its input is still open.
+      run(PING_CHALLENGE, in, closed, ONE_MINUTE);
     }
     assertThat(log).isEmpty();
   }
 
   @Test
-  void aTimerThatFailsIsLoggedAndTheNextOneRuns() {
-    CompletableFuture<AskOk> second = new CompletableFuture<>();
+  void exceptionInATimerIsLoggedAndLaterTimersStillRun() {
+    CompletableFuture<PingOk> reply = new CompletableFuture<>();
     run(
         (cluster, on) -> {
-          on.request(Ask.class, ask -> second);
+          on.request(Ping.class, ping -> reply);
           scheduler.after(
               Duration.ZERO,
               () -> {
                 throw new IllegalStateException("bug");
               });
-          scheduler.after(Duration.ofMillis(1), () -> second.complete(new AskOk()));
+          scheduler.after(Duration.ofMillis(1), () -> reply.complete(new PingOk()));
         },
-        input(INIT, ask(2)),
+        input(INIT, ping(2)),
         out,
-        LONG);
+        ONE_MINUTE);
     assertThat(log).containsExactly("timer failed: java.lang.IllegalStateException: bug");
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("ask_ok");
+    assertThat(output()).contains("ping_ok");
   }
 
   @Test
-  void anotherThreadsTaskRunsThoughNoInputComes() throws IOException {
+  void taskPostedByAnotherThreadRunsWithoutFurtherInput() throws IOException {
     PipedOutputStream stdin = new PipedOutputStream();
-    CompletableFuture<AskOk> reply = new CompletableFuture<>();
+    CompletableFuture<PingOk> reply = new CompletableFuture<>();
     run(
         (cluster, on) -> {
-          on.request(Ask.class, ask -> reply);
-          EventLoop.start(
+          on.request(Ping.class, ping -> reply);
+          EventLoop.startDaemon(
               "other",
               () ->
                   inbox.post(
                       () -> {
-                        reply.complete(new AskOk());
-                        end(stdin);
+                        reply.complete(new PingOk());
+                        close(stdin);
                       }));
         },
-        input(stdin, INIT, ask(2)),
+        openInput(stdin, INIT, ping(2)),
         out,
-        LONG);
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("ask_ok");
+        ONE_MINUTE);
+    assertThat(output()).contains("ping_ok");
   }
 
   @Test
-  void anotherThreadsTaskGoesBeforeTimersThatAreDue() {
-    List<String> ran = new ArrayList<>();
+  void postedTaskRunsBeforeATimerThatIsDue() {
+    List<String> executedTasks = new ArrayList<>();
     run(
         (cluster, on) -> {
-          scheduler.after(Duration.ZERO, () -> ran.add("own"));
-          inbox.post(() -> ran.add("posted"));
+          scheduler.after(Duration.ZERO, () -> executedTasks.add("timer"));
+          inbox.post(() -> executedTasks.add("posted"));
         },
         input(INIT),
         out,
-        LONG);
-    assertThat(ran).containsExactly("posted", "own");
+        ONE_MINUTE);
+    assertThat(executedTasks).containsExactly("posted", "timer");
   }
 
-  private static InputStream input(PipedOutputStream stdin, String... lines) throws IOException {
+  /** Returns a stream that yields the lines and then stays open until the pipe is closed. */
+  private static InputStream openInput(PipedOutputStream stdin, String... lines)
+      throws IOException {
     InputStream in = new PipedInputStream(stdin);
     stdin.write(String.join("", lines).getBytes(StandardCharsets.UTF_8));
     stdin.flush();
     return in;
   }
 
-  private static void end(PipedOutputStream stdin) {
+  private static void close(PipedOutputStream stdin) {
     try {
       stdin.close();
     } catch (IOException e) {
@@ -250,29 +258,29 @@ class EventLoopTest {
   }
 
   @Test
-  void aStorageThatFailsEndsTheNodeAndWhatIsNotWrittenNeverIs() throws IOException {
-    InputStream open = input(new PipedOutputStream(), INIT, ask(2));
-    CompletableFuture<AskOk> reply = new CompletableFuture<>();
+  void storageFailureEndsTheLoopWithoutFlushingBufferedReplies() throws IOException {
+    InputStream in = openInput(new PipedOutputStream(), INIT, ping(2));
+    CompletableFuture<PingOk> reply = new CompletableFuture<>();
     assertThatThrownBy(
             () ->
                 run(
                     (cluster, on) -> {
-                      on.request(Ask.class, ask -> reply);
+                      on.request(Ping.class, ping -> reply);
                       inbox.post(
                           () -> {
-                            reply.complete(new AskOk());
-                            throw new StorageException("it is gone");
+                            reply.complete(new PingOk());
+                            throw new StorageException("the journal is lost");
                           });
                     },
-                    open,
+                    in,
                     out,
-                    LONG))
-        .hasMessage("it is gone");
-    assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("ask_ok");
+                    ONE_MINUTE))
+        .hasMessage("the journal is lost");
+    assertThat(output()).doesNotContain("ping_ok");
   }
 
   @Test
-  void anInputThatFailsEndsTheNode() {
+  void readErrorIsLoggedAndEndsTheLoop() {
     InputStream broken =
         new InputStream() {
           @Override
@@ -285,14 +293,14 @@ class EventLoopTest {
             return read();
           }
         };
-    run(ANSWERING, broken, out, LONG);
+    run(PING_CHALLENGE, broken, out, ONE_MINUTE);
     assertThat(log).containsExactly("cannot read: java.io.IOException: Input/output error");
   }
 
   @Test
-  void badInputStopsNothing() {
-    run(ANSWERING, input("rubbish\n", INIT, "\n", "{}\n", ask(2)), out, LONG);
-    assertThat(out.toString(StandardCharsets.UTF_8).lines()).hasSize(2);
+  void malformedLinesAreLoggedAndLaterRequestsAreStillServed() {
+    run(PING_CHALLENGE, input("garbage\n", INIT, "\n", "{}\n", ping(2)), out, ONE_MINUTE);
+    assertThat(output().lines()).hasSize(2);
     assertThat(log).hasSize(3);
   }
 }

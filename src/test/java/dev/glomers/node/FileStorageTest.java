@@ -1,5 +1,6 @@
 package dev.glomers.node;
 
+import static dev.glomers.node.JournalFormat.RECORD_HEADER_SIZE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -31,23 +31,25 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class FileStorageTest {
   private final Path directory;
   private final FaultyDisk disk = new FaultyDisk();
-  private final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
-  private final List<Json> found = new ArrayList<>();
+  private final BlockingQueue<Runnable> postedTasks = new LinkedBlockingQueue<>();
+  private final List<Json> replayed = new ArrayList<>();
   private final FileStorage storage;
 
   FileStorageTest(@TempDir Path directory) {
     this.directory = directory;
-    storage = storage(disk);
+    storage = newStorage(disk);
   }
 
-  private FileStorage storage(Disk on) {
-    return new FileStorage(Optional.of(directory.toString()), "kafka", on, loop::add);
+  private FileStorage newStorage(Disk storageDisk) {
+    return new FileStorage(
+        Optional.of(directory.toString()), "kafka", storageDisk, postedTasks::add);
   }
 
-  /** Does what the event loop does until a stage is done. */
+  /** Acts as the event loop: runs the tasks that the storage posts until the stage is done. */
   private void await(CompletionStage<Void> stage) throws InterruptedException {
     while (!stage.toCompletableFuture().isDone()) {
-      Objects.requireNonNull(loop.poll(20, TimeUnit.SECONDS), "nothing happens").run();
+      Objects.requireNonNull(postedTasks.poll(20, TimeUnit.SECONDS), "the storage posted no task")
+          .run();
     }
   }
 
@@ -56,7 +58,7 @@ class FileStorageTest {
   }
 
   private void open(String node) throws InterruptedException {
-    CompletionStage<Void> opened = storage.open(node, found::add);
+    CompletionStage<Void> opened = storage.open(node, replayed::add);
     await(opened);
     assertThat(opened).isCompleted();
   }
@@ -65,82 +67,83 @@ class FileStorageTest {
     return IntStream.of(numbers).mapToObj(Json::of).toList();
   }
 
-  /** What is in the file, whoever has it open. */
-  private List<Json> onDisk() throws IOException {
+  /** Reads the records in n1's journal file directly, without taking its lock. */
+  private List<Json> readJournalFile() throws IOException {
     List<Json> records = new ArrayList<>();
     new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", records::add);
     return records;
   }
 
   @Test
-  void anotherLifeIsGivenWhatWasAppended() throws Exception {
+  void reopenedJournalReplaysTheAppendedRecords() throws Exception {
     open();
-    assertThat(found).isEmpty();
+    assertThat(replayed).isEmpty();
     await(storage.append(records(1, 2)));
     await(storage.append(records(3)));
 
     FaultyDisk withoutLocks =
         new FaultyDisk() {
           @Override
-          boolean lock(FileChannel file) {
+          boolean tryLock(FileChannel file) {
             return true;
           }
         };
-    await(storage(withoutLocks).open("n1", found::add));
-    assertThat(found).isEqualTo(records(1, 2, 3));
+    await(newStorage(withoutLocks).open("n1", replayed::add));
+    assertThat(replayed).isEqualTo(records(1, 2, 3));
   }
 
-  @SuppressWarnings("UnusedMethod") // It is the record's for JSON
-  private record Written(String by) {
+  /** A record whose JSON form names the thread that encoded it. */
+  @SuppressWarnings("UnusedMethod") // The JSON encoder calls the accessor by reflection.
+  private record ThreadProbe(String thread) {
     @Override
-    public String by() {
+    public String thread() {
       return Thread.currentThread().getName();
     }
   }
 
   @Test
-  void whatIsAppendedBecomesTextOnTheStoragesThread() throws Exception {
+  void appendedRecordsAreEncodedOnTheStorageThread() throws Exception {
     open();
-    await(storage.append(List.of(new Written(""))));
-    assertThat(onDisk()).containsExactly(Json.of(Map.of("by", "storage")));
+    await(storage.append(List.of(new ThreadProbe(""))));
+    assertThat(readJournalFile()).containsExactly(Json.of(Map.of("thread", "storage")));
   }
 
   @Test
-  void noFileIsTouchedBeforeItIsOpened() {
+  void appendBeforeOpenCreatesNoFile() {
     storage.append(records(1));
     assertThat(directory).isEmptyDirectory();
   }
 
   @Test
-  void whatComesDuringASyncSharesTheNext() throws Exception {
+  void appendsMadeDuringASyncShareTheNextSync() throws Exception {
     open();
-    int before = disk.syncs;
-    disk.syncsAllowed.drainPermits();
-    disk.syncsBegun.drainPermits();
+    int syncsBefore = disk.syncCount;
+    disk.syncPermits.drainPermits();
+    disk.syncsStarted.drainPermits();
     List<CompletionStage<Void>> appended = new ArrayList<>();
     appended.add(storage.append(records(0)));
-    disk.syncsBegun.acquire();
+    disk.syncsStarted.acquire();
     for (int i = 1; i < 100; i++) {
       appended.add(storage.append(records(i)));
     }
-    assertThat(loop).isEmpty();
-    disk.syncsAllowed.release();
+    assertThat(postedTasks).isEmpty();
+    disk.syncPermits.release();
     await(appended.get(0));
     assertThat(appended.get(1)).isNotCompleted();
-    disk.syncsAllowed.release();
+    disk.syncPermits.release();
     await(appended.get(99));
     assertThat(appended).allSatisfy(stage -> assertThat(stage).isCompleted());
-    assertThat(disk.syncs).isEqualTo(before + 2);
-    assertThat(onDisk()).isEqualTo(records(IntStream.range(0, 100).toArray()));
+    assertThat(disk.syncCount).isEqualTo(syncsBefore + 2);
+    assertThat(readJournalFile()).isEqualTo(records(IntStream.range(0, 100).toArray()));
   }
 
   @Test
-  void whatIsAppendedDuringAReplacementFollowsIt() throws Exception {
+  void queuedAppendsAndReplacementsTakeEffectInCallOrder() throws Exception {
     open();
-    disk.syncsAllowed.drainPermits();
-    disk.syncsBegun.drainPermits();
+    disk.syncPermits.drainPermits();
+    disk.syncsStarted.drainPermits();
     CompletionStage<Void> first = storage.append(records(1));
-    disk.syncsBegun.acquire();
+    disk.syncsStarted.acquire();
     List<CompletionStage<Void>> stages =
         List.of(
             storage.append(records(2)),
@@ -152,26 +155,26 @@ class FileStorageTest {
       int number = i;
       stages.get(i).thenRun(() -> order.add(number));
     }
-    disk.syncsAllowed.release(100);
+    disk.syncPermits.release(100);
     await(first);
     await(stages.get(3));
     assertThat(order).containsExactly(0, 1, 2, 3);
-    assertThat(onDisk()).isEqualTo(records(12, 3, 4));
+    assertThat(readJournalFile()).isEqualTo(records(12, 3, 4));
   }
 
   @Test
-  void nothingToAppendNeedsNoSync() throws Exception {
+  void emptyAppendCausesNoSync() throws Exception {
     open();
-    int before = disk.syncs;
+    int syncsBefore = disk.syncCount;
     await(storage.append(List.of()));
-    assertThat(disk.syncs).isEqualTo(before);
+    assertThat(disk.syncCount).isEqualTo(syncsBefore);
   }
 
   @Test
-  void aFullDiskFailsAnAppendAndNoLaterOne() throws Exception {
+  void writesFailWhileTheDiskIsFullAndSucceedOnceThereIsSpace() throws Exception {
     open();
     await(storage.append(records(1)));
-    disk.capacity = Files.size(directory.resolve("n1.journal")) + 3;
+    disk.maxFileSize = Files.size(directory.resolve("n1.journal")) + 3;
     CompletionStage<Void> append = storage.append(records(2));
     CompletionStage<Void> replace = storage.replace(records(10, 20, 30));
     await(replace);
@@ -181,15 +184,15 @@ class FileStorageTest {
         .withThrowableThat()
         .withCauseInstanceOf(StorageException.Full.class);
     assertThat(replace).isCompletedExceptionally();
-    disk.capacity = Long.MAX_VALUE;
+    disk.maxFileSize = Long.MAX_VALUE;
     CompletionStage<Void> later = storage.append(records(3));
     await(later);
     assertThat(later).isCompleted();
-    assertThat(onDisk()).isEqualTo(records(1, 3));
+    assertThat(readJournalFile()).isEqualTo(records(1, 3));
   }
 
   @Test
-  void afterASyncThatFailedNothingCompletesAndTheNodeEnds() throws Exception {
+  void failedSyncEndsTheNodeAndNoWriteCompletesAfterward() throws Exception {
     open();
     await(storage.append(records(1)));
     disk.syncFails = true;
@@ -200,24 +203,24 @@ class FileStorageTest {
         .hasMessageContaining("Input/output error");
     disk.syncFails = false;
     CompletionStage<Void> later = storage.append(records(3));
-    ended();
-    assertThat(loop).isEmpty();
+    assertLockIsReleased();
+    assertThat(postedTasks).isEmpty();
     assertThat(failed).isNotDone();
     assertThat(later).isNotDone();
   }
 
-  /** Waits until this storage's lock is free, for its thread gives it back at its end. */
-  private void ended() throws IOException {
+  /** Asserts that the journal's lock is free, which shows that the storage thread has stopped. */
+  private void assertLockIsReleased() throws IOException {
     try (FileChannel lock =
         FileChannel.open(directory.resolve("n1.lock"), StandardOpenOption.WRITE)) {
-      assertThat(new Disk().lock(lock)).isTrue();
+      assertThat(new Disk().tryLock(lock)).isTrue();
     }
   }
 
   @Test
-  void aFullDiskThatCannotCutOffWhatWasWrittenIsAFailure() throws Exception {
+  void failureToRollBackAPartialWriteOnAFullDiskEndsTheNode() throws Exception {
     open();
-    disk.capacity = Files.size(directory.resolve("n1.journal")) + 3;
+    disk.maxFileSize = Files.size(directory.resolve("n1.journal")) + 3;
     disk.syncFails = true;
     CompletionStage<Void> failed = storage.append(records(2));
     assertThatThrownBy(() -> await(failed)).isExactlyInstanceOf(StorageException.class);
@@ -225,29 +228,31 @@ class FileStorageTest {
   }
 
   @Test
-  void aDamagedJournalEndsTheNode() throws Exception {
+  void openingADamagedJournalEndsTheNode() throws Exception {
     Path path = directory.resolve("n1.journal");
     JournalFile journal = new JournalFile(new Disk(), path, "kafka", record -> {});
     journal.append(records(1));
     journal.append(records(2));
     journal.append(records(3));
     byte[] bytes = Files.readAllBytes(path);
-    bytes[JournalReader.firstLine("kafka").length + 8 + 1 + 8] ^= 1;
+    // Each record has a payload of one byte. This flips a bit in the second record's payload.
+    int secondRecord = JournalFormat.headerLine("kafka").length + RECORD_HEADER_SIZE + 1;
+    bytes[secondRecord + RECORD_HEADER_SIZE] ^= 1;
     Files.write(path, bytes);
-    refused("damaged at offset " + (JournalReader.firstLine("kafka").length + 9));
+    assertOpenFailsWith("damaged at offset " + secondRecord);
   }
 
-  private void refused(String message) {
-    CompletionStage<Void> opened = storage.open("n1", found::add);
+  private void assertOpenFailsWith(String message) {
+    CompletionStage<Void> opened = storage.open("n1", replayed::add);
     assertThatThrownBy(() -> await(opened))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(message);
     assertThat(opened).isCompletedExceptionally();
-    assertThat(loop).isEmpty();
+    assertThat(postedTasks).isEmpty();
   }
 
   @Test
-  void aRecordThatNobodyUnderstandsEndsTheNode() throws Exception {
+  void exceptionFromTheReplayCallbackEndsTheNode() throws Exception {
     JournalFile journal =
         new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", record -> {});
     journal.append(records(1));
@@ -255,102 +260,104 @@ class FileStorageTest {
         storage.open(
             "n1",
             record -> {
-              throw new IllegalArgumentException("what is " + record);
+              throw new IllegalArgumentException("unknown record " + record);
             });
     assertThatThrownBy(() -> await(opened))
         .isInstanceOf(StorageException.class)
-        .hasMessageContaining("what is 1");
+        .hasMessageContaining("unknown record 1");
     assertThat(opened).isCompletedExceptionally();
   }
 
   @Test
-  void aMissingDirectoryIsCreatedWithItsAncestors() throws Exception {
+  void missingDataDirectoryIsCreatedWithItsAncestors() throws Exception {
     Path nested = directory.resolve("new/dir");
     await(
-        new FileStorage(Optional.of(nested.toString()), "kafka", disk, loop::add)
-            .open("n1", found::add));
+        new FileStorage(Optional.of(nested.toString()), "kafka", disk, postedTasks::add)
+            .open("n1", replayed::add));
     assertThat(nested.resolve("n1.journal")).exists();
   }
 
   @Test
-  void aFileInPlaceOfTheDirectoryEndsTheNode() throws Exception {
+  void openFailsIfTheDataDirectoryIsARegularFile() throws Exception {
     Files.delete(directory);
     Files.createFile(directory);
-    refused(directory + " is not a directory");
+    assertOpenFailsWith(directory + " is not a directory");
     Files.delete(directory);
     Files.createDirectory(directory);
   }
 
   @Test
-  void aSecondOpenerIsRefused() throws Exception {
-    CompletableFuture<Void> first = new CompletableFuture<>();
-    await(storage(new Disk()).open("n1", record -> {}).thenRun(() -> first.complete(null)));
-    refused("n1.lock: another process has this journal open");
-    assertThat(disk.pauses).isPositive();
+  void openFailsIfTheSameProcessAlreadyHasTheJournalOpen() throws Exception {
+    await(newStorage(new Disk()).open("n1", record -> {}));
+    assertOpenFailsWith("n1.lock: another process has this journal open");
+    assertThat(disk.lockRetryCount).isPositive();
   }
 
   @Test
-  void aDyingProcessIsWaitedFor() throws Exception {
-    FileChannel former =
+  void openRetriesUntilThePreviousOwnerReleasesTheLock() throws Exception {
+    FileChannel previousOwner =
         FileChannel.open(
             directory.resolve("n1.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-    assertThat(new Disk().lock(former)).isTrue();
-    FaultyDisk patient =
+    assertThat(new Disk().tryLock(previousOwner)).isTrue();
+    FaultyDisk diskThatFreesTheLock =
         new FaultyDisk() {
           @Override
-          void pause() {
+          void sleepBeforeLockRetry() {
             try {
-              former.close();
+              previousOwner.close();
             } catch (IOException e) {
               throw new IllegalStateException(e);
             }
           }
         };
-    CompletionStage<Void> opened = storage(patient).open("n1", found::add);
+    CompletionStage<Void> opened = newStorage(diskThatFreesTheLock).open("n1", replayed::add);
     await(opened);
     assertThat(opened).isCompleted();
   }
 
-  /** Another process with a journal open. */
-  static final class Holder {
-    private Holder() {}
+  /**
+   * A program that locks the file named by its argument, prints whether it got the lock, and holds
+   * the lock until it is killed or receives input.
+   */
+  static final class LockHolder {
+    private LockHolder() {}
 
     public static void main(String... args) throws Exception {
       Path lock = Path.of(args[0]);
       try (FileChannel file =
           new Disk().open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        System.out.println(new Disk().lock(file));
-        int end = System.in.read();
-        System.out.println(end);
+        System.out.println(new Disk().tryLock(file));
+        int input = System.in.read();
+        System.out.println(input);
       }
     }
   }
 
   @Test
-  void anotherProcessIsRefused() throws Exception {
+  void openFailsWhileAnotherProcessHoldsTheLockAndSucceedsAfterItIsKilled() throws Exception {
     Process holder =
         new ProcessBuilder(
                 ProcessHandle.current().info().command().orElse("java"),
                 "-Xshare:auto",
                 "-cp",
                 System.getProperty("java.class.path"),
-                Holder.class.getName(),
+                LockHolder.class.getName(),
                 directory.resolve("n1.lock").toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (var out = holder.inputReader()) {
       assertThat(out.readLine()).isEqualTo("true");
-      refused("another process has this journal open");
+      assertOpenFailsWith("another process has this journal open");
     } finally {
       holder.destroyForcibly().waitFor();
     }
-    CompletionStage<Void> opened = storage(new Disk()).open("n1", found::add);
+    CompletionStage<Void> opened = newStorage(new Disk()).open("n1", replayed::add);
     await(opened);
     assertThat(opened).isCompleted();
   }
 
   @Test
-  void anyNodeIdIsAFileOfTheDirectory() throws Exception {
+  void specialCharactersInANodeIdAreEscapedInFileNames() throws Exception {
     open("../n1/..\0ü");
     try (var files = Files.list(directory)) {
       assertThat(files.map(file -> file.getFileName().toString()))

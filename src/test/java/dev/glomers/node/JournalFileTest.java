@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class JournalFileTest {
-  private static final int FORMAT = JournalReader.firstLine("kafka").length;
+  private static final int HEADER_LINE_SIZE = JournalFormat.headerLine("kafka").length;
 
   @TempDir Path directory;
 
@@ -26,7 +26,7 @@ class JournalFileTest {
   private Path path;
 
   @BeforeEach
-  void path() {
+  void setUp() {
     path = directory.resolve("n1.journal");
   }
 
@@ -38,33 +38,34 @@ class JournalFileTest {
     return new JournalFile(disk, path, "kafka", record -> {});
   }
 
+  /** Opens the journal as a restarted node would, and returns the replayed records. */
   private List<Json> reopen() throws IOException {
     List<Json> records = new ArrayList<>();
     new JournalFile(new Disk(), path, "kafka", records::add);
     return records;
   }
 
-  /** A journal of several writes, each of the texts that belong together. */
-  private void write(String[]... writes) throws IOException {
+  /** Creates a new journal, and appends each batch of strings to it as one write. */
+  private void createJournal(String[]... batches) throws IOException {
     Files.deleteIfExists(path);
     JournalFile journal = open();
-    for (String[] texts : writes) {
+    for (String[] texts : batches) {
       journal.append(records(texts));
     }
   }
 
-  private static String[] together(String... texts) {
+  private static String[] batch(String... texts) {
     return texts;
   }
 
-  private void flip(long offset) throws IOException {
+  private void flipBitAt(long offset) throws IOException {
     byte[] bytes = Files.readAllBytes(path);
     bytes[(int) offset] ^= 0x10;
     Files.write(path, bytes);
   }
 
   @Test
-  void whatWasAppendedComesBackInOrder() throws IOException {
+  void appendedRecordsAreReplayedInOrder() throws IOException {
     JournalFile journal = open();
     journal.append(records("a"));
     journal.append(records("b", "c"));
@@ -76,7 +77,7 @@ class JournalFileTest {
   }
 
   @Test
-  void recordsMayBeOfAnyLength() throws IOException {
+  void recordsLargerThanTheBuffersAreReplayedIntact() throws IOException {
     List<Json> records = new ArrayList<>();
     for (int length = 1; length < 3_000_000; length = length * 3 + 1) {
       records.add(Json.of("x".repeat(length)));
@@ -87,87 +88,97 @@ class JournalFileTest {
   }
 
   @Test
-  void manySmallRecordsComeBack() throws IOException {
+  void oneAppendOfManySmallRecordsIsReplayedIntact() throws IOException {
     List<Json> records = IntStream.range(0, 20_000).mapToObj(Json::of).toList();
     open().append(records);
     assertThat(reopen()).isEqualTo(records);
   }
 
   @Test
-  void nobodyElseMayReadIt() throws IOException {
+  void journalFileIsAccessibleOnlyToItsOwner() throws IOException {
     open();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
         .isEqualTo("rw-------");
   }
 
   @Test
-  void whatAFormerLifeMayNotHaveSyncedIsSyncedBeforeItCounts() throws IOException {
-    write(together("a"));
-    int before = disk.syncs;
+  void openingAnExistingJournalSyncsIt() throws IOException {
+    createJournal(batch("a"));
+    int before = disk.syncCount;
     open();
-    assertThat(disk.syncs).isEqualTo(before + 1);
+    assertThat(disk.syncCount).isEqualTo(before + 1);
   }
 
   @Test
-  void aTornEndIsCutOffWhereverItIsTorn() throws IOException {
-    write(together("a"), together("b"));
-    long kept = Files.size(path);
-    write(together("a"), together("b"), together("the last"));
-    byte[] whole = Files.readAllBytes(path);
-    for (int length = (int) kept; length < whole.length; length++) {
-      Files.write(path, Arrays.copyOf(whole, length));
-      assertThat(reopen()).as("torn at %d", length).isEqualTo(records("a", "b"));
-      assertThat(path).hasSize(kept);
-      // Or the length was on the disk before the rest was
-      Files.write(path, Arrays.copyOf(Arrays.copyOf(whole, length), whole.length));
-      assertThat(reopen()).as("zeros from %d", length).isEqualTo(records("a", "b"));
+  void lastRecordTornAtAnyOffsetIsTruncated() throws IOException {
+    createJournal(batch("a"), batch("b"));
+    long intactPrefixSize = Files.size(path);
+    createJournal(batch("a"), batch("b"), batch("the last"));
+    byte[] intact = Files.readAllBytes(path);
+    for (int length = (int) intactPrefixSize; length < intact.length; length++) {
+      Files.write(path, Arrays.copyOf(intact, length));
+      assertThat(reopen())
+          .as("records after truncation at offset %d", length)
+          .isEqualTo(records("a", "b"));
+      assertThat(path).hasSize(intactPrefixSize);
+      // The file's new length may also reach the disk before its data, which then reads as zeros.
+      Files.write(path, Arrays.copyOf(Arrays.copyOf(intact, length), intact.length));
+      assertThat(reopen())
+          .as("records after zeroing from offset %d", length)
+          .isEqualTo(records("a", "b"));
     }
     open().append(records("c"));
     assertThat(reopen()).isEqualTo(records("a", "b", "c"));
   }
 
   @Test
-  void aTornWriteLosesNothingOfTheOneBeforeAndKeepsWhatIsWhole() throws IOException {
-    write(together("a"), together("b", "c", "d"));
-    byte[] whole = Files.readAllBytes(path);
-    Files.write(path, Arrays.copyOf(whole, whole.length - 1));
+  void recoveryFromATornWriteKeepsAllCompleteRecords() throws IOException {
+    createJournal(batch("a"), batch("b", "c", "d"));
+    byte[] intact = Files.readAllBytes(path);
+    Files.write(path, Arrays.copyOf(intact, intact.length - 1));
     assertThat(reopen()).isEqualTo(records("a", "b", "c"));
   }
 
   @Test
-  void damageBeforeTheLastRecordIsRefused() throws IOException {
-    write(together("a"), together("b", "c"), together("d"), together("e"));
-    byte[] whole = Files.readAllBytes(path);
-    int last = whole.length - JournalReader.HEAD - Json.of("e").length();
-    int record = last - FORMAT;
-    for (int offset = 0; offset < last; offset++) {
-      Files.write(path, whole);
-      flip(offset);
-      long begins = offset < FORMAT ? 0 : FORMAT + (offset - FORMAT) / (record / 4) * (record / 4);
-      boolean inName = offset >= "glomers journal 3 ".length() && offset < FORMAT - 1;
+  void bitFlipIsRejectedAsDamageUnlessItIsInTheLastRecord() throws IOException {
+    createJournal(batch("a"), batch("b", "c"), batch("d"), batch("e"));
+    byte[] intact = Files.readAllBytes(path);
+    int lastRecord = intact.length - JournalFormat.RECORD_HEADER_SIZE - Json.of("e").length();
+    // The four records before the last one have equal sizes.
+    int recordSize = (lastRecord - HEADER_LINE_SIZE) / 4;
+    for (int offset = 0; offset < lastRecord; offset++) {
+      Files.write(path, intact);
+      flipBitAt(offset);
+      long damagedOffset =
+          offset < HEADER_LINE_SIZE
+              ? 0
+              : HEADER_LINE_SIZE + (offset - HEADER_LINE_SIZE) / recordSize * recordSize;
+      boolean inChallengeName =
+          offset >= "glomers journal 3 ".length() && offset < HEADER_LINE_SIZE - 1;
       assertThatThrownBy(this::reopen)
           .isInstanceOf(StorageException.class)
-          .hasMessageStartingWith(path + (inName ? ": " : ": damaged at offset " + begins + ": "));
-      assertThat(path).hasSize(whole.length);
+          .hasMessageStartingWith(
+              path + (inChallengeName ? ": " : ": damaged at offset " + damagedOffset + ": "));
+      assertThat(path).hasSize(intact.length);
     }
-    for (int offset = last; offset < whole.length; offset++) {
-      Files.write(path, whole);
-      flip(offset);
+    for (int offset = lastRecord; offset < intact.length; offset++) {
+      Files.write(path, intact);
+      flipBitAt(offset);
       assertThat(reopen()).isEqualTo(records("a", "b", "c", "d"));
     }
   }
 
   @Test
-  void damageWithinTheLastWriteIsRefused() throws IOException {
-    write(together("a", "b", "c"));
-    flip(FORMAT + JournalReader.HEAD);
-    assertThatThrownBy(this::reopen).hasMessageContaining("damaged at offset " + FORMAT);
+  void corruptRecordFollowedByValidRecordsOfTheSameWriteIsRejectedAsDamage() throws IOException {
+    createJournal(batch("a", "b", "c"));
+    flipBitAt(HEADER_LINE_SIZE + JournalFormat.RECORD_HEADER_SIZE);
+    assertThatThrownBy(this::reopen).hasMessageContaining("damaged at offset " + HEADER_LINE_SIZE);
   }
 
   @Test
-  void aWriteOfWhichThePagesCameToTheDiskInAnotherOrderIsATornOne() throws IOException {
+  void zeroedPageInTheLastWriteIsTreatedAsATornWrite() throws IOException {
     String large = "x".repeat(5_000);
-    write(together("a"), together("b", large, large, large, "c"));
+    createJournal(batch("a"), batch("b", large, large, large, "c"));
     byte[] bytes = Files.readAllBytes(path);
     Arrays.fill(bytes, 4096, 8192, (byte) 0);
     Files.write(path, bytes);
@@ -175,9 +186,9 @@ class JournalFileTest {
   }
 
   @Test
-  void butNotIfAWriteWasBegunAfterIt() throws IOException {
+  void zeroedPageFollowedByALaterWriteIsRejectedAsDamage() throws IOException {
     String large = "x".repeat(5_000);
-    write(together("a"), together("b", large, large, large, "c"), together("d"));
+    createJournal(batch("a"), batch("b", large, large, large, "c"), batch("d"));
     byte[] bytes = Files.readAllBytes(path);
     Arrays.fill(bytes, 4096, 8192, (byte) 0);
     Files.write(path, bytes);
@@ -185,17 +196,17 @@ class JournalFileTest {
   }
 
   @Test
-  void aRecordCountsOnlyWhereItWasWritten() throws IOException {
-    write(together("a"), together("b"));
+  void recordCopiedToAnotherOffsetIsInvalid() throws IOException {
+    createJournal(batch("a"), batch("b"));
     byte[] bytes = Files.readAllBytes(path);
-    int record = (bytes.length - FORMAT) / 2;
-    System.arraycopy(bytes, FORMAT, bytes, FORMAT + record, record);
+    int recordSize = (bytes.length - HEADER_LINE_SIZE) / 2;
+    System.arraycopy(bytes, HEADER_LINE_SIZE, bytes, HEADER_LINE_SIZE + recordSize, recordSize);
     Files.write(path, bytes);
     assertThat(reopen()).isEqualTo(records("a"));
   }
 
   @Test
-  void aFileThatIsNoJournalIsRefused() throws IOException {
+  void fileWithoutAJournalHeaderIsRejectedAndLeftUnchanged() throws IOException {
     for (String text : List.of("", "glomers", "glomers journey 2\n", "something else entirely")) {
       Files.writeString(path, text);
       assertThatThrownBy(this::reopen)
@@ -206,12 +217,12 @@ class JournalFileTest {
   }
 
   @Test
-  void aFullDiskKeepsWhatItHasAndTakesMoreWhenThereIsRoom() throws IOException {
+  void fullDiskLeavesTheJournalUnchangedAndLaterAppendsSucceed() throws IOException {
     JournalFile journal = open();
     journal.append(records("a"));
     long before = Files.size(path);
-    for (int room = 0; room < 30; room++) {
-      disk.capacity = before + room;
+    for (int freeBytes = 0; freeBytes < 30; freeBytes++) {
+      disk.maxFileSize = before + freeBytes;
       assertThatThrownBy(() -> journal.append(records("b", "cc", "ddd")))
           .isInstanceOf(StorageException.Full.class)
           .hasMessageContaining(path.toString());
@@ -222,13 +233,13 @@ class JournalFileTest {
     assertThat(directory)
         .isDirectoryContaining("glob:**/n1.journal")
         .isDirectoryNotContaining("glob:**.new");
-    disk.capacity = Long.MAX_VALUE;
+    disk.maxFileSize = Long.MAX_VALUE;
     journal.append(records("e"));
     assertThat(reopen()).isEqualTo(records("a", "e"));
   }
 
   @Test
-  void afterASyncThatFailedTheNextLifeDoesNotSeeWhatIsPerhapsNotOnDisk() throws IOException {
+  void recordsWhoseSyncFailedAreNotReplayedAfterARestart() throws IOException {
     JournalFile journal = open();
     journal.append(records("a"));
     disk.syncFails = true;
@@ -237,7 +248,7 @@ class JournalFileTest {
   }
 
   @Test
-  void appendsFollowWhatReplacedTheRest() throws IOException {
+  void appendAfterAReplacementFollowsTheReplacementRecords() throws IOException {
     JournalFile journal = open();
     journal.append(records("a", "b"));
     journal.replace(records("ab"));
@@ -246,45 +257,46 @@ class JournalFileTest {
   }
 
   @Test
-  void aDeathAtAnyMomentLeavesTheOldOrTheNew() throws IOException {
+  void crashDuringAReplacementLeavesEitherAllOldOrAllNewRecords() throws IOException {
     List<Json> old = records("a", "b");
     List<Json> replaced = records("ab");
     boolean done = false;
-    List<List<Json>> found = new ArrayList<>();
-    for (int steps = 0; !done; steps++) {
+    List<List<Json>> recovered = new ArrayList<>();
+    for (int operations = 0; !done; operations++) {
       Files.deleteIfExists(path);
       JournalFile journal = open();
       journal.append(old);
-      disk.steps = steps;
+      disk.operationsBeforeCrash = operations;
       try {
         journal.replace(replaced);
         done = true;
-      } catch (FaultyDisk.Killed e) {
-        // As it should
+      } catch (FaultyDisk.SimulatedCrash e) {
+        // The crash is expected. The next lines check what it left on disk.
       }
-      disk.steps = Integer.MAX_VALUE;
-      found.add(reopen());
+      disk.operationsBeforeCrash = Integer.MAX_VALUE;
+      recovered.add(reopen());
       try (var files = Files.list(directory)) {
         assertThat(files).containsExactly(path);
       }
     }
-    // Format, records, sync, rename, and sync of the directory
-    assertThat(found).containsExactly(old, old, old, old, replaced, replaced);
+    // The crashes precede these operations: writing the header, writing the records, syncing the
+    // file, renaming it, and syncing the directory. The last attempt does not crash.
+    assertThat(recovered).containsExactly(old, old, old, old, replaced, replaced);
   }
 
   @Test
-  void aDeathWhileItIsMadeLeavesNoneOrAWholeOne() throws IOException {
-    for (int steps = 0; steps < 7; steps++) {
+  void journalOpensAsEmptyAfterACrashAtAnyStepOfItsCreation() throws IOException {
+    for (int operations = 0; operations < 7; operations++) {
       Files.deleteIfExists(path);
-      disk.steps = steps;
-      assertThatThrownBy(this::open).isInstanceOf(FaultyDisk.Killed.class);
-      disk.steps = Integer.MAX_VALUE;
+      disk.operationsBeforeCrash = operations;
+      assertThatThrownBy(this::open).isInstanceOf(FaultyDisk.SimulatedCrash.class);
+      disk.operationsBeforeCrash = Integer.MAX_VALUE;
       assertThat(reopen()).isEmpty();
     }
   }
 
   @Test
-  void anotherChallengesJournalIsRefusedAndKept() throws IOException {
+  void journalOfAnotherChallengeIsRejectedAndLeftUnchanged() throws IOException {
     open().replace(records("a"));
     assertThatThrownBy(() -> new JournalFile(disk, path, "counter", record -> {}))
         .isInstanceOf(StorageException.class)
@@ -293,14 +305,14 @@ class JournalFileTest {
   }
 
   @Test
-  void aLaterVersionIsNotCalledDamage() throws IOException {
+  void journalOfANewerVersionIsReportedAsUnsupportedRatherThanDamaged() throws IOException {
     Files.writeString(path, "glomers journal 31 kafka and more\n");
     assertThatThrownBy(this::reopen)
         .hasMessage(path + ": a journal of version 31; this glomers reads versions 2 to 3");
   }
 
   @Test
-  void version2GoesOnAndNamesItsChallengeOnceItIsReplaced() throws IOException {
+  void version2JournalAcceptsAppendsAndIsUpgradedByAReplacement() throws IOException {
     Files.writeString(path, "glomers journal 2\n");
     JournalFile journal = open();
     journal.append(records("a"));
@@ -308,6 +320,6 @@ class JournalFileTest {
     journal.replace(records("b"));
     journal.append(records("c"));
     assertThat(reopen()).isEqualTo(records("b", "c"));
-    assertThat(Files.readAllBytes(path)).startsWith(JournalReader.firstLine("kafka"));
+    assertThat(Files.readAllBytes(path)).startsWith(JournalFormat.headerLine("kafka"));
   }
 }

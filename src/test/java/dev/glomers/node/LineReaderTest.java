@@ -3,7 +3,7 @@ package dev.glomers.node;
 import static dev.glomers.protocol.Codec.Bodies.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.node.LineReader.ReadLines;
+import dev.glomers.node.LineReader.MessageBatch;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import java.io.ByteArrayInputStream;
@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LineReaderTest {
-  private static final int LONGEST = 1 << 17;
+  private static final int MAX_LINE_LENGTH = 1 << 17;
 
   record Payload(Json payload) {}
 
@@ -25,27 +25,30 @@ class LineReaderTest {
     return "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"t\",\"payload\":" + payload + "}}";
   }
 
-  /** A stream that hands out at most so many bytes at a time. */
-  private static InputStream dribbling(String text, int atMost) {
+  /** Returns a stream of the text that yields at most {@code chunkSize} bytes per read. */
+  private static InputStream chunkedStream(String text, int chunkSize) {
     return new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)) {
       @Override
-      public synchronized int read(byte[] into, int offset, int length) {
-        return super.read(into, offset, Math.min(length, atMost));
+      public synchronized int read(byte[] buffer, int offset, int length) {
+        return super.read(buffer, offset, Math.min(length, chunkSize));
       }
     };
   }
 
-  private static List<Message> readAll(InputStream in, int longestLine) throws IOException {
-    LineReader reader = new LineReader(in, longestLine);
+  private static List<Message> readAll(InputStream in, int maxLineLength) throws IOException {
+    LineReader reader = new LineReader(in, maxLineLength);
     List<Message> messages = new ArrayList<>();
-    for (ReadLines next = reader.next(UNKNOWN); next != null; next = reader.next(UNKNOWN)) {
-      assertThat(next.messages()).isNotEmpty();
-      messages.addAll(next.messages());
+    for (MessageBatch batch = reader.readBatch(UNKNOWN);
+        batch != null;
+        batch = reader.readBatch(UNKNOWN)) {
+      assertThat(batch.messages()).isNotEmpty();
+      messages.addAll(batch.messages());
     }
-    assertThat(reader.next(UNKNOWN)).isNull();
+    assertThat(reader.readBatch(UNKNOWN)).isNull();
     return messages;
   }
 
+  /** Returns the payload of each message, or the problem if the message was unreadable. */
   private static List<String> payloads(List<Message> messages) {
     return messages.stream()
         .map(
@@ -56,19 +59,19 @@ class LineReaderTest {
         .toList();
   }
 
-  private static List<String> read(String text, int atMost) throws IOException {
-    return payloads(readAll(dribbling(text, atMost), LONGEST));
+  private static List<String> read(String text, int chunkSize) throws IOException {
+    return payloads(readAll(chunkedStream(text, chunkSize), MAX_LINE_LENGTH));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 7, 64, 100_000})
-  void putsLinesTogetherHoweverTheyArrive(int atMost) throws IOException {
+  void linesAreReassembledFromReadsOfAnySize(int chunkSize) throws IOException {
     String text = line("1") + "\n" + line("\"é😀\"") + "\n" + line("[3]") + "\n";
-    assertThat(read(text, atMost)).containsExactly("1", "\"é😀\"", "[3]");
+    assertThat(read(text, chunkSize)).containsExactly("1", "\"é😀\"", "[3]");
   }
 
   @Test
-  void keepsMessagesWholeWhileItReadsOn() throws IOException {
+  void laterReadsDoNotOverwriteMessagesThatWereAlreadyReturned() throws IOException {
     StringBuilder text = new StringBuilder();
     List<String> expected = new ArrayList<>();
     for (int i = 0; i < 20_000; i++) {
@@ -79,55 +82,55 @@ class LineReaderTest {
   }
 
   @Test
-  void takesALastLineWithoutItsEnd() throws IOException {
+  void lastLineNeedsNoLineBreak() throws IOException {
     assertThat(read(line("1") + "\n" + line("2"), 10)).containsExactly("1", "2");
   }
 
   @Test
-  void takesWindowsLineEnds() throws IOException {
+  void windowsLineEndingsAreAccepted() throws IOException {
     assertThat(read(line("1") + "\r\n" + line("2") + "\r\n", 10)).containsExactly("1", "2");
   }
 
   @Test
-  void anEmptyLineIsAProblemOfItsOwn() throws IOException {
+  void emptyLineIsReportedWithoutAffectingItsNeighbors() throws IOException {
     assertThat(read(line("1") + "\n\n" + line("2") + "\n", 10))
         .containsExactly("1", "an empty line", "2");
   }
 
   @Test
-  void endsWithTheInput() throws IOException {
+  void emptyInputYieldsNoMessages() throws IOException {
     assertThat(read("", 10)).isEmpty();
   }
 
   @Test
-  void takesALineOf20Megabytes() throws IOException {
+  void lineOf20MegabytesIsReadCompletely() throws IOException {
     String payload = "\"" + "x".repeat(20 << 20) + "\"";
     String text = line("1") + "\n" + line(payload) + "\n" + line("2") + "\n";
-    List<Message> messages = readAll(dribbling(text, 1 << 20), 1 << 26);
+    List<Message> messages = readAll(chunkedStream(text, 1 << 20), 1 << 26);
     assertThat(payloads(messages)).containsExactly("1", payload, "2");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1_000, 100_000, 10_000_000})
-  void dropsWhatIsTooLongAndGoesOn(int atMost) throws IOException {
+  void overlongLineIsReportedOnceAndTheNextLineIsRead(int chunkSize) throws IOException {
     String text = line("1") + "\n" + "x".repeat(1_000_000) + "\n" + line("2") + "\n";
-    assertThat(read(text, atMost))
-        .containsExactly("1", "a line of more than " + LONGEST + " bytes", "2");
+    assertThat(read(text, chunkSize))
+        .containsExactly("1", "a line of more than " + MAX_LINE_LENGTH + " bytes", "2");
   }
 
   @Test
-  void takesALineOfTheGreatestLength() throws IOException {
-    String longest = line("\"" + "x".repeat(LONGEST - line("\"\"").length()) + "\"");
-    assertThat(longest).hasSize(LONGEST);
+  void lineOfTheMaximumLengthIsAcceptedButOneByteMoreIsRejected() throws IOException {
+    String longest = line("\"" + "x".repeat(MAX_LINE_LENGTH - line("\"\"").length()) + "\"");
+    assertThat(longest).hasSize(MAX_LINE_LENGTH);
     String tooLong = " " + longest;
-    assertThat(readAll(dribbling(longest + "\n" + tooLong + "\n", 1_000), LONGEST))
+    assertThat(readAll(chunkedStream(longest + "\n" + tooLong + "\n", 1_000), MAX_LINE_LENGTH))
         .extracting(Message::problem)
-        .containsExactly(null, "a line of more than " + LONGEST + " bytes");
+        .containsExactly(null, "a line of more than " + MAX_LINE_LENGTH + " bytes");
   }
 
   @Test
-  void theEndMayComeWithinALineThatIsTooLong() throws IOException {
+  void overlongLineCutOffByTheEndOfInputIsReportedOnce() throws IOException {
     assertThat(read("x".repeat(1_000_000), 1_000))
-        .containsExactly("a line of more than " + LONGEST + " bytes");
+        .containsExactly("a line of more than " + MAX_LINE_LENGTH + " bytes");
   }
 }

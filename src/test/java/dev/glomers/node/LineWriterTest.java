@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(10)
 class LineWriterTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private final AtomicInteger closedCalls = new AtomicInteger();
+  private final AtomicInteger outputClosedCalls = new AtomicInteger();
 
   private static void send(LineWriter writer, String text) {
     byte[] line = text.getBytes(StandardCharsets.UTF_8);
@@ -24,73 +24,80 @@ class LineWriterTest {
   }
 
   @Test
-  void writesLinesInOrder() {
+  void linesAreWrittenInTheOrderInWhichTheyWereSent() {
     LineWriter writer = new LineWriter(out, System::nanoTime);
     send(writer, "a\n");
     writer.flush();
     send(writer, "b\n");
     send(writer, "c\n");
-    writer.end();
-    writer.write(e -> closedCalls.incrementAndGet());
+    writer.endOutput();
+    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet());
     assertThat(out).hasToString("a\nb\nc\n");
-    assertThat(closedCalls).hasValue(0);
+    assertThat(outputClosedCalls).hasValue(0);
   }
 
   @Test
-  void takesABufferThatIsUsedAgain() {
+  void callerMayReuseItsBufferAfterSend() {
     LineWriter writer = new LineWriter(out, System::nanoTime);
     byte[] buffer = {'a', '\n', 'x'};
     writer.send("c1", buffer, 2);
     buffer[0] = 'b';
     writer.send("c1", buffer, 2);
-    writer.end();
-    writer.write(e -> closedCalls.incrementAndGet());
+    writer.endOutput();
+    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet());
     assertThat(out).hasToString("a\nb\n");
   }
 
   @Test
-  void writesMuchWithoutBeingTold() throws InterruptedException {
+  void tenMegabytesAreWrittenCompletelyWithoutExplicitFlushes() throws InterruptedException {
     LineWriter writer = new LineWriter(out, System::nanoTime);
-    Thread writing = new Thread(() -> writer.write(e -> closedCalls.incrementAndGet()));
-    writing.start();
+    Thread writerThread =
+        new Thread(() -> writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet()));
+    writerThread.start();
     String line = "x".repeat(999) + "\n";
     for (int i = 0; i < 10_000; i++) {
       send(writer, line);
     }
-    writer.end();
-    writing.join();
+    writer.endOutput();
+    writerThread.join();
     assertThat(out.size()).isEqualTo(10_000_000);
   }
 
-  /** Writes three batches; the clock shows these seconds, one after another. */
-  private void writeThree(int... seconds) {
+  /**
+   * Sends the lines a, b and c as three batches, and then writes them.
+   *
+   * @param seconds the successive readings of the writer's clock: one when each batch is sent, one
+   *     when writing starts, and then for each batch one before its write and, unless the batch is
+   *     dropped, one after its write
+   */
+  private void writeThreeBatches(int... seconds) {
     PrimitiveIterator.OfInt times = IntStream.of(seconds).iterator();
     LineWriter writer = new LineWriter(out, () -> times.nextInt() * 1_000_000_000L);
     for (String line : List.of("a\n", "b\n", "c\n")) {
       send(writer, line);
       writer.flush();
     }
-    writer.end();
-    writer.write(e -> closedCalls.incrementAndGet());
+    writer.endOutput();
+    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet());
     assertThat(times).isExhausted();
   }
 
   @Test
-  void whatAStopOfTheProcessHeldUpForLongIsDropped() {
-    // Sent at 0, 0 and 20 s. The process is stopped after a is written.
-    writeThree(0, 0, 20, 0, 0, 0, 20, 20, 20);
+  void batchDelayedByALongProcessStallIsDropped() {
+    // Lines a and b are sent at 0 s, and c at 20 s. The process stalls for 20 s after writing a.
+    writeThreeBatches(0, 0, 20, 0, 0, 0, 20, 20, 20);
     assertThat(out).hasToString("a\nc\n");
   }
 
   @Test
-  void whatWaitsForASlowReaderIsKept() {
-    // Sent at 0 s. To write a takes 20 s.
-    writeThree(0, 0, 0, 0, 0, 20, 20, 20, 20, 20);
+  void batchDelayedByASlowReaderOfTheOutputIsStillWritten() {
+    // All three lines are sent at 0 s, and writing line a blocks for 20 s.
+    writeThreeBatches(0, 0, 0, 0, 0, 20, 20, 20, 20, 20);
     assertThat(out).hasToString("a\nb\nc\n");
   }
 
   @Test
-  void anOutputThatIsClosedIsToldOnceAndHoldsUpNobody() throws InterruptedException {
+  void closedOutputIsReportedOnceAndNeverBlocksTheSender() throws InterruptedException {
     LineWriter writer =
         new LineWriter(
             new OutputStream() {
@@ -100,15 +107,16 @@ class LineWriterTest {
               }
             },
             System::nanoTime);
-    Thread writing = new Thread(() -> writer.write(e -> closedCalls.incrementAndGet()));
-    writing.start();
+    Thread writerThread =
+        new Thread(() -> writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet()));
+    writerThread.start();
     for (int i = 0; i < 100; i++) {
       send(writer, "a\n");
       writer.flush();
     }
-    writer.end();
-    writing.join();
-    assertThat(writer.closed()).isTrue();
-    assertThat(closedCalls).hasValue(1);
+    writer.endOutput();
+    writerThread.join();
+    assertThat(writer.isOutputClosed()).isTrue();
+    assertThat(outputClosedCalls).hasValue(1);
   }
 }

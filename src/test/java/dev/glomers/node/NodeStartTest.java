@@ -14,11 +14,11 @@ class NodeStartTest {
   private static final String BODY =
       "'body':{'type':'init','msg_id':1,'node_id':'n1','node_ids':['n0','n1','n2']}";
 
-  /** Classifies a line that was read in one block with two others. */
+  /** Classifies an init line that lies between two other lines in the same byte array. */
   private static Optional<NodeStart> classify(String line) {
     String neighbor = "{\"id\":0}";
-    String block = neighbor + "\n" + line.replace('\'', '"') + "\n" + neighbor + "\n";
-    return NodeStart.of(Codec.decode(block.getBytes(UTF_8), neighbor.length() + 1, line.length()));
+    String batch = neighbor + "\n" + line.replace('\'', '"') + "\n" + neighbor + "\n";
+    return NodeStart.of(Codec.decode(batch.getBytes(UTF_8), neighbor.length() + 1, line.length()));
   }
 
   @ParameterizedTest
@@ -30,25 +30,25 @@ class NodeStartTest {
     "900, c15, RESTART",
     "900, c0, RESTART"
   })
-  void theNumbersOfMessageAndClientTellANewTestFromARestart(long id, String client, Reason reason) {
+  void messageIdAndClientIdDistinguishANewTestFromARestart(long id, String client, Reason reason) {
     assertThat(classify("{'id':%d,'src':'%s','dest':'n1',%s}".formatted(id, client, BODY)))
         .contains(new NodeStart("n1", reason));
   }
 
   @Test
-  void theIdMayComeLastAndTheLineMayEndAsOnWindows() {
+  void messageIdIsFoundAfterTheBodyAndBeforeAWindowsLineEnding() {
     assertThat(classify("{'src':'c0','dest':'n1'," + BODY + ",'id':900}\r"))
         .contains(new NodeStart("n1", Reason.RESTART));
   }
 
   @Test
-  void anInitWithoutAnIdIsNotFromMaelstrom() {
+  void initWithoutAMessageIdIsClassifiedAsAManualStart() {
     assertThat(classify("{'src':'c0','dest':'n1'," + BODY + "}"))
-        .contains(new NodeStart("n1", Reason.BY_HAND));
+        .contains(new NodeStart("n1", Reason.MANUAL));
   }
 
   @Test
-  void aMalformedInitIsNotClassified() {
+  void malformedInitIsNotClassified() {
     assertThat(classify("{'id':0,'src':'c0','dest':'n1','body':{'type':'init'}}")).isEmpty();
   }
 }

@@ -10,80 +10,82 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RealSchedulerTest {
+  /** The fake system clock. It starts just below overflow, as {@link System#nanoTime} might. */
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
-  private final RealScheduler scheduler = new RealScheduler(nanos::get);
-  private final List<String> ran = new ArrayList<>();
 
-  private Timer after(long delay, String name) {
-    return scheduler.after(Duration.ofNanos(delay), () -> ran.add(name));
+  private final RealScheduler scheduler = new RealScheduler(nanos::get);
+  private final List<String> executedTasks = new ArrayList<>();
+
+  private Timer schedule(long delayNanos, String name) {
+    return scheduler.after(Duration.ofNanos(delayNanos), () -> executedTasks.add(name));
   }
 
-  private List<String> runDue() {
-    for (Runnable task = scheduler.takeDue(); task != null; task = scheduler.takeDue()) {
+  private List<String> runDueTimers() {
+    for (Runnable task = scheduler.pollDueTimer(); task != null; task = scheduler.pollDueTimer()) {
       task.run();
     }
-    return ran;
+    return executedTasks;
   }
 
   @Test
-  void runsTasksInTheOrderInWhichTheyAreDue() {
-    after(20, "late");
-    after(10, "early");
-    after(10, "early too");
-    after(0, "now");
+  void timersRunInDeadlineOrderAndTiesInSchedulingOrder() {
+    schedule(20, "late");
+    schedule(10, "early");
+    schedule(10, "early too");
+    schedule(0, "now");
     nanos.addAndGet(30);
-    assertThat(runDue()).containsExactly("now", "early", "early too", "late");
+    assertThat(runDueTimers()).containsExactly("now", "early", "early too", "late");
   }
 
   @Test
-  void runsNoTaskBeforeItsTime() {
-    after(10, "a");
+  void timerDoesNotRunBeforeItsDeadline() {
+    schedule(10, "a");
     nanos.addAndGet(9);
-    assertThat(runDue()).isEmpty();
+    assertThat(runDueTimers()).isEmpty();
     nanos.addAndGet(1);
-    assertThat(runDue()).containsExactly("a");
+    assertThat(runDueTimers()).containsExactly("a");
   }
 
   @Test
-  void tellsHowLongToWait() {
-    assertThat(scheduler.nanosUntilNext(99)).isEqualTo(99);
-    after(20, "a");
-    Timer first = after(10, "b");
+  void waitTimeIsTheTimeUntilTheEarliestUncanceledTimer() {
+    assertThat(scheduler.nanosUntilNextTimer(99)).isEqualTo(99);
+    schedule(20, "a");
+    Timer first = schedule(10, "b");
     nanos.addAndGet(4);
-    assertThat(scheduler.nanosUntilNext(99)).isEqualTo(6);
+    assertThat(scheduler.nanosUntilNextTimer(99)).isEqualTo(6);
     first.cancel();
-    assertThat(scheduler.nanosUntilNext(99)).isEqualTo(16);
+    assertThat(scheduler.nanosUntilNextTimer(99)).isEqualTo(16);
     nanos.addAndGet(20);
-    assertThat(scheduler.nanosUntilNext(99)).isNotPositive();
+    assertThat(scheduler.nanosUntilNextTimer(99)).isNotPositive();
   }
 
   @Test
-  void forgetsWhatIsCancelled() {
-    Timer cancelled = after(10, "cancelled");
-    Timer done = after(10, "done");
-    cancelled.cancel();
+  void canceledTimerNeverRunsAndCancelingAgainIsHarmless() {
+    Timer canceled = schedule(10, "canceled");
+    Timer done = schedule(10, "done");
+    canceled.cancel();
     nanos.addAndGet(10);
-    assertThat(runDue()).containsExactly("done");
+    assertThat(runDueTimers()).containsExactly("done");
     done.cancel();
-    cancelled.cancel();
-    assertThat(scheduler.nanosUntilNext(99)).isEqualTo(99);
+    canceled.cancel();
+    assertThat(scheduler.nanosUntilNextTimer(99)).isEqualTo(99);
   }
 
   @Test
-  void aTaskMaySetAnother() {
-    scheduler.after(Duration.ZERO, () -> after(0, "second"));
-    assertThat(runDue()).containsExactly("second");
+  void timerTaskCanScheduleAnotherTimer() {
+    scheduler.after(Duration.ZERO, () -> schedule(0, "second"));
+    assertThat(runDueTimers()).containsExactly("second");
   }
 
   @Test
-  void timeBeginsAnywhereAndGoesOn() {
+  void nowAdvancesCorrectlyWhenTheSystemClockOverflows() {
     Duration before = scheduler.now();
     nanos.addAndGet(7);
     assertThat(scheduler.now()).isEqualTo(before.plusNanos(7));
   }
 
   @Test
-  void eachSchedulerDrawsOtherNumbers() {
+  void twoSchedulersDrawDifferentRandomNumbers() {
     assertThat(scheduler.random().nextLong()).isNotEqualTo(new RealScheduler().random().nextLong());
   }
 }

@@ -13,117 +13,117 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class TemporaryDirectoriesTest {
-  @TempDir Path temporary;
+  @TempDir Path root;
 
-  private final long self = ProcessHandle.current().pid();
+  private final long ownPid = ProcessHandle.current().pid();
   private TemporaryDirectories directories;
 
   @BeforeEach
-  void directories() {
-    directories = new TemporaryDirectories(temporary);
+  void setUp() {
+    directories = new TemporaryDirectories(root);
   }
 
-  /** The directory of a process that is over. */
-  private Path leftBehind(String name) throws IOException {
+  /** Creates an owner-only directory, like one that the nodes of an earlier run left behind. */
+  private Path createPrivateDirectory(String name) throws IOException {
     return Files.createDirectory(
-        temporary.resolve(name),
+        root.resolve(name),
         PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
   }
 
   @Test
-  void allChildrenOfAProcessShareOneForItsLife() throws Exception {
-    Path path = directories.open(self);
-    assertThat(path.getFileName().toString()).startsWith("glomers-" + self + "-");
+  void sameParentProcessAlwaysGetsTheSameOwnerOnlyDirectory() throws Exception {
+    Path path = directories.getOrCreate(ownPid);
+    assertThat(path.getFileName().toString()).startsWith("glomers-" + ownPid + "-");
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
         .isEqualTo("rwx------");
-    assertThat(directories.open(self)).isEqualTo(path);
-    try (var files = Files.list(temporary)) {
+    assertThat(directories.getOrCreate(ownPid)).isEqualTo(path);
+    try (var files = Files.list(root)) {
       assertThat(files).containsExactly(path);
     }
   }
 
   @Test
-  void oneThatOthersMayReadIsRefused() throws Exception {
-    Path path = directories.open(self);
+  void existingDirectoryThatOtherUsersCanReadIsRejected() throws Exception {
+    Path path = directories.getOrCreate(ownPid);
     Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-x---"));
-    assertThatThrownBy(() -> directories.open(self))
+    assertThatThrownBy(() -> directories.getOrCreate(ownPid))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining(path.toString());
   }
 
   @Test
-  void aLinkIsRefused() throws Exception {
-    Path path = directories.open(self);
+  void symbolicLinkInPlaceOfTheDirectoryIsRejected() throws Exception {
+    Path path = directories.getOrCreate(ownPid);
     Files.delete(path);
-    Files.createSymbolicLink(path, leftBehind("elsewhere"));
-    assertThatThrownBy(() -> directories.open(self)).isInstanceOf(StorageException.class);
+    Files.createSymbolicLink(path, createPrivateDirectory("elsewhere"));
+    assertThatThrownBy(() -> directories.getOrCreate(ownPid)).isInstanceOf(StorageException.class);
   }
 
   @Test
-  void withoutAParentThePropertyIsAskedFor() {
-    assertThatThrownBy(() -> directories.open(-1))
+  void missingParentProcessFailsWithAnErrorThatNamesTheDataDirProperty() {
+    assertThatThrownBy(() -> directories.getOrCreate(-1))
         .isInstanceOf(StorageException.class)
         .hasMessageStartingWith("glomers.data-dir: ");
   }
 
   @Test
-  void deletingAJournalLeavesThoseOfOtherNodes() throws Exception {
-    Path own = directories.open(self);
-    Files.createFile(own.resolve("n0.journal"));
-    Files.createFile(own.resolve("n1.journal"));
-    directories.deleteJournal(self, "n0");
-    assertThat(own.resolve("n0.journal")).doesNotExist();
-    assertThat(own.resolve("n1.journal")).exists();
+  void deletingOneNodesJournalKeepsTheJournalsOfOtherNodes() throws Exception {
+    Path directory = directories.getOrCreate(ownPid);
+    Files.createFile(directory.resolve("n0.journal"));
+    Files.createFile(directory.resolve("n1.journal"));
+    directories.deleteJournal(ownPid, "n0");
+    assertThat(directory.resolve("n0.journal")).doesNotExist();
+    assertThat(directory.resolve("n1.journal")).exists();
   }
 
   @Test
   void deletingAJournalCreatesNoDirectory() {
-    directories.deleteJournal(self, "n0");
-    assertThat(temporary).isEmptyDirectory();
+    directories.deleteJournal(ownPid, "n0");
+    assertThat(root).isEmptyDirectory();
   }
 
   @Test
-  void whatProcessesLeftThatAreOverIsClearedAway() throws Exception {
-    Path own = directories.open(self);
-    Files.createFile(own.resolve("n1.journal"));
-    // A number that Linux gives to no process, and one that began at another time
-    Path over = leftBehind("glomers-999999999-17");
-    Path former = leftBehind("glomers-" + self + "-17");
+  void cleanupDeletesOnlyTheDirectoriesOfExitedProcesses() throws Exception {
+    Path directory = directories.getOrCreate(ownPid);
+    Files.createFile(directory.resolve("n1.journal"));
+    // The first pid is beyond Linux's range. The second is in use, but with another start time.
+    Path ofExitedProcess = createPrivateDirectory("glomers-999999999-17");
+    Path ofReusedPid = createPrivateDirectory("glomers-" + ownPid + "-17");
     for (String name : new String[] {"n1.journal", "n1.journal.new", "n1.lock"}) {
-      Files.createFile(over.resolve(name));
-      Files.createFile(former.resolve(name));
+      Files.createFile(ofExitedProcess.resolve(name));
+      Files.createFile(ofReusedPid.resolve(name));
     }
-    directories.clean();
-    assertThat(over).doesNotExist();
-    assertThat(former).doesNotExist();
-    assertThat(own.resolve("n1.journal")).exists();
+    directories.deleteAbandoned();
+    assertThat(ofExitedProcess).doesNotExist();
+    assertThat(ofReusedPid).doesNotExist();
+    assertThat(directory.resolve("n1.journal")).exists();
   }
 
   @Test
-  void nothingElseIsCleared() throws Exception {
-    Path more = leftBehind("glomers-999999999-1");
-    Files.createFile(more.resolve("n1.journal"));
-    Files.createFile(more.resolve("letter"));
-    Files.createDirectory(more.resolve("n2.journal"));
-    Path readable = leftBehind("glomers-999999999-2");
-    Files.setPosixFilePermissions(readable, PosixFilePermissions.fromString("rwxr-xr-x"));
-    Path otherwise = leftBehind("glomers-999999999-3-4");
-    Path file = Files.createFile(temporary.resolve("glomers-999999999-5"));
-    Path target = leftBehind("target");
+  void cleanupKeepsUnrelatedFilesSymbolicLinksAndNonPrivateDirectories() throws Exception {
+    Path withUnrelatedFiles = createPrivateDirectory("glomers-999999999-1");
+    Files.createFile(withUnrelatedFiles.resolve("n1.journal"));
+    Files.createFile(withUnrelatedFiles.resolve("notes.txt"));
+    Files.createDirectory(withUnrelatedFiles.resolve("n2.journal"));
+    Path readableByOthers = createPrivateDirectory("glomers-999999999-2");
+    Files.setPosixFilePermissions(readableByOthers, PosixFilePermissions.fromString("rwxr-xr-x"));
+    Path withOtherName = createPrivateDirectory("glomers-999999999-3-4");
+    Path file = Files.createFile(root.resolve("glomers-999999999-5"));
+    Path target = createPrivateDirectory("target");
     Files.createFile(target.resolve("n1.journal"));
-    Path link = Files.createSymbolicLink(temporary.resolve("glomers-999999999-6"), target);
-    Path inner = leftBehind("glomers-999999999-7");
-    Files.createSymbolicLink(inner.resolve("n1.journal"), target.resolve("n1.journal"));
+    Path link = Files.createSymbolicLink(root.resolve("glomers-999999999-6"), target);
+    Path withLinkedJournal = createPrivateDirectory("glomers-999999999-7");
+    Files.createSymbolicLink(withLinkedJournal.resolve("n1.journal"), target.resolve("n1.journal"));
 
-    directories.clean();
-    assertThat(more.resolve("letter")).exists();
-    assertThat(more.resolve("n2.journal")).exists();
-    assertThat(more.resolve("n1.journal")).doesNotExist();
-    assertThat(readable).exists();
-    assertThat(otherwise).exists();
+    directories.deleteAbandoned();
+    assertThat(withUnrelatedFiles.resolve("notes.txt")).exists();
+    assertThat(withUnrelatedFiles.resolve("n2.journal")).exists();
+    assertThat(withUnrelatedFiles.resolve("n1.journal")).doesNotExist();
+    assertThat(readableByOthers).exists();
+    assertThat(withOtherName).exists();
     assertThat(file).exists();
     assertThat(link).isSymbolicLink();
     assertThat(target.resolve("n1.journal")).exists();
-    assertThat(inner).exists();
+    assertThat(withLinkedJournal).exists();
   }
 }

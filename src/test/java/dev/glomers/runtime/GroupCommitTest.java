@@ -13,18 +13,19 @@ import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
   private final TestScheduler scheduler = new TestScheduler();
-  private final List<CompletableFuture<Void>> writes = new ArrayList<>();
+  private final List<CompletableFuture<Void>> pendingWrites = new ArrayList<>();
 
-  /** What was written, and what became durable, in order. */
-  private final List<String> story = new ArrayList<>();
+  /** A log of the writes that started and the callbacks that ran, in order. */
+  private final List<String> events = new ArrayList<>();
 
-  private final List<Integer> changed = new ArrayList<>();
+  private final List<Integer> unsaved = new ArrayList<>();
   private boolean replace;
 
+  /** A storage whose writes stay pending until the test completes or fails them. */
   private final Storage storage =
       new Storage() {
         @Override
-        public CompletionStage<Void> open(String node, Consumer<Json> record) {
+        public CompletionStage<Void> open(String node, Consumer<Json> replay) {
           return CompletableFuture.completedStage(null);
         }
 
@@ -38,84 +39,87 @@ class GroupCommitTest {
           return write("replace " + records);
         }
 
-        private CompletionStage<Void> write(String words) {
-          story.add(words);
-          writes.add(new CompletableFuture<>());
-          return writes.get(writes.size() - 1);
+        private CompletionStage<Void> write(String description) {
+          events.add(description);
+          pendingWrites.add(new CompletableFuture<>());
+          return pendingWrites.get(pendingWrites.size() - 1);
         }
       };
 
-  private final GroupCommit commit = new GroupCommit(storage, scheduler, this::changes);
+  private final GroupCommit commit = new GroupCommit(storage, scheduler, this::unsavedChanges);
 
-  private GroupCommit.Changes changes() {
-    List<Integer> records = List.copyOf(changed);
+  private GroupCommit.Changes unsavedChanges() {
+    List<Integer> records = List.copyOf(unsaved);
     return new GroupCommit.Changes(
         replace,
         records,
         () -> {
-          changed.removeAll(records);
-          story.add("durable " + records);
+          unsaved.removeAll(records);
+          events.add("durable " + records);
         });
   }
 
-  private void change(int number) {
-    changed.add(number);
-    commit.whenDurable(() -> story.add("told of " + number));
+  private void makeChange(int number) {
+    unsaved.add(number);
+    commit.whenDurable(() -> events.add("acknowledged " + number));
   }
 
-  private void sync() {
-    writes.remove(0).complete(null);
+  private void completeWrite() {
+    pendingWrites.remove(0).complete(null);
   }
 
-  private void refuse() {
-    writes.remove(0).completeExceptionally(new StorageException.Full("full"));
-  }
-
-  @Test
-  void changesMadeDuringAWriteShareTheNext() {
-    change(1);
-    change(2);
-    change(3);
-    assertThat(story).containsExactly("append [1]");
-    sync();
-    assertThat(story.subList(1, 4)).containsExactly("durable [1]", "told of 1", "append [2, 3]");
-    sync();
-    assertThat(story.subList(4, 7)).containsExactly("durable [2, 3]", "told of 2", "told of 3");
-    assertThat(writes).isEmpty();
+  private void failWriteWithFullDisk() {
+    pendingWrites.remove(0).completeExceptionally(new StorageException.Full("full"));
   }
 
   @Test
-  void whatChangesNothingWaitsForNoWrite() {
-    commit.whenDurable(() -> story.add("told"));
-    assertThat(story).containsExactly("durable []", "told");
+  void changesMadeDuringAWriteAreBatchedIntoTheNextWrite() {
+    makeChange(1);
+    makeChange(2);
+    makeChange(3);
+    assertThat(events).containsExactly("append [1]");
+    completeWrite();
+    assertThat(events.subList(1, 4))
+        .containsExactly("durable [1]", "acknowledged 1", "append [2, 3]");
+    completeWrite();
+    assertThat(events.subList(4, 7))
+        .containsExactly("durable [2, 3]", "acknowledged 2", "acknowledged 3");
+    assertThat(pendingWrites).isEmpty();
   }
 
   @Test
-  void aFullDiskIsTriedAgainAfterASecondWithAllThatChanged() {
-    change(1);
-    refuse();
+  void actionRunsImmediatelyIfThereAreNoUnsavedChanges() {
+    commit.whenDurable(() -> events.add("acknowledged"));
+    assertThat(events).containsExactly("durable []", "acknowledged");
+  }
+
+  @Test
+  void writeToAFullDiskIsRetriedAfterASecondWithAllUnsavedChanges() {
+    makeChange(1);
+    failWriteWithFullDisk();
     assertThat(commit.isFull()).isTrue();
-    change(2);
-    assertThat(writes).as("until a second has passed").isEmpty();
+    makeChange(2);
+    assertThat(pendingWrites).as("writes before the retry delay has passed").isEmpty();
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(story).containsExactly("append [1]", "append [1, 2]");
-    sync();
+    assertThat(events).containsExactly("append [1]", "append [1, 2]");
+    completeWrite();
     assertThat(commit.isFull()).isFalse();
-    assertThat(story.subList(2, 5)).containsExactly("durable [1, 2]", "told of 1", "told of 2");
+    assertThat(events.subList(2, 5))
+        .containsExactly("durable [1, 2]", "acknowledged 1", "acknowledged 2");
   }
 
   @Test
-  void aWriteMayReplaceAllBefore() {
+  void changesMarkedAsReplacementReplaceTheJournal() {
     replace = true;
-    change(1);
-    assertThat(story).containsExactly("replace [1]");
+    makeChange(1);
+    assertThat(events).containsExactly("replace [1]");
   }
 
   @Test
-  void withoutAJournalAllIsDurableAtOnce() {
-    GroupCommit memory = new GroupCommit(null, scheduler, this::changes);
-    changed.add(1);
-    memory.whenDurable(() -> story.add("told"));
-    assertThat(story).containsExactly("durable [1]", "told");
+  void withoutStorageChangesCountAsDurableImmediately() {
+    GroupCommit withoutStorage = new GroupCommit(null, scheduler, this::unsavedChanges);
+    unsaved.add(1);
+    withoutStorage.whenDurable(() -> events.add("acknowledged"));
+    assertThat(events).containsExactly("durable [1]", "acknowledged");
   }
 }

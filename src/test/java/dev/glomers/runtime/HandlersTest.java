@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What comes before its receiver exists is not lost. */
+/** Tests the buffering of one-way messages whose receiver object is created asynchronously. */
 class HandlersTest {
   private final CompletableFuture<List<Integer>> receiver = new CompletableFuture<>();
   private final TestNode node =
@@ -19,22 +19,22 @@ class HandlersTest {
 
   record Note(int number) {}
 
-  private void note(int number) {
+  private void receiveNote(int number) {
     node.receive("n2", "'type':'note','number':" + number);
   }
 
   @Test
-  void messagesWaitForTheirReceiverInTheirOrder() {
-    IntStream.rangeClosed(1, 3).forEach(this::note);
+  void messagesAreBufferedUntilTheReceiverExistsAndThenHandledInOrder() {
+    IntStream.rangeClosed(1, 3).forEach(this::receiveNote);
     List<Integer> notes = new ArrayList<>();
     receiver.complete(notes);
-    note(4);
+    receiveNote(4);
     assertThat(notes).containsExactly(1, 2, 3, 4);
   }
 
   @Test
-  void oneThatFailsIsLoggedAndCostsNoOther() {
-    IntStream.rangeClosed(1, 3).forEach(this::note);
+  void failureOfOneBufferedMessageIsLoggedAndTheOthersAreStillHandled() {
+    IntStream.rangeClosed(1, 3).forEach(this::receiveNote);
     List<Integer> notes = new ArrayList<>();
     receiver.complete(
         new ArrayList<>() {
@@ -48,14 +48,17 @@ class HandlersTest {
         });
     assertThat(notes).containsExactly(1, 3);
     assertThat(node.logged()).singleElement().asString().contains("IllegalStateException: two");
-    assertThat(node.node().unanswered()).isZero();
+    assertThat(node.node().pendingRequestCount()).isZero();
   }
 
   @Test
-  void soManyMessagesWaitAndNoMore() {
-    IntStream.rangeClosed(0, Handlers.MOST_EARLY).forEach(this::note);
+  void messagesBeyondTheBufferLimitAreDropped() {
+    IntStream.rangeClosed(0, Handlers.MAX_BUFFERED_MESSAGES).forEach(this::receiveNote);
     List<Integer> notes = new ArrayList<>();
     receiver.complete(notes);
-    assertThat(notes).hasSize(Handlers.MOST_EARLY).last().isEqualTo(Handlers.MOST_EARLY - 1);
+    assertThat(notes)
+        .hasSize(Handlers.MAX_BUFFERED_MESSAGES)
+        .last()
+        .isEqualTo(Handlers.MAX_BUFFERED_MESSAGES - 1);
   }
 }

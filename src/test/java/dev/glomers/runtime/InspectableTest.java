@@ -14,13 +14,13 @@ class InspectableTest {
   }
 
   @Test
-  void versionsAreOrderedNumberByNumber() {
+  void versionsAreOrderedLexicographicallyByTimestamp() {
     List<Version> ordered =
         List.of(version(), version(1), version(1, 2), version(1, 3), version(2, 0), version(10));
     for (int i = 0; i < ordered.size(); i++) {
       for (int j = 0; j < ordered.size(); j++) {
         assertThat(Integer.signum(ordered.get(i).compareTo(ordered.get(j))))
-            .as("%s and %s", ordered.get(i), ordered.get(j))
+            .as("comparing %s with %s", ordered.get(i), ordered.get(j))
             .isEqualTo(Integer.compare(i, j));
       }
     }

@@ -15,19 +15,26 @@ class KvClientTest {
   private final TestScheduler scheduler = new TestScheduler();
   private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
   private final KvClient kv = new KvClient("lin-kv", node.bus(), scheduler);
-  private int replies;
+  private int lastRepliedMsgId;
 
-  /** Replies to the next request. */
+  /** Delivers the store's reply to the oldest request that was neither replied to nor skipped. */
   private void reply(String body) {
-    node.receive("lin-kv", body + ",'in_reply_to':" + ++replies);
+    node.receive("lin-kv", body + ",'in_reply_to':" + ++lastRepliedMsgId);
   }
 
-  private String sent() {
+  /** Leaves the next request without a reply. */
+  private void skipRequest() {
+    lastRepliedMsgId++;
+  }
+
+  /** Asserts that exactly one new request was sent, and returns its fields after the msg_id. */
+  private String takeSentFields() {
     List<String> lines = node.sent();
     assertThat(lines).hasSize(1);
     return lines.get(0).replaceAll(".*'msg_id':\\d+,|}}$", "");
   }
 
+  /** Describes a stage as its result, as "error" and the error code, or as "pending". */
   private static String outcome(CompletionStage<?> stage) {
     return stage
         .handle(
@@ -36,90 +43,93 @@ class KvClientTest {
                     ? String.valueOf(result)
                     : "error " + RpcException.from(failure).code())
         .toCompletableFuture()
-        .getNow("open");
+        .getNow("pending");
   }
 
   record Point(long x, Json y) {}
 
   @Test
-  void readsAValueOfAnyType() {
+  void readConvertsTheStoredJsonToTheRequestedType() {
     CompletionStage<Optional<Point>> read = kv.read(List.of("k", 1), Point.class);
-    assertThat(sent()).isEqualTo("'key':['k',1]");
+    assertThat(takeSentFields()).isEqualTo("'key':['k',1]");
     reply("'type':'read_ok','value':{'x':1,'y':[2]}");
     assertThat(outcome(read)).isEqualTo("Optional[Point[x=1, y=[2]]]");
   }
 
   @Test
-  void aKeyThatDoesNotExistHasNoValue() {
+  void readOfAMissingKeyReturnsEmpty() {
     CompletionStage<Optional<Long>> read = kv.read("k", Long.class);
     reply("'type':'error','code':20,'text':'key does not exist'");
     assertThat(outcome(read)).isEqualTo("Optional.empty");
   }
 
   @Test
-  void aValueThatDoesNotFitIsAFailure() {
+  void readFailsIfTheValueHasTheWrongType() {
     CompletionStage<Optional<Long>> read = kv.read("k", Long.class);
     reply("'type':'read_ok','value':'text'");
     assertThat(outcome(read)).isEqualTo("error 12");
   }
 
   @Test
-  void writes() {
+  void writeSendsKeyAndValueAndCompletesOnTheReply() {
     CompletionStage<Void> write = kv.write("k", List.of(1, 2));
-    assertThat(sent()).isEqualTo("'key':'k','value':[1,2]");
-    assertThat(outcome(write)).isEqualTo("open");
+    assertThat(takeSentFields()).isEqualTo("'key':'k','value':[1,2]");
+    assertThat(outcome(write)).isEqualTo("pending");
     reply("'type':'write_ok'");
     assertThat(outcome(write)).isEqualTo("null");
   }
 
   @Test
-  void comparesAndSets() {
+  void casAndCasOrCreateDifferInTheCreateIfNotExistsFlag() {
     CompletionStage<Void> cas = kv.cas("k", 1, 2);
-    assertThat(sent()).isEqualTo("'key':'k','from':1,'to':2,'create_if_not_exists':false");
+    assertThat(takeSentFields())
+        .isEqualTo("'key':'k','from':1,'to':2,'create_if_not_exists':false");
     reply("'type':'cas_ok'");
     assertThat(outcome(cas)).isEqualTo("null");
 
     CompletionStage<Void> create = kv.casOrCreate("k", 1, 2);
-    assertThat(sent()).isEqualTo("'key':'k','from':1,'to':2,'create_if_not_exists':true");
+    assertThat(takeSentFields()).isEqualTo("'key':'k','from':1,'to':2,'create_if_not_exists':true");
     reply("'type':'error','code':22,'text':'current value 3 is not 1'");
     assertThat(outcome(create)).isEqualTo("error 22");
   }
 
   @Test
-  void givesUpAfterItsTimeout() {
+  void writeWithoutAReplyTimesOutAfterOneSecond() {
     CompletionStage<Void> write = kv.write("k", 1);
     scheduler.advance(Duration.ofSeconds(1));
     assertThat(outcome(write)).isEqualTo("error 0");
   }
 
   @Test
-  void updatesWhatItRead() {
-    CompletionStage<Long> update = kv.update("k", Long.class, n -> n.orElse(0L) + 10);
-    assertThat(sent()).isEqualTo("'key':'k'");
+  void updateReadsTheValueAndWritesTheResultWithCas() {
+    CompletionStage<Long> update = kv.update("k", Long.class, value -> value.orElse(0L) + 10);
+    assertThat(takeSentFields()).isEqualTo("'key':'k'");
     reply("'type':'read_ok','value':5");
-    assertThat(sent()).isEqualTo("'key':'k','from':5,'to':15,'create_if_not_exists':true");
+    assertThat(takeSentFields())
+        .isEqualTo("'key':'k','from':5,'to':15,'create_if_not_exists':true");
     reply("'type':'cas_ok'");
     assertThat(outcome(update)).isEqualTo("15");
   }
 
   @Test
-  void anUpdateMayCreate() {
-    CompletionStage<Long> update = kv.update("k", Long.class, n -> n.orElse(0L) + 10);
+  void updateCreatesAMissingKey() {
+    CompletionStage<Long> update = kv.update("k", Long.class, value -> value.orElse(0L) + 10);
     node.sent();
     reply("'type':'error','code':20,'text':'key does not exist'");
-    assertThat(sent()).isEqualTo("'key':'k','from':null,'to':10,'create_if_not_exists':true");
+    assertThat(takeSentFields())
+        .isEqualTo("'key':'k','from':null,'to':10,'create_if_not_exists':true");
     reply("'type':'cas_ok'");
     assertThat(outcome(update)).isEqualTo("10");
   }
 
   @Test
-  void anUpdateStartsAgainWhenAnotherWriterComesBetween() {
-    CompletionStage<Long> update = kv.update("k", Long.class, n -> n.orElse(0L) + 10);
-    for (int present = 0; present < 20; present++) {
-      assertThat(sent()).isEqualTo("'key':'k'");
-      reply("'type':'read_ok','value':" + present);
-      assertThat(sent()).contains("'from':" + present + ",'to':" + (present + 10));
-      reply("'type':'error','code':22,'text':'current value is another'");
+  void updateRetriesFromTheReadAfterACasConflict() {
+    CompletionStage<Long> update = kv.update("k", Long.class, value -> value.orElse(0L) + 10);
+    for (int current = 0; current < 20; current++) {
+      assertThat(takeSentFields()).isEqualTo("'key':'k'");
+      reply("'type':'read_ok','value':" + current);
+      assertThat(takeSentFields()).contains("'from':" + current + ",'to':" + (current + 10));
+      reply("'type':'error','code':22,'text':'the current value differs'");
       assertThat(node.sent()).isEmpty();
       scheduler.advance(Duration.ofSeconds(1));
     }
@@ -129,24 +139,25 @@ class KvClientTest {
   }
 
   @Test
-  void anUpdateEndsWithAnyOtherFailure() {
-    CompletionStage<Long> unread = kv.update("k", Long.class, n -> n.orElse(0L) + 10);
+  void updateDoesNotRetryErrorsOtherThanACasConflict() {
+    CompletionStage<Long> failedInRead = kv.update("k", Long.class, value -> value.orElse(0L) + 10);
     reply("'type':'error','code':11,'text':'later'");
-    assertThat(outcome(unread)).isEqualTo("error 11");
+    assertThat(outcome(failedInRead)).isEqualTo("error 11");
 
-    CompletionStage<Long> unknown = kv.update("k", Long.class, n -> n.orElse(0L) + 10);
+    CompletionStage<Long> timedOutInCas =
+        kv.update("k", Long.class, value -> value.orElse(0L) + 10);
     reply("'type':'read_ok','value':5");
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(outcome(unknown)).isEqualTo("error 0");
+    assertThat(outcome(timedOutInCas)).isEqualTo("error 0");
   }
 
   @Test
-  void mayAskUntilAnAnswerComesHoweverLate() {
+  void untilAnsweredResendsARequestAndAcceptsALateReplyToAnEarlierAttempt() {
     CompletionStage<Optional<Long>> read = kv.untilAnswered().read("k", Long.class);
     scheduler.advance(Duration.ofSeconds(10));
     assertThat(node.sent()).hasSize(4).allMatch(line -> line.contains("'type':'read'"));
-    assertThat(outcome(read)).isEqualTo("open");
-    replies++;
+    assertThat(outcome(read)).isEqualTo("pending");
+    skipRequest();
     reply("'type':'read_ok','value':5");
     assertThat(outcome(read)).isEqualTo("Optional[5]");
     reply("'type':'read_ok','value':6");
@@ -156,17 +167,17 @@ class KvClientTest {
   }
 
   @Test
-  void insistsUntilItSucceeds() {
+  void insistRetriesAfterErrorsAndTimeoutsUntilTheOperationSucceeds() {
     CompletionStage<Void> write = kv.insist(() -> kv.write("k", 1));
     for (int attempt = 0; attempt < 10; attempt++) {
-      assertThat(sent()).isEqualTo("'key':'k','value':1");
+      assertThat(takeSentFields()).isEqualTo("'key':'k','value':1");
       if (attempt == 4) {
         scheduler.advance(Duration.ofSeconds(1));
-        replies++;
+        skipRequest();
       } else {
         reply("'type':'error','code':%d,'text':'no'".formatted(attempt % 2 == 0 ? 11 : 22));
       }
-      assertThat(outcome(write)).isEqualTo("open");
+      assertThat(outcome(write)).isEqualTo("pending");
       scheduler.advance(Duration.ofSeconds(1));
     }
     reply("'type':'write_ok'");
@@ -176,7 +187,7 @@ class KvClientTest {
   }
 
   @Test
-  void repeatsUntilAFailureThatTheCallerNames() {
+  void repeatStopsAtTheFirstErrorThatIsNotRetryable() {
     CompletionStage<Void> cas =
         kv.repeat(() -> kv.cas("k", 1, 2), failure -> !failure.is(ErrorCode.PRECONDITION_FAILED));
     reply("'type':'error','code':20,'text':'key does not exist'");
@@ -188,12 +199,12 @@ class KvClientTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void aFixedTimeoutIsKept() {
-    KvClient patient = new KvClient("lin-kv", node.bus(), scheduler, Duration.ofSeconds(9));
-    CompletionStage<Void> write = patient.write("k", 1);
+  @SuppressWarnings("deprecation") // Tests the deprecated constructor, which is still released.
+  void clientWithAFixedTimeoutWaitsExactlyThatLong() {
+    KvClient fixedTimeoutKv = new KvClient("lin-kv", node.bus(), scheduler, Duration.ofSeconds(9));
+    CompletionStage<Void> write = fixedTimeoutKv.write("k", 1);
     scheduler.advance(Duration.ofMillis(8999));
-    assertThat(outcome(write)).isEqualTo("open");
+    assertThat(outcome(write)).isEqualTo("pending");
     scheduler.advance(Duration.ofMillis(1));
     assertThat(outcome(write)).isEqualTo("error 0");
   }

@@ -9,55 +9,56 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the repeating timers of {@link Scheduler#every}. */
 class SchedulerTest {
   private static final Duration INTERVAL = Duration.ofMillis(10);
 
   private final TestScheduler scheduler = new TestScheduler();
-  private final List<Long> runs = new ArrayList<>();
+  private final List<Long> runTimesMillis = new ArrayList<>();
 
-  private void note() {
-    runs.add(scheduler.now().toMillis());
+  private void recordRun() {
+    runTimesMillis.add(scheduler.now().toMillis());
   }
 
   @Test
-  void runsFirstAfterOneInterval() {
-    scheduler.every(INTERVAL, this::note);
+  void repeatingTaskFirstRunsAfterOneInterval() {
+    scheduler.every(INTERVAL, this::recordRun);
     scheduler.advance(Duration.ofMillis(35));
-    assertThat(runs).containsExactly(10L, 20L, 30L);
+    assertThat(runTimesMillis).containsExactly(10L, 20L, 30L);
   }
 
   @Test
-  void stopsWhenCancelledEvenByItself() {
+  void repeatingTaskCanCancelItself() {
     Scheduler.Timer[] timer = new Scheduler.Timer[1];
     timer[0] =
         scheduler.every(
             INTERVAL,
             () -> {
-              note();
+              recordRun();
               timer[0].cancel();
             });
     scheduler.advance(Duration.ofMillis(35));
-    assertThat(runs).containsExactly(10L);
+    assertThat(runTimesMillis).containsExactly(10L);
     assertThat(scheduler.pending()).isZero();
   }
 
   @Test
-  void outlivesATaskThatFails() {
+  void repeatingTaskRunsAgainAfterItThrows() {
     scheduler.every(
         INTERVAL,
         () -> {
-          note();
+          recordRun();
           throw new IllegalStateException("bug");
         });
     for (int i = 0; i < 2; i++) {
       assertThatIllegalStateException().isThrownBy(() -> scheduler.advance(INTERVAL));
     }
-    assertThat(runs).containsExactly(10L, 20L);
+    assertThat(runTimesMillis).containsExactly(10L, 20L);
   }
 
   @Test
-  void needsAnInterval() {
+  void everyRejectsAZeroInterval() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> scheduler.every(Duration.ZERO, this::note));
+        .isThrownBy(() -> scheduler.every(Duration.ZERO, this::recordRun));
   }
 }

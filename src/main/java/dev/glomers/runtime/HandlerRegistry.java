@@ -1,0 +1,83 @@
+package dev.glomers.runtime;
+
+import dev.glomers.protocol.Body;
+import dev.glomers.protocol.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds everything that a challenge registers when it starts: its message handlers, its invariants
+ * and the suppliers of the state that the visualizer displays.
+ */
+final class HandlerRegistry implements Handlers {
+  /**
+   * The handlers, by the {@code type} field of their messages. The map is concurrent because the
+   * thread that decodes stdin looks up body types in it.
+   */
+  private final Map<String, Handler<?>> handlers = new ConcurrentHashMap<>();
+
+  private final List<Consumer<Invariants>> invariantChecks = new ArrayList<>();
+  private final List<Supplier<Map<String, ?>>> stateSuppliers = new ArrayList<>();
+
+  /** A challenge's handler function, with the record type to which it expects bodies converted. */
+  record Handler<Q>(Class<Q> bodyType, BiFunction<String, Q, ?> function) {
+    /** Calls the function, and returns its result: a reply, a stage of a reply, or null. */
+    @Nullable Object handle(Message message) {
+      return function.apply(Objects.requireNonNull(message.src()), message.body(bodyType));
+    }
+  }
+
+  @Override
+  public <Q extends Record> void request(Class<Q> bodyType, BiFunction<String, Q, ?> handler) {
+    String type = Body.type(bodyType);
+    if (handlers.put(type, new Handler<>(bodyType, handler)) != null) {
+      throw new IllegalStateException("two handlers for the message type " + type);
+    }
+  }
+
+  @Override
+  @Deprecated
+  public void always(Consumer<Invariants> invariants) {
+    invariantChecks.add(invariants);
+  }
+
+  @Override
+  @Deprecated
+  public void shows(Supplier<Map<String, ?>> state) {
+    stateSuppliers.add(state);
+  }
+
+  /** Returns the handler for a message type, or null if there is none. Safe on any thread. */
+  @Nullable Handler<?> find(String type) {
+    return handlers.get(type);
+  }
+
+  void checkInvariants(Invariants checker) {
+    for (Consumer<Invariants> check : invariantChecks) {
+      check.accept(checker);
+    }
+  }
+
+  /** Returns the entries of all registered state suppliers, merged in the order of registration. */
+  Map<String, Object> displayedState() {
+    Map<String, Object> state = new LinkedHashMap<>();
+    for (Supplier<Map<String, ?>> supplier : stateSuppliers) {
+      state.putAll(supplier.get());
+    }
+    return state;
+  }
+
+  void clear() {
+    handlers.clear();
+    invariantChecks.clear();
+    stateSuppliers.clear();
+  }
+}
