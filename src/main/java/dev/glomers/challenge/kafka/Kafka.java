@@ -1,10 +1,8 @@
 package dev.glomers.challenge.kafka;
 
 import dev.glomers.challenge.kafka.MergedLogs.Entry;
-import dev.glomers.challenge.kafka.MergedLogs.Item;
 import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.GossipConfig;
-import dev.glomers.gossip.Items;
 import dev.glomers.gossip.Replication;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
@@ -12,85 +10,113 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
-import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.Range;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Store;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Part 5: an append-only log for each key, on all nodes.
+ * The solution to challenge 5: a Kafka-style append-only log for each key, replicated on all nodes
+ * without a leader.
  *
- * <p>Each node has a log of its clients' appends and commits, which {@link Gossip} brings to all
- * nodes. It numbers its own appends by a Lamport clock for each key: an offset is greater than all
- * of that key that the node has seen, and congruent to the node's index, so no other node ever
- * chooses it. So offsets are known at once, unique, sparse and small. <b>A node shows an entry once
- * it is stable</b>: once it knows that all have it. It shows a key's entries by offset.
+ * <h2>Problem</h2>
  *
- * <p>Then <b>nothing ever turns up below an entry that is shown</b>, so no reader skips anything.
- * For let e be shown at x, and let f be an entry of the same key with a smaller offset, of node z.
+ * <p>A client sends a message to a key's log at any node, and gets the offset of the new entry in
+ * reply. Consumers poll a log from an offset on, and commit the offset up to which they have
+ * processed the log. Offsets may have gaps, but two entries of a key must never share an offset,
+ * and a consumer must never skip an entry.
  *
- * <ul>
- *   <li>If one life of z numbered both, f is before e in its log, of which x has a prefix.
- *   <li>If the life of z that x heard numbered f, that life had e when it said so, and it has
- *       numbered only greater offsets since. So f was in its log by then, and x has f.
- *   <li>A later life of z numbers above every offset that was used before, see below.
- *   <li>A former life of z numbered f. All nodes that x heard knew of the later life, so they have
- *       ignored the former one since. What they had of the former life by then, x has.
- * </ul>
+ * <h2>Algorithm</h2>
  *
- * <p>So x has f, and shows f first. All nodes show prefixes of one log, and all have an entry that
- * is shown, so it survives as long as one node does. That is the total order of L. Lamport, <a
+ * <ol>
+ *   <li>A node assigns offsets on its own, from a Lamport clock for each key. A new offset is
+ *       greater than every offset of that key that the node has seen, and is congruent to the
+ *       node's index modulo the number of nodes, so no other node can choose it. Offsets are
+ *       therefore known at once, unique and small, but not consecutive.
+ *   <li>The node records its clients' appends and commits in its own gossip log, which {@link
+ *       Gossip} replicates to all nodes. Each incarnation of a node (one run of its process, from
+ *       start to crash) has a separate gossip log.
+ *   <li>An entry is <i>stable</i> at a node once that node knows that every node holds the entry.
+ *       <b>A node makes an entry visible to polls only when the entry is stable</b>, and makes the
+ *       entries of a key visible in the order of their offsets.
+ * </ol>
+ *
+ * <p>This is the total order of L. Lamport, <a
  * href="https://lamport.azurewebsites.net/pubs/time-clocks.pdf">Time, Clocks, and the Ordering of
- * Events in a Distributed System</a> (1978): an entry is the request, and to say that one has it is
- * the acknowledgement. New is that the client is told the number before the order is settled.
+ * Events in a Distributed System</a> (1978). An entry corresponds to the paper's request, and a
+ * node's confirmation that it holds the entry corresponds to the acknowledgement. The difference is
+ * that the client receives the offset before the order is settled.
  *
- * <p>Sends and polls wait for no other node. A node that is slow or cut off delays only when
- * entries are shown; one that is gone for ever delays that for ever.
+ * <h2>Guarantees</h2>
  *
- * <p>A <b>commit</b> counts only up to the last entry that its node shows, whatever the client
- * names. So nothing ever turns up at or below a committed offset, and a consumer that starts there
- * misses nothing. If another node or a former life showed the client more, all nodes have had it,
- * so this one has it or can ask for it, and the commit waits until it is shown here too.
+ * <p><b>No entry ever appears below a visible entry</b>, so no consumer skips an entry. Let entry E
+ * be visible at node X, and let F be an entry of the same key with a smaller offset, which node Z
+ * assigned. Because E is stable at X, some incarnation of Z has confirmed that it holds E, and X
+ * holds everything that this incarnation held at that moment. There are four cases:
  *
- * <p><b>When a node is killed</b>, it depends on where its log is kept:
+ * <ol>
+ *   <li>One incarnation of Z created both entries. Then F precedes E in that incarnation's gossip
+ *       log. X holds a prefix of that log that includes E, so X holds F.
+ *   <li>The confirming incarnation created F. After receiving E, it assigns only offsets above E's.
+ *       So it created F before it confirmed E, and X holds F.
+ *   <li>A later incarnation of Z created F. This is impossible, because a restarted node assigns
+ *       only offsets above those that it may have seen before its crash (see below).
+ *   <li>An earlier incarnation of Z created F. Every node that confirmed E already knew of the
+ *       later incarnation, and has ignored messages from the earlier one ever since. If any of
+ *       these nodes had received F by then, X holds F. Otherwise F never reaches any node.
+ * </ol>
+ *
+ * <p>So X holds every such F that can ever become visible, and makes F visible before E. For each
+ * key, all nodes therefore serve prefixes of one log. Every node holds every visible entry, so a
+ * visible entry survives as long as one node does.
+ *
+ * <p><b>No entry ever appears at or below a committed offset</b>, so a consumer that resumes there
+ * misses nothing. To ensure this, a node caps a commit at its last visible entry, whichever offset
+ * the client names. The client may have polled further at another node, or at an earlier
+ * incarnation of this node. All nodes have held those entries, so this node holds them or can fetch
+ * them, and the commit waits until they are visible here too.
+ *
+ * <p><b>Sends and polls wait for no other node</b>, with the default acknowledgement level. A slow
+ * or partitioned node only delays the visibility of new entries. A node that never returns delays
+ * their visibility forever.
+ *
+ * <h2>Crashes</h2>
+ *
+ * <p>Recovery depends on where a node keeps its gossip log:
  *
  * <ul>
- *   <li>In lin-kv (5b): a node writes its log there before it acknowledges an entry or tells others
- *       of it. A later life reads the logs of all nodes before it numbers anything, so it finds
- *       everything that a former life may have seen.
- *   <li>On disk: a node acknowledges only what its disk has, so its next life needs no other node.
- *   <li>In memory (5c): the next life numbers from a ceiling in lin-kv on, above every offset that
- *       any node has used ({@link OffsetReservation}), and the ceiling is that life's number. So it
- *       reuses no offset, not even one that only a client knows, and needs no peer to go on. {@code
- *       list_committed_offsets} waits until the node has caught up and its knowledge is as safe as
- *       an acknowledgement promises, because a former life may have told a client of it. {@link
- *       GossipConfig.Acknowledge} chooses what a kill may lose. A node that is alone has no
- *       ceiling: a kill ends its log, commits and all, and the next life begins at 0.
+ *   <li><b>In lin-kv</b> (part 5b), a node stores an entry before it acknowledges the entry or
+ *       sends it to peers. A restarted node reads the logs of all nodes before it assigns an
+ *       offset, so it finds every entry that its earlier incarnations may have seen.
+ *   <li><b>On disk</b>, a node acknowledges only entries that it has persisted, so it recovers
+ *       without the help of another node.
+ *   <li><b>In memory</b> (part 5c), a restarted node starts at a ceiling that lin-kv keeps above
+ *       every offset that any node has used ({@link OffsetReservation}). The ceiling also serves as
+ *       the incarnation number. The node therefore reuses no offset, not even an offset that only a
+ *       client has seen, and needs no peer to accept sends. An earlier incarnation may have
+ *       reported committed offsets to a client, so {@code list_committed_offsets} waits until the
+ *       node has caught up with its peers. {@link GossipConfig.Acknowledge} decides which
+ *       acknowledged entries a crash may lose. The only node of a cluster reserves no offsets: a
+ *       crash erases its entries and commits, and the node starts again at offset 0.
  * </ul>
  *
- * <p><b>What it costs</b>: in a star 2(n - 1) messages an interval. An entry is shown after two
- * intervals and the way from leaf to hub and back. With lin-kv each write costs two more messages,
- * shared by all items that arrive within {@code glomers.gossip.store-delay} or during a write.
+ * <h2>Cost</h2>
+ *
+ * <p>In the star topology, n nodes exchange 2(n - 1) messages in each gossip interval. An entry
+ * becomes visible after two intervals plus the round trip between a leaf and the hub. Each write to
+ * lin-kv costs two more messages. All appends and commits that arrive within {@code
+ * glomers.gossip.store-delay}, or during the previous write, share one write.
  */
 @Singleton
 @Named("kafka")
 public final class Kafka implements Challenge {
-  /** How often a commit looks whether what it waits for is shown. */
-  static final Duration PAUSE = Duration.ofMillis(20);
-
-  private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
-
   private final KafkaConfig config;
   private final Gossip gossip;
   private final Scheduler scheduler;
@@ -112,7 +138,7 @@ public final class Kafka implements Challenge {
 
   record Poll(Map<String, Long> offsets) {
     Poll {
-      requireOffsets(offsets);
+      requireValidOffsets(offsets);
     }
   }
 
@@ -120,7 +146,7 @@ public final class Kafka implements Challenge {
 
   record CommitOffsets(Map<String, Long> offsets) {
     CommitOffsets {
-      requireOffsets(offsets);
+      requireValidOffsets(offsets);
     }
   }
 
@@ -129,7 +155,7 @@ public final class Kafka implements Challenge {
   record ListCommittedOffsets(List<String> keys) {
     ListCommittedOffsets {
       if (keys.stream().anyMatch(Objects::isNull)) {
-        throw new RpcException(ErrorCode.MALFORMED_REQUEST, "keys: null");
+        throw new RpcException(ErrorCode.MALFORMED_REQUEST, "keys: a key must not be null");
       }
     }
   }
@@ -138,138 +164,64 @@ public final class Kafka implements Challenge {
 
   @Override
   public void start(Cluster cluster, Handlers on) {
-    boolean remembers = gossip.isDurable() || cluster.size() == 1;
-    OffsetReservation offsets = new OffsetReservation(linKv, scheduler, config.offsetBlock());
     MergedLogs logs = new MergedLogs(cluster.index(), cluster.size());
-    Function<Replication, OwnLog> items =
-        own -> new OwnLog(gossip, scheduler, own, offsets, logs, new HashMap<>());
-    CompletionStage<OwnLog> begun =
-        remembers
-            ? gossip.start(cluster, on, items)
-            : gossip.start(cluster, on, offsets.start(cluster.self()), items);
-    CompletionStage<OwnLog> informed = begun.thenCompose(OwnLog::informed);
+    CompletionStage<KafkaReplica> started = startReplica(cluster, on, logs);
+    CompletionStage<KafkaReplica> caughtUp =
+        started.thenCompose(replica -> replica.catchUp().thenApply(unused -> replica));
+
     on.request(
         Send.class,
-        send -> begun.thenCompose(log -> log.send(send.key(), send.msg())).thenApply(SendOk::new));
+        request ->
+            started
+                .thenCompose(replica -> replica.append(request.key(), request.msg()))
+                .thenApply(SendOk::new));
     on.request(
         Poll.class,
-        poll ->
-            begun.thenApply(log -> new PollOk(logs.poll(poll.offsets(), config.maxPollEntries()))));
+        request ->
+            started.thenApply(
+                unused -> new PollOk(logs.poll(request.offsets(), config.maxPollEntries()))));
     on.request(
         CommitOffsets.class,
-        commit ->
-            // What is not shown here may have been shown by a former life.
-            (logs.haveShown(commit.offsets()) ? begun : informed)
-                .thenCompose(log -> log.commit(commit.offsets()))
-                .thenApply(done -> new CommitOffsetsOk()));
+        request -> {
+          // An offset that is not visible here may have been visible before this node restarted.
+          CompletionStage<KafkaReplica> ready =
+              logs.isVisibleUpTo(request.offsets()) ? started : caughtUp;
+          return ready
+              .thenCompose(replica -> replica.commit(request.offsets()))
+              .thenApply(unused -> new CommitOffsetsOk());
+        });
     on.request(
         ListCommittedOffsets.class,
-        list -> informed.thenApply(log -> new ListCommittedOffsetsOk(logs.committed(list.keys()))));
-  }
-
-  private static void requireOffsets(Map<String, Long> offsets) {
-    offsets.forEach(
-        (key, offset) -> {
-          if (offset == null || offset < 0) {
-            throw new RpcException(ErrorCode.MALFORMED_REQUEST, "offsets." + key + ": " + offset);
-          }
-        });
+        request ->
+            caughtUp.thenApply(
+                unused -> new ListCommittedOffsetsOk(logs.committedOffsets(request.keys()))));
   }
 
   /**
-   * Adds this node's appends and commits to its log, and takes those of the others.
-   *
-   * @param addedCommits for each key, the highest commit in this node's log, safe or not
+   * Starts gossiping. A node that has peers and loses its log in a crash first reserves offsets in
+   * lin-kv, and uses the first reserved offset as its incarnation number.
    */
-  private record OwnLog(
-      Gossip gossip,
-      Scheduler scheduler,
-      Replication own,
-      OffsetReservation offsets,
-      MergedLogs logs,
-      Map<String, Long> addedCommits)
-      implements Items {
-    /** Done once this node knows every committed offset that a former life may have told. */
-    CompletionStage<OwnLog> informed() {
-      CompletionStage<Void> informed =
-          offsets.floor == 0 ? DONE : own.catchUp().thenCompose(done -> own.add(Json.NULL));
-      return informed.thenApply(done -> this);
+  private CompletionStage<KafkaReplica> startReplica(
+      Cluster cluster, Handlers on, MergedLogs logs) {
+    OffsetReservation reservation = new OffsetReservation(linKv, scheduler, config.offsetBlock());
+    Function<Replication, KafkaReplica> newReplica =
+        replication ->
+            new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
+    if (gossip.isDurable() || cluster.size() == 1) {
+      return gossip.start(cluster, on, newReplica);
     }
+    CompletionStage<Long> incarnationNumber = reservation.start(cluster.self());
+    return gossip.start(cluster, on, incarnationNumber, newReplica);
+  }
 
-    /** Appends a message; returns its offset once the entry is as safe as promised. */
-    CompletionStage<Long> send(String key, Json msg) {
-      long next = logs.nextOffset(key, offsets.floor);
-      if (!offsets.covers(next)) {
-        return offsets.cover(next).thenCompose(covered -> send(key, msg));
-      }
-      offsets.coverSoon(next);
-      Item append = logs.number(key, msg, offsets.floor);
-      return add(append).thenApply(done -> append.offset());
-    }
-
-    /** Raises committed offsets; waits for what others may have shown before this node. */
-    CompletionStage<Void> commit(Map<String, Long> processed) {
-      if (logs.willShow(processed)) {
-        CompletableFuture<Void> later = new CompletableFuture<>();
-        scheduler.after(PAUSE, () -> later.complete(null));
-        return later.thenCompose(done -> commit(processed));
-      }
-      List<Item> raised = logs.raised(processed);
-      try {
-        raised.forEach(this::addCommit);
-      } catch (RpcException full) {
-        // The error is indefinite: after a refused commit Maelstrom's client has moved on past its
-        // poll, while its checker takes the poll back.
-        throw new RpcException(ErrorCode.CRASH, String.valueOf(full.getMessage()));
-      }
-      CompletionStage<Void> safe = raised.isEmpty() ? DONE : own.safe();
-      return safe.thenRun(() -> raised.forEach(logs::commit));
-    }
-
-    /** Skips a commit that an earlier one covers, so that its client waits for no second write. */
-    private void addCommit(Item commit) {
-      if (commit.offset() > addedCommits.getOrDefault(commit.key(), -1L)) {
-        add(commit);
-        addedCommits.put(commit.key(), commit.offset());
-      }
-    }
-
-    private CompletionStage<Void> add(Item item) {
-      own.requireRoom();
-      logs.add(own.origin(), own.length(own.origin()) + 1, item);
-      return own.add(Json.of(item));
-    }
-
-    @Override
-    public void take(String life, int end, Json json) {
-      if (!json.isNull()) {
-        Item item = json.as(Item.class);
-        logs.add(life, end, item);
-        if (gossip.acknowledge() != GossipConfig.Acknowledge.ALL) {
-          // Otherwise it is shown only once all nodes have it.
-          logs.commit(item);
-        }
-      }
-    }
-
-    @Override
-    public boolean wantStability() {
-      return true;
-    }
-
-    @Override
-    public void stable(String life, int end) {
-      logs.stable(life, end);
-    }
-
-    @Override
-    public void invariants(Invariants always) {
-      logs.invariants(always);
-    }
-
-    @Override
-    public Map<String, ?> shows() {
-      return logs.shows();
-    }
+  private static void requireValidOffsets(Map<String, Long> offsets) {
+    offsets.forEach(
+        (key, offset) -> {
+          if (offset == null || offset < 0) {
+            throw new RpcException(
+                ErrorCode.MALFORMED_REQUEST,
+                "offsets." + key + ": an offset must be 0 or greater, but is " + offset);
+          }
+        });
   }
 }

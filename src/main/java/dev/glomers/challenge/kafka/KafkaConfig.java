@@ -3,14 +3,17 @@ package dev.glomers.challenge.kafka;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** Settings of the log. */
+/** The settings of the Kafka-style log of challenge 5. */
 @ConfigMapping(prefix = "glomers.kafka")
 public interface KafkaConfig {
-  /** How many entries of one key a poll returns at most. */
+  /** The maximum number of entries that one poll returns for each key. */
   @WithDefault("1000")
   int maxPollEntries();
 
-  /** How many offsets a log in memory reserves at a time. A restart skips at most twice as many. */
+  /**
+   * The number of offsets that a node reserves in lin-kv at a time, if the node keeps its log in
+   * memory only. A restart skips at most two such blocks of offsets.
+   */
   @WithDefault("512")
   long offsetBlock();
 }

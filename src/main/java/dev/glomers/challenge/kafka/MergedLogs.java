@@ -6,6 +6,7 @@ import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,223 +14,293 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import org.jspecify.annotations.Nullable;
 
-/** The logs of all nodes, merged into one log for each key. */
+/**
+ * One node's view of the Kafka-style logs: it merges the gossip logs of all nodes into one log for
+ * each key, ordered by offset.
+ *
+ * <p>An entry is <i>pending</i> when it arrives. It is <i>stable</i> once this node knows that
+ * every node holds it. It becomes <i>visible</i> to polls once it is stable and no entry of its key
+ * with a smaller offset is still pending. {@link Kafka} proves that no entry can arrive below a
+ * visible entry.
+ */
 final class MergedLogs {
-  private static final KeyLog EMPTY = new KeyLog();
+  /** Stands for "no offset". It is smaller than every real offset. */
+  private static final long NO_OFFSET = -1;
 
-  private final int self;
-  private final int nodes;
-  private final Map<String, NodeLog> nodeLogs = new HashMap<>();
+  /** The log that queries see for a key without entries. It is never modified. */
+  private static final KeyLog EMPTY_LOG = new KeyLog();
+
+  private static final Comparator<Entry> BY_OFFSET = Comparator.comparingLong(Entry::offset);
+
+  private final int nodeIndex;
+  private final int nodeCount;
+  private final Map<String, GossipLog> gossipLogsByIncarnation = new HashMap<>();
   private final Map<String, KeyLog> keyLogs = new HashMap<>();
 
-  /** The entries that are shown, in the order in which that began. */
-  private final List<Item> shown = new ArrayList<>();
+  /** The appends of all keys that are visible to polls, in the order in which they became so. */
+  private final List<Item> visibleAppends = new ArrayList<>();
 
-  /** How many items of all logs are not stable. */
-  private int unstable;
+  /** The number of appends and commits that this node holds and does not know to be stable. */
+  private int unstableCount;
 
-  /** A message and its offset. */
-  record Entry(long offset, Json msg) implements Tuple {}
+  /** A message with its offset in a key's log. A poll returns it as {@code [offset, message]}. */
+  record Entry(long offset, Json message) implements Tuple {}
 
-  /** An item of a node's log: an append of a message or, without one, a commit of the offset. */
-  record Item(String key, long offset, Optional<Json> msg) implements Tuple {
-    Entry entry() {
-      return new Entry(offset, msg.orElseThrow());
+  /**
+   * An element of a node's gossip log: either the append of a message at an offset or, if there is
+   * no message, the commit of an offset.
+   */
+  record Item(String key, long offset, Optional<Json> message) implements Tuple {
+    static Item append(String key, long offset, Json message) {
+      return new Item(key, offset, Optional.of(message));
+    }
+
+    static Item commit(String key, long offset) {
+      return new Item(key, offset, Optional.empty());
+    }
+
+    boolean isCommit() {
+      return message.isEmpty();
+    }
+
+    Entry toEntry() {
+      return new Entry(offset, message.orElseThrow());
     }
   }
 
-  /** One node's log, of which others have a prefix. */
-  private static final class NodeLog {
-    final Queue<Placed> unstable = new ArrayDeque<>();
-    int stable;
+  /** Tracks which items of one incarnation's gossip log are stable, that is, held by all nodes. */
+  private static final class GossipLog {
+    /** The items that this node holds beyond the stable prefix, in log order. */
+    final Queue<LoggedItem> unstableItems = new ArrayDeque<>();
+
+    /** The length of the prefix of this gossip log that every node is known to hold. */
+    int stableLength;
   }
 
-  /** Item number {@code end} of a node's log, with the log of its key. */
-  private record Placed(Item item, NodeLog log, int end, KeyLog ofKey) {}
+  /** An append or commit, with the gossip log that contains it and its position there, from 1. */
+  private record LoggedItem(Item item, GossipLog gossipLog, int position) {
+    long offset() {
+      return item.offset();
+    }
 
-  /** One key's entries by offset: those that are shown, then those that wait. */
+    boolean isStable() {
+      return position <= gossipLog.stableLength;
+    }
+  }
+
+  /** The entries of one key, with the key's Lamport clock and committed offset. */
   private static final class KeyLog {
-    final List<Entry> shown = new ArrayList<>();
-    final Queue<Placed> waiting =
-        new PriorityQueue<>((a, b) -> Long.compare(a.item.offset, b.item.offset));
+    /** The entries that polls return, in ascending order of offset. */
+    final List<Entry> visibleEntries = new ArrayList<>();
 
-    /** The least offset above all that this node has seen here. */
+    /** The appends that are not visible yet. The head of the queue has the smallest offset. */
+    final Queue<LoggedItem> pendingAppends =
+        new PriorityQueue<>(Comparator.comparingLong(LoggedItem::offset));
+
+    /** The Lamport clock: one more than the highest offset that this node has seen for the key. */
     long clock;
 
-    /** The offset of the last entry that is shown; -1 if there is none. */
-    long last = -1;
+    long lastVisibleOffset = NO_OFFSET;
+    long committedOffset = NO_OFFSET;
 
-    /** The committed offset; -1 if there is none. */
-    long committed = -1;
-
-    void use(long offset) {
+    void advanceClockPast(long offset) {
       clock = Math.max(clock, offset + 1);
     }
-  }
 
-  MergedLogs(int self, int nodes) {
-    this.self = self;
-    this.nodes = nodes;
-  }
-
-  void invariants(Invariants always) {
-    int before = (int) always.grows("the number of entries shown", shown.size());
-    for (int i = before; i < shown.size(); i++) {
-      Item item = shown.get(i);
-      always.has(item.key(), item.entry());
+    boolean isPending(long offset) {
+      return offset > lastVisibleOffset
+          && pendingAppends.stream().anyMatch(append -> append.offset() == offset);
     }
-    always.reaches("an entry waits until all have it", () -> unstable > 0);
+
+    /** Returns up to {@code limit} visible entries, starting at the given offset or above it. */
+    List<Entry> read(long fromOffset, int limit) {
+      int found =
+          Collections.binarySearch(visibleEntries, new Entry(fromOffset, Json.NULL), BY_OFFSET);
+      int start = found >= 0 ? found : -found - 1;
+      int count = Math.min(limit, visibleEntries.size() - start);
+      return new ArrayList<>(visibleEntries.subList(start, start + count));
+    }
   }
 
-  Map<String, ?> shows() {
-    Map<String, Object> held = new LinkedHashMap<>();
-    held.put("entries", shown.size());
-    held.put("waiting", unstable);
-    held.put("keys", keyLogs.size());
-    return held;
+  MergedLogs(int nodeIndex, int nodeCount) {
+    this.nodeIndex = nodeIndex;
+    this.nodeCount = nodeCount;
   }
 
-  /** The offset that this node's next entry of a key would get. */
+  /**
+   * Returns the offset that this node would assign to its next append to a key. It is the smallest
+   * offset that is at least {@code floor}, is above every offset seen for the key, and is congruent
+   * to this node's index modulo the number of nodes.
+   */
   long nextOffset(String key, long floor) {
-    long least = Math.max(floor, log(key).clock);
-    return least + Math.floorMod(self - least, nodes);
+    long minOffset = Math.max(floor, keyLogOrEmpty(key).clock);
+    return minOffset + Math.floorMod(nodeIndex - minOffset, nodeCount);
   }
 
-  /** Numbers an entry. The offset counts as used even if no log gets the entry. */
-  Item number(String key, Json msg, long floor) {
+  /**
+   * Creates an append with the key's next offset. That offset is never assigned again, even if the
+   * caller does not go on to {@linkplain #add add} the append.
+   */
+  Item assignOffset(String key, Json message, long floor) {
     long offset = nextOffset(key, floor);
-    log(key).use(offset);
-    return new Item(key, offset, Optional.of(msg));
+    getOrCreateKeyLog(key).advanceClockPast(offset);
+    return Item.append(key, offset, message);
   }
 
-  /** Appends an item to a node's log, as number {@code end}. */
-  void add(String life, int end, Item item) {
-    NodeLog log = ofNode(life);
-    KeyLog ofKey = log(item.key());
-    Placed place = new Placed(item, log, end, ofKey);
-    log.unstable.add(place);
-    unstable++;
-    if (item.msg().isPresent()) {
-      ofKey.use(item.offset());
-      ofKey.waiting.add(place);
+  /** Records an append or commit that is at the given position of an incarnation's gossip log. */
+  void add(String incarnation, int position, Item item) {
+    GossipLog gossipLog = getOrCreateGossipLog(incarnation);
+    KeyLog keyLog = getOrCreateKeyLog(item.key());
+    LoggedItem logged = new LoggedItem(item, gossipLog, position);
+    gossipLog.unstableItems.add(logged);
+    unstableCount++;
+    if (!item.isCommit()) {
+      keyLog.advanceClockPast(item.offset());
+      keyLog.pendingAppends.add(logged);
     }
   }
 
-  /** Whether each key's log is shown up to this offset or further. */
-  boolean haveShown(Map<String, Long> offsets) {
-    for (Map.Entry<String, Long> each : offsets.entrySet()) {
-      if (each.getValue() > present(each.getKey()).last) {
+  /**
+   * Records that every node holds the first {@code length} items of an incarnation's gossip log.
+   * The commits among these items take effect, and the appends may become visible.
+   */
+  void markStable(String incarnation, int length) {
+    GossipLog gossipLog = getOrCreateGossipLog(incarnation);
+    gossipLog.stableLength = Math.max(gossipLog.stableLength, length);
+    while (startsWithStableItem(gossipLog.unstableItems)) {
+      Item item = gossipLog.unstableItems.remove().item();
+      unstableCount--;
+      if (item.isCommit()) {
+        applyCommit(item);
+      }
+      revealStableEntries(getOrCreateKeyLog(item.key()));
+    }
+  }
+
+  /**
+   * Makes a key's pending entries visible in the order of their offsets, and stops at the first
+   * entry that some node may still lack.
+   */
+  private void revealStableEntries(KeyLog keyLog) {
+    while (startsWithStableItem(keyLog.pendingAppends)) {
+      Item append = keyLog.pendingAppends.remove().item();
+      if (append.offset() <= keyLog.lastVisibleOffset) {
+        throw new IllegalStateException(
+            append + " is not above the last visible offset, " + keyLog.lastVisibleOffset);
+      }
+      keyLog.visibleEntries.add(append.toEntry());
+      keyLog.lastVisibleOffset = append.offset();
+      visibleAppends.add(append);
+    }
+  }
+
+  private static boolean startsWithStableItem(Queue<LoggedItem> items) {
+    return !items.isEmpty() && items.element().isStable();
+  }
+
+  /**
+   * Returns up to {@code limit} visible entries for each key, starting at the key's requested
+   * offset. The result omits keys that have no such entries.
+   */
+  Map<String, List<Entry>> poll(Map<String, Long> offsets, int limit) {
+    Map<String, List<Entry>> entriesByKey = new LinkedHashMap<>();
+    offsets.forEach(
+        (key, offset) -> {
+          KeyLog keyLog = keyLogOrEmpty(key);
+          if (offset <= keyLog.lastVisibleOffset) {
+            entriesByKey.put(key, keyLog.read(offset, limit));
+          }
+        });
+    return entriesByKey;
+  }
+
+  /** Returns whether every given key has a visible entry at or above its given offset. */
+  boolean isVisibleUpTo(Map<String, Long> offsets) {
+    for (Map.Entry<String, Long> keyAndOffset : offsets.entrySet()) {
+      if (keyAndOffset.getValue() > keyLogOrEmpty(keyAndOffset.getKey()).lastVisibleOffset) {
         return false;
       }
     }
     return true;
   }
 
-  /** Whether an entry at one of these offsets is here and will be shown. */
-  boolean willShow(Map<String, Long> offsets) {
-    return !haveShown(offsets)
-        && offsets.entrySet().stream()
-            .anyMatch(
-                each ->
-                    present(each.getKey()).waiting.stream()
-                        .anyMatch(place -> place.item().offset() == each.getValue()));
-  }
-
-  /** What a commit adds to the committed offsets; of what is not shown, it adds nothing. */
-  List<Item> raised(Map<String, Long> offsets) {
-    List<Item> raised = new ArrayList<>();
-    offsets.forEach(
-        (key, offset) -> {
-          KeyLog log = present(key);
-          long end = Math.min(offset, log.last);
-          if (end > log.committed) {
-            raised.add(new Item(key, end, Optional.empty()));
-          }
-        });
-    return raised;
-  }
-
-  /** Shows a commit to clients. A higher offset stays. */
-  void commit(Item item) {
-    if (item.msg().isEmpty()) {
-      KeyLog log = log(item.key());
-      log.committed = Math.max(log.committed, item.offset());
-    }
-  }
-
-  /** Every node has the first {@code end} items of this log, so its entries may be shown. */
-  void stable(String life, int end) {
-    NodeLog log = ofNode(life);
-    log.stable = Math.max(log.stable, end);
-    while (isStable(log.unstable.peek())) {
-      Placed next = log.unstable.remove();
-      unstable--;
-      commit(next.item);
-      show(next.ofKey);
-    }
-  }
-
-  /** Shows a key's next entries, up to one that some node may lack. */
-  private void show(KeyLog log) {
-    while (isStable(log.waiting.peek())) {
-      Item item = log.waiting.remove().item;
-      if (item.offset() <= log.last) {
-        throw new IllegalStateException(item + " is below what is shown");
+  /** Returns whether any given offset belongs to an entry that has arrived but is not visible. */
+  boolean hasPendingEntryAt(Map<String, Long> offsets) {
+    for (Map.Entry<String, Long> keyAndOffset : offsets.entrySet()) {
+      if (keyLogOrEmpty(keyAndOffset.getKey()).isPending(keyAndOffset.getValue())) {
+        return true;
       }
-      log.shown.add(item.entry());
-      log.last = item.offset();
-      shown.add(item);
     }
+    return false;
   }
 
-  private static boolean isStable(@Nullable Placed placed) {
-    return placed != null && placed.end <= placed.log.stable;
-  }
-
-  /** Each key's first entries at an offset or above; leaves out keys that have none. */
-  Map<String, List<Entry>> poll(Map<String, Long> offsets, int max) {
-    Map<String, List<Entry>> polled = new LinkedHashMap<>();
-    offsets.forEach(
-        (key, offset) -> {
-          KeyLog log = present(key);
-          if (offset <= log.last) {
-            Entry from = new Entry(offset, Json.NULL);
-            int found =
-                Collections.binarySearch(
-                    log.shown, from, (a, b) -> Long.compare(a.offset, b.offset));
-            int start = found < 0 ? -found - 1 : found;
-            int end = start + Math.min(max, log.shown.size() - start);
-            polled.put(key, new ArrayList<>(log.shown.subList(start, end)));
+  /**
+   * Returns the commits that a client's commit request amounts to. Each requested offset is capped
+   * at the key's last visible entry, and keys whose committed offset would not rise are omitted.
+   */
+  List<Item> effectiveCommits(Map<String, Long> requestedOffsets) {
+    List<Item> commits = new ArrayList<>();
+    requestedOffsets.forEach(
+        (key, requestedOffset) -> {
+          KeyLog keyLog = keyLogOrEmpty(key);
+          long offset = Math.min(requestedOffset, keyLog.lastVisibleOffset);
+          if (offset > keyLog.committedOffset) {
+            commits.add(Item.commit(key, offset));
           }
         });
-    return polled;
+    return commits;
   }
 
-  /** The committed offsets of these keys; leaves out keys that have none. */
-  Map<String, Long> committed(List<String> keys) {
-    Map<String, Long> known = new LinkedHashMap<>();
+  /** Raises a key's committed offset to the offset of a commit, unless it is already higher. */
+  void applyCommit(Item commit) {
+    KeyLog keyLog = getOrCreateKeyLog(commit.key());
+    keyLog.committedOffset = Math.max(keyLog.committedOffset, commit.offset());
+  }
+
+  /** Returns the committed offsets of the given keys, omitting keys that have none. */
+  Map<String, Long> committedOffsets(List<String> keys) {
+    Map<String, Long> offsets = new LinkedHashMap<>();
     for (String key : keys) {
-      long offset = present(key).committed;
-      if (offset >= 0) {
-        known.put(key, offset);
+      long offset = keyLogOrEmpty(key).committedOffset;
+      if (offset != NO_OFFSET) {
+        offsets.put(key, offset);
       }
     }
-    return known;
+    return offsets;
   }
 
-  private NodeLog ofNode(String life) {
-    NodeLog known = nodeLogs.get(life);
-    return known != null ? known : nodeLogs.computeIfAbsent(life, any -> new NodeLog());
+  /**
+   * Reports the entries that became visible since the previous call to the simulator, which checks
+   * that all nodes serve prefixes of the same log for each key.
+   */
+  void checkInvariants(Invariants always) {
+    int reportedCount = (int) always.grows("the number of visible entries", visibleAppends.size());
+    for (int i = reportedCount; i < visibleAppends.size(); i++) {
+      Item append = visibleAppends.get(i);
+      always.has(append.key(), append.toEntry());
+    }
+    always.reaches("a log entry waits until all nodes hold it", () -> unstableCount > 0);
   }
 
-  private KeyLog present(String key) {
-    return keyLogs.getOrDefault(key, EMPTY);
+  /** Returns the numbers of visible entries, unstable items and keys, for the visualizer. */
+  Map<String, ?> summary() {
+    Map<String, Object> summary = new LinkedHashMap<>();
+    summary.put("entries", visibleAppends.size());
+    summary.put("waiting", unstableCount);
+    summary.put("keys", keyLogs.size());
+    return summary;
   }
 
-  private KeyLog log(String key) {
-    KeyLog known = keyLogs.get(key);
-    return known != null ? known : keyLogs.computeIfAbsent(key, any -> new KeyLog());
+  private GossipLog getOrCreateGossipLog(String incarnation) {
+    return gossipLogsByIncarnation.computeIfAbsent(incarnation, unused -> new GossipLog());
+  }
+
+  private KeyLog getOrCreateKeyLog(String key) {
+    return keyLogs.computeIfAbsent(key, unused -> new KeyLog());
+  }
+
+  private KeyLog keyLogOrEmpty(String key) {
+    return keyLogs.getOrDefault(key, EMPTY_LOG);
   }
 }

@@ -4,83 +4,123 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a ceiling in lin-kv, above every offset of any key that any node has used. A node that lost
- * its memory starts at the ceiling, so it reuses no offset.
+ * Reserves log offsets in blocks, so that a node that loses its memory in a crash reuses no offset.
  *
- * <p>The timestamp oracle of Percolator (Peng and Dabek, 2010) does the same. A node's first start
- * costs two messages, a restart six, and each block four.
+ * <p>All nodes share one <i>ceiling</i> in the linearizable key-value store lin-kv. A node raises
+ * the ceiling above an offset before it uses that offset for any key, and a restarted node starts
+ * at the ceiling. The first block is reserved from the outset, without a write to the ceiling.
+ *
+ * <p>The timestamp oracle of Percolator (Peng and Dabek, 2010) uses the same technique. A node's
+ * first start costs two messages, a restart costs six, and each further block costs four.
  */
 final class OffsetReservation {
-  private final KvClient kv;
+  private static final String CEILING_KEY = "kafka/ceiling";
+
+  /** Followed by a node's ID, this is the lin-kv key that exists once that node has started. */
+  private static final String STARTED_KEY_PREFIX = "kafka/started/";
+
+  private final KvClient linKv;
   private final Scheduler scheduler;
-  private final long block;
+  private final long blockSize;
 
-  /** The first offset that this life may use; 0 for a node's first life alone. */
-  long floor;
+  private long floor;
 
-  /** Null for a node that never loses its memory: it may use every offset. */
-  private @Nullable Long ceiling;
+  /**
+   * This node may use all offsets below this bound. A node that never calls {@link #start} needs no
+   * reservation, and may use every offset.
+   */
+  private long ceiling = Long.MAX_VALUE;
 
-  /** The raise of the ceiling that is under way. */
-  private @Nullable CompletionStage<Void> raising;
+  /** The update of the ceiling in lin-kv that is in progress, or null if there is none. */
+  private @Nullable CompletionStage<Void> pendingRaise;
 
-  OffsetReservation(KvClient linKv, Scheduler scheduler, long block) {
-    this.kv = linKv.untilAnswered();
+  OffsetReservation(KvClient linKv, Scheduler scheduler, long blockSize) {
+    this.linKv = linKv.untilAnswered();
     this.scheduler = scheduler;
-    this.block = block;
+    this.blockSize = blockSize;
   }
 
-  boolean covers(long offset) {
-    return ceiling == null || offset < ceiling;
-  }
-
-  /** Sets a ceiling, before anything is numbered; returns the floor once it is known. */
-  CompletionStage<Long> start(String node) {
-    ceiling = 0L;
-    CompletableFuture<Long> started = new CompletableFuture<>();
-    // A node sends nothing before it has answered init.
+  /**
+   * Reserves this incarnation's first block of offsets, and completes with the first offset of that
+   * block. The node must not assign any offset before then.
+   */
+  CompletionStage<Long> start(String nodeId) {
+    ceiling = 0;
+    CompletableFuture<Long> firstOffset = new CompletableFuture<>();
+    // The timer defers the request, because a node must reply to init before it sends anything.
     scheduler.after(
-        Duration.ZERO,
-        () ->
-            // Succeeds for a node's first life alone, which is ready after this one round trip.
-            kv.casOrCreate("kafka/started/" + node, Json.NULL, true)
-                .thenRun(() -> ceiling = block)
-                .exceptionallyCompose(
-                    another ->
-                        raise(now -> now.orElse(block) + block)
-                            .thenAccept(raised -> floor = raised - block))
-                .thenRun(() -> started.complete(floor)));
-    return started;
+        Duration.ZERO, () -> reserveFirstBlock(nodeId).thenRun(() -> firstOffset.complete(floor)));
+    return firstOffset;
   }
 
-  /** Raises the ceiling of all nodes. */
-  private CompletionStage<Long> raise(Function<Optional<Long>, Long> higher) {
-    return kv.insist(() -> kv.update("kafka/ceiling", Long.class, higher))
-        .thenApply(raised -> ceiling = raised);
+  private CompletionStage<Void> reserveFirstBlock(String nodeId) {
+    // Creating the key succeeds only at a node's first start, which needs just this round trip.
+    return linKv
+        .casOrCreate(STARTED_KEY_PREFIX + nodeId, Json.NULL, true)
+        .thenRun(() -> ceiling = blockSize)
+        .exceptionallyCompose(alreadyStarted -> reserveBlockAboveCeiling());
   }
 
-  /** Waits until an offset may be used. */
-  CompletionStage<Void> cover(long offset) {
-    if (covers(offset)) {
+  private CompletionStage<Void> reserveBlockAboveCeiling() {
+    return raiseCeiling(stored -> stored + blockSize).thenRun(() -> floor = ceiling - blockSize);
+  }
+
+  /**
+   * Returns the lowest offset that this incarnation may use. It is positive after every restart of
+   * a node that reserves offsets, and is normally 0 otherwise.
+   */
+  long floor() {
+    return floor;
+  }
+
+  /** Returns whether this node may use an offset without first raising the ceiling in lin-kv. */
+  boolean isReserved(long offset) {
+    return offset < ceiling;
+  }
+
+  /**
+   * Completes once this node may use the given offset. If the offset is not reserved yet, raises
+   * the ceiling to one block above it. Concurrent callers share one update of lin-kv.
+   */
+  CompletionStage<Void> reserve(long offset) {
+    if (isReserved(offset)) {
       return CompletableFuture.completedStage(null);
     }
-    if (raising == null) {
-      long least = offset + block;
-      raising =
-          raise(now -> Math.max(now.orElse(block), least)).thenAccept(raised -> raising = null);
+    if (pendingRaise == null) {
+      long minCeiling = offset + blockSize;
+      pendingRaise =
+          raiseCeiling(stored -> Math.max(stored, minCeiling)).thenRun(() -> pendingRaise = null);
     }
-    return raising.thenCompose(raised -> cover(offset));
+    return pendingRaise.thenCompose(unused -> reserve(offset));
   }
 
-  /** Covers offsets ahead of this one, so that later sends need not wait. */
-  void coverSoon(long offset) {
-    cover(offset + block / 2);
+  /**
+   * Raises the ceiling in the background once the given offset is within half a block of it, so
+   * that later appends do not have to wait for lin-kv.
+   */
+  void reserveAhead(long offset) {
+    reserve(offset + blockSize / 2);
+  }
+
+  /**
+   * Updates the shared ceiling by compare-and-set, and retries until the update succeeds.
+   *
+   * @param newCeiling computes the new ceiling from the stored one
+   */
+  private CompletionStage<Void> raiseCeiling(LongUnaryOperator newCeiling) {
+    return linKv
+        .insist(
+            () ->
+                linKv.update(
+                    CEILING_KEY,
+                    Long.class,
+                    stored -> newCeiling.applyAsLong(stored.orElse(blockSize))))
+        .thenAccept(written -> ceiling = written);
   }
 }

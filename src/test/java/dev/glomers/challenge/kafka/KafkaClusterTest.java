@@ -1,8 +1,8 @@
 package dev.glomers.challenge.kafka;
 
 import static dev.glomers.challenge.kafka.KafkaCluster.LATENCY;
-import static dev.glomers.challenge.kafka.KafkaCluster.SETTLED;
-import static dev.glomers.challenge.kafka.KafkaCluster.listed;
+import static dev.glomers.challenge.kafka.KafkaCluster.SETTLE_TIME;
+import static dev.glomers.challenge.kafka.KafkaCluster.offsetsIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.kafka.MergedLogs.Entry;
@@ -12,11 +12,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** When the nodes of a star, of which the first is the hub, show what one of them was told. */
+/**
+ * Tests when appended entries and committed offsets become visible in a cluster of three Kafka
+ * nodes.
+ */
 class KafkaClusterTest {
   private record PollOk(Map<String, List<Entry>> msgs) {}
 
-  private static int shown(KafkaCluster cluster) {
+  /** Polls node 0 from the beginning of the log, and returns the number of entries in the reply. */
+  private static int visibleEntryCount(KafkaCluster cluster) {
     return cluster
         .request(0, "{'type':'poll','offsets':{'k':0}}")
         .body(PollOk.class)
@@ -25,50 +29,50 @@ class KafkaClusterTest {
         .size();
   }
 
-  private static Map<String, Long> committed(KafkaCluster cluster, int node) {
-    return listed(cluster.list(node));
+  private static Map<String, Long> committedOffsets(KafkaCluster cluster, int node) {
+    return offsetsIn(cluster.listCommittedOffsets(node));
   }
 
   @Test
-  void anEntryIsShownOnceAllHaveItAndNotTogetherWithOneThatTheyHaveLater() {
+  void eachEntryBecomesVisibleOnlyOnceAllNodesHoldIt() {
     KafkaCluster cluster = new KafkaCluster("received");
     cluster.send();
     cluster.run(LATENCY.dividedBy(2));
     cluster.send();
-    assertThat(shown(cluster)).isZero();
-    while (shown(cluster) == 0) {
+    assertThat(visibleEntryCount(cluster)).isZero();
+    while (visibleEntryCount(cluster) == 0) {
       cluster.run(Duration.ofMillis(1));
     }
-    assertThat(shown(cluster)).isEqualTo(1);
-    cluster.run(SETTLED);
-    assertThat(shown(cluster)).isEqualTo(2);
+    assertThat(visibleEntryCount(cluster)).isEqualTo(1);
+    cluster.run(SETTLE_TIME);
+    assertThat(visibleEntryCount(cluster)).isEqualTo(2);
   }
 
   @Test
-  void noSendWaitsThoughOffsetsAreReservedInSmallBlocks() {
+  void sendsNeverWaitForLinKvBecauseOffsetsAreReservedAhead() {
     KafkaCluster cluster = new KafkaCluster("received");
-    for (int number = 0; number < 20; number++) {
+    for (int i = 0; i < 20; i++) {
       assertThat(cluster.send().isOk()).isTrue();
-      cluster.run(SETTLED);
+      cluster.run(SETTLE_TIME);
     }
   }
 
   @Test
-  void aCommitIsListedHereOnceItIsAcknowledgedAndByAnotherAsSoonAsItComes() {
+  void commitIsListedByItsNodeOnAcknowledgementAndByPeersOnReceipt() {
     KafkaCluster cluster = new KafkaCluster("received");
     cluster.send();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.commit(0, 0).isOk()).isTrue();
-    assertThat(committed(cluster, 0)).isEqualTo(Map.of("k", 0L));
+    assertThat(committedOffsets(cluster, 0)).isEqualTo(Map.of("k", 0L));
     cluster.run(LATENCY);
-    assertThat(committed(cluster, 1)).isEqualTo(Map.of("k", 0L));
+    assertThat(committedOffsets(cluster, 1)).isEqualTo(Map.of("k", 0L));
   }
 
   @Test
-  void aRepeatedCommitIsAcknowledgedTogetherWithTheFirst() {
+  void repeatedCommitIsAcknowledgedTogetherWithTheOriginalCommit() {
     KafkaCluster cluster = new KafkaCluster("replicated");
     cluster.send();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     TestReply first = cluster.commit(0, 0);
     cluster.run(LATENCY);
     TestReply repeated = cluster.commit(0, 0);
@@ -80,40 +84,40 @@ class KafkaClusterTest {
   }
 
   @Test
-  void aCommitOfAnEntryThatIsNotShownYetWaitsUntilItIs() {
+  void commitOfAPendingEntryWaitsUntilTheEntryIsVisible() {
     KafkaCluster cluster = new KafkaCluster("received");
     cluster.send();
     TestReply commit = cluster.commit(0, 0);
-    while (shown(cluster) == 0) {
+    while (visibleEntryCount(cluster) == 0) {
       assertThat(commit.arrived()).isFalse();
-      assertThat(committed(cluster, 0)).isEmpty();
+      assertThat(committedOffsets(cluster, 0)).isEmpty();
       cluster.run(Duration.ofMillis(1));
     }
-    cluster.run(Kafka.PAUSE);
+    cluster.run(KafkaReplica.COMMIT_RECHECK_INTERVAL);
     assertThat(commit.isOk()).isTrue();
-    assertThat(committed(cluster, 0)).isEqualTo(Map.of("k", 0L));
+    assertThat(committedOffsets(cluster, 0)).isEqualTo(Map.of("k", 0L));
   }
 
   @Test
-  void aCommitBeyondTheEndHidesNothingThatComesLater() {
+  void commitBeyondTheEndOfTheLogDoesNotCoverLaterEntries() {
     KafkaCluster cluster = new KafkaCluster("received");
     assertThat(cluster.commit(1, 999).isOk()).isTrue();
     cluster.send();
-    cluster.run(SETTLED);
-    assertThat(committed(cluster, 0)).isEmpty();
-    assertThat(shown(cluster)).isEqualTo(1);
+    cluster.run(SETTLE_TIME);
+    assertThat(committedOffsets(cluster, 0)).isEmpty();
+    assertThat(visibleEntryCount(cluster)).isEqualTo(1);
   }
 
   @Test
-  void ifAllAreToHaveWhatIsAcknowledgedACommitIsListedOnlyOnceAllHaveIt() {
+  void withAcknowledgeAllACommitIsListedOnlyOnceAllNodesHoldIt() {
     KafkaCluster cluster = new KafkaCluster("all");
     cluster.send();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.commit(0, 0);
-    assertThat(committed(cluster, 0)).isEmpty();
+    assertThat(committedOffsets(cluster, 0)).isEmpty();
     cluster.run(LATENCY);
-    assertThat(committed(cluster, 1)).isEmpty();
-    cluster.run(SETTLED);
-    assertThat(committed(cluster, 1)).isEqualTo(Map.of("k", 0L));
+    assertThat(committedOffsets(cluster, 1)).isEmpty();
+    cluster.run(SETTLE_TIME);
+    assertThat(committedOffsets(cluster, 1)).isEqualTo(Map.of("k", 0L));
   }
 }

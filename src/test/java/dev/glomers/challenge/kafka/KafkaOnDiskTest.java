@@ -18,12 +18,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What clients are told by a node that keeps its log on disk. */
+/**
+ * Tests a single Kafka node that keeps its log in a journal on disk, across restarts and while the
+ * disk is full.
+ */
 class KafkaOnDiskTest {
   private final TestScheduler scheduler = new TestScheduler();
   private final List<Json> records = new ArrayList<>();
   private CompletionStage<Void> opened = CompletableFuture.completedStage(null);
-  private boolean full;
+  private boolean isDiskFull;
 
   private final Storage disk =
       new Storage() {
@@ -34,81 +37,82 @@ class KafkaOnDiskTest {
 
         @Override
         public CompletionStage<Void> append(List<?> added) {
-          if (full) {
-            return CompletableFuture.failedFuture(new StorageException.Full("full"));
+          if (isDiskFull) {
+            return CompletableFuture.failedFuture(new StorageException.Full("the disk is full"));
           }
-          added.forEach(each -> records.add(Json.of(each)));
+          added.forEach(record -> records.add(Json.of(record)));
           return CompletableFuture.completedStage(null);
         }
 
         @Override
-        public CompletionStage<Void> replace(List<?> all) {
-          throw new AssertionError("so little");
+        public CompletionStage<Void> replace(List<?> replacement) {
+          throw new AssertionError("these tests write too little to compact the journal");
         }
       };
 
-  private TestNode start() {
+  private TestNode startNode() {
     TestNode node = new TestNode(scheduler);
     node.host(
-        KafkaCluster.challenges(Map.of("durability", "disk"), Map.of())
+        KafkaCluster.nodeFactory(Map.of("durability", "disk"), Map.of())
             .apply(new Collaborators(node.bus(), scheduler, () -> disk)));
     node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1']");
     scheduler.advance(Duration.ZERO);
     return node;
   }
 
-  /** What it is answered by, as far as the answers have come. */
-  private static List<String> ask(TestNode node, String body) {
+  /** Delivers a client request, and returns the messages that the node sends immediately. */
+  private static List<String> request(TestNode node, String body) {
     node.sent();
     node.receive("c1", "'msg_id':2," + body);
     return node.sent();
   }
 
   private static List<String> send(TestNode node) {
-    return ask(node, "'type':'send','key':'k','msg':7");
+    return request(node, "'type':'send','key':'k','msg':7");
   }
 
   private static List<String> poll(TestNode node) {
-    return ask(node, "'type':'poll','offsets':{'k':0}");
+    return request(node, "'type':'poll','offsets':{'k':0}");
   }
 
   private static List<String> commit(TestNode node, long offset) {
-    return ask(node, "'type':'commit_offsets','offsets':{'k':" + offset + "}");
+    return request(node, "'type':'commit_offsets','offsets':{'k':" + offset + "}");
   }
 
   @Test
-  void whatItHadIsReadAtOnceThoughOnlyItKnewThatAllHadIt() {
-    send(start());
+  void restartedSingleNodeServesItsJournaledEntriesWithoutWritingToDisk() {
+    send(startNode());
+    // Remove the journal records that say which entries are stable.
     records.removeIf(record -> record.toString().startsWith("[\"="));
-    full = true;
-    assertThat(poll(start())).singleElement().asString().contains("[[0,7]]");
+    isDiskFull = true;
+    assertThat(poll(startNode())).singleElement().asString().contains("[[0,7]]");
   }
 
   @Test
-  void whatComesBeforeItsJournalIsOpenIsAnsweredThen() {
-    send(start());
+  void requestsThatArriveDuringRecoveryAreServedOnceTheJournalIsOpen() {
+    send(startNode());
     CompletableFuture<Void> opening = new CompletableFuture<>();
     opened = opening;
-    TestNode node = start();
+    TestNode node = startNode();
     assertThat(node.sent()).singleElement().asString().contains("init_ok");
     assertThat(send(node)).isEmpty();
     assertThat(poll(node)).isEmpty();
     opening.complete(null);
     assertThat(node.sent())
         .satisfiesExactly(
-            answer -> assertThat(answer).contains("'offset':1"),
-            answer -> assertThat(answer).contains("[[0,7]"));
+            reply -> assertThat(reply).contains("'offset':1"),
+            reply -> assertThat(reply).contains("[[0,7]"));
   }
 
   @Test
-  void onAFullDiskSendsAreRefusedAndOfCommitsNothingIsCertain() {
-    TestNode node = start();
+  void fullDiskFailsSendsWithADefiniteErrorAndCommitsWithAnIndefiniteError() {
+    TestNode node = startNode();
     send(node);
     send(node);
     send(node);
     commit(node, 1);
-    full = true;
-    assertThat(send(node)).as("nobody knows yet").isEmpty();
+    isDiskFull = true;
+    assertThat(send(node)).as("reply to the send whose write finds the disk full").isEmpty();
     assertThat(send(node))
         .singleElement()
         .asString()
@@ -117,19 +121,23 @@ class KafkaOnDiskTest {
         .singleElement()
         .asString()
         .contains("'code':" + ErrorCode.CRASH.code());
-    assertThat(commit(node, 1)).as("is so already").singleElement().asString().contains("_ok");
-    full = false;
+    assertThat(commit(node, 1))
+        .as("reply to a commit that needs no write")
+        .singleElement()
+        .asString()
+        .contains("_ok");
+    isDiskFull = false;
     scheduler.advance(Duration.ofSeconds(1));
     assertThat(node.sent()).singleElement().asString().contains("'offset':3");
   }
 
   @Test
-  void whatAFullDiskRefusedIsNeverShown() {
-    TestNode node = start();
-    full = true;
+  void sendRejectedByAFullDiskNeverAppearsInAPoll() {
+    TestNode node = startNode();
+    isDiskFull = true;
     send(node);
     assertThat(send(node)).singleElement().asString().contains("'error'");
-    full = false;
+    isDiskFull = false;
     scheduler.advance(Duration.ofSeconds(1));
     send(node);
     assertThat(poll(node)).singleElement().asString().contains("'k':[[0,7],[2,7]]");

@@ -1,7 +1,7 @@
 package dev.glomers.challenge.kafka;
 
-import static dev.glomers.challenge.kafka.KafkaCluster.SETTLED;
-import static dev.glomers.challenge.kafka.KafkaCluster.listed;
+import static dev.glomers.challenge.kafka.KafkaCluster.SETTLE_TIME;
+import static dev.glomers.challenge.kafka.KafkaCluster.offsetsIn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.TestReply;
@@ -11,50 +11,53 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A restarted node tells no less than it told before it was killed. */
+/**
+ * Tests that a Kafka node that lost its memory in a restart still reports and accepts the offsets
+ * that clients saw before the restart.
+ */
 class KafkaRestartTest {
-  private static void send(KafkaCluster cluster) {
+  private static void sendAndSettle(KafkaCluster cluster) {
     cluster.send();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"received", "all"})
-  void itListsCommittedOffsetsOnlyOnceItHasCaughtUp(String acknowledge) {
+  void restartedNodeListsCommittedOffsetsOnlyAfterCatchingUp(String acknowledge) {
     KafkaCluster cluster = new KafkaCluster(acknowledge);
-    send(cluster);
+    sendAndSettle(cluster);
     cluster.commit(0, 0);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.node(0).restart();
-    TestReply reply = cluster.list(0);
+    TestReply reply = cluster.listCommittedOffsets(0);
     assertThat(reply.arrived()).isFalse();
-    cluster.run(SETTLED);
-    assertThat(listed(reply)).isEqualTo(Map.of("k", 0L));
+    cluster.run(SETTLE_TIME);
+    assertThat(offsetsIn(reply)).isEqualTo(Map.of("k", 0L));
   }
 
   @Test
-  void whatItAloneKnewToBeEverywhereItKnowsAgain() {
+  void restartedHubStillListsACommitThatOnlyTheHubKnewToBeOnAllNodes() {
     KafkaCluster cluster = new KafkaCluster("all");
-    send(cluster);
+    sendAndSettle(cluster);
     cluster.commit(1, 0);
-    while (listed(cluster.list(0)).isEmpty()) {
+    while (offsetsIn(cluster.listCommittedOffsets(0)).isEmpty()) {
       cluster.run(Duration.ofMillis(1));
     }
     cluster.node(0).restart();
-    TestReply reply = cluster.list(0);
-    cluster.run(SETTLED);
-    assertThat(listed(reply)).isEqualTo(Map.of("k", 0L));
+    TestReply reply = cluster.listCommittedOffsets(0);
+    cluster.run(SETTLE_TIME);
+    assertThat(offsetsIn(reply)).isEqualTo(Map.of("k", 0L));
   }
 
   @Test
-  void whatAClientReadBeforeItCommitsOnceThisNodeShowsItAgain() {
+  void commitAtARestartedNodeWaitsUntilTheEntryIsVisibleThereAgain() {
     KafkaCluster cluster = new KafkaCluster("received");
-    send(cluster);
+    sendAndSettle(cluster);
     cluster.node(0).restart();
     TestReply commit = cluster.commit(0, 0);
     assertThat(commit.arrived()).isFalse();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(commit.isOk()).isTrue();
-    assertThat(listed(cluster.list(0))).isEqualTo(Map.of("k", 0L));
+    assertThat(offsetsIn(cluster.listCommittedOffsets(0))).isEqualTo(Map.of("k", 0L));
   }
 }

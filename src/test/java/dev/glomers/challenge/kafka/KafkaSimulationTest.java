@@ -22,12 +22,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** All nodes in one world with faults; what clients see is checked as Jepsen does. */
+/**
+ * Runs Kafka clusters in the simulator under faults, and checks the clients' histories for
+ * anomalies as Jepsen does.
+ */
 class KafkaSimulationTest {
   private static final long SEEDS = 5;
 
-  /** Without these a log may still be one, if it may lose what it had acknowledged. */
-  private static final Set<String> LOSSES =
+  /**
+   * The anomalies that result from losing acknowledged entries or commits. They are expected if a
+   * crash is allowed to lose data, unlike anomalies such as a reused offset.
+   */
+  private static final Set<String> DATA_LOSS_ANOMALIES =
       Set.of(
           "unreached",
           "unseen",
@@ -53,11 +59,11 @@ class KafkaSimulationTest {
     "5c, pause, 3",
     "5c, service-loss, 2"
   })
-  void isOneLogWhateverFails(String name, String fault, int nodes) {
-    Part part = Parts.find().matching(name).get(0);
-    Simulation simulation = Simulation.of(part, test(nodes, fault));
+  void parts5bAnd5cHaveNoAnomaliesUnderEachFault(String partName, String fault, int nodes) {
+    Part part = Parts.find().matching(partName).get(0);
+    Simulation simulation = Simulation.of(part, kafkaTest(nodes, fault));
     for (long seed = 1; seed <= SEEDS; seed++) {
-      assertOneLog(simulation.run(seed));
+      assertNoAnomalies(simulation.run(seed));
     }
   }
 
@@ -69,33 +75,36 @@ class KafkaSimulationTest {
     "ALL, 3, ONE",
     "ALL, 5, MINORITY",
   })
-  void losesNothingWhileSomebodyRemembers(
+  void replicatedEntriesSurviveKillsThatSpareSomeNodes(
       GossipConfig.Acknowledge acknowledge, int nodes, Victims victims) {
-    Simulation simulation = replicated(acknowledge, test(nodes, "kill")).killing(victims);
+    Simulation simulation =
+        inMemorySimulation(acknowledge, kafkaTest(nodes, "kill")).killing(victims);
     for (long seed = 1; seed <= SEEDS; seed++) {
-      assertOneLog(simulation.run(seed));
+      assertNoAnomalies(simulation.run(seed));
     }
   }
 
   @Test
-  void losesNothingWhateverElseFails() {
+  void withAcknowledgeAllNothingIsLostUnderCombinedFaults() {
     OfficialTest test =
-        test(3, "kill", "partition", "pause", "loss", "slow-services", "service-loss");
-    Simulation simulation = replicated(GossipConfig.Acknowledge.ALL, test).killing(Victims.ONE);
+        kafkaTest(3, "kill", "partition", "pause", "loss", "slow-services", "service-loss");
+    Simulation simulation =
+        inMemorySimulation(GossipConfig.Acknowledge.ALL, test).killing(Victims.ONE);
     for (long seed = 1; seed <= 20 * SEEDS; seed++) {
-      assertOneLog(simulation.run(seed));
+      assertNoAnomalies(simulation.run(seed));
     }
   }
 
   @ParameterizedTest
   @EnumSource
-  void reusesNoOffsetAndShowsNothingTwiceWhoeverIsKilled(GossipConfig.Acknowledge acknowledge) {
-    Simulation simulation = replicated(acknowledge, test(2, "kill"));
+  void arbitraryKillsMayLoseEntriesButNeverReuseOffsetsOrDuplicateEntries(
+      GossipConfig.Acknowledge acknowledge) {
+    Simulation simulation = inMemorySimulation(acknowledge, kafkaTest(2, "kill"));
     for (long seed = 1; seed <= SEEDS; seed++) {
       assertThat(simulation.run(seed).anomalies())
           .describedAs("seed %d", seed)
           .extracting(Anomaly::kind)
-          .isSubsetOf(LOSSES);
+          .isSubsetOf(DATA_LOSS_ANOMALIES);
     }
   }
 
@@ -107,33 +116,41 @@ class KafkaSimulationTest {
     "lin-kv, stored, kill, 2",
     "disk, stored, kill, 2",
   })
-  void aCommitBeyondTheEndHidesNothing(
+  void commitsBeyondTheEndOfALogNeverMakeConsumersSkipEntries(
       String durability, String acknowledge, String fault, int nodes) {
-    NodeFactory sound = nodes(Map.of("durability", durability, "acknowledge", acknowledge));
+    NodeFactory correctNodes =
+        nodeFactory(Map.of("durability", durability, "acknowledge", acknowledge));
     Simulation simulation =
         Simulation.of(
-                test(nodes, fault),
-                with ->
+                kafkaTest(nodes, fault),
+                collaborators ->
                     (cluster, on) -> {
-                      sound.create(with).start(cluster, on);
-                      commitBeyond(with, cluster.self());
+                      correctNodes.create(collaborators).start(cluster, on);
+                      keepCommittingUnusedKeys(collaborators, cluster.self());
                     })
             .killing(Victims.ONE);
     for (long seed = 1; seed <= SEEDS; seed++) {
-      assertOneLog(simulation.run(seed));
+      assertNoAnomalies(simulation.run(seed));
     }
   }
 
-  /** A client that commits keys which nobody has used, of which many soon come into use. */
-  private static void commitBeyond(Collaborators with, String node) {
-    with.scheduler()
+  /**
+   * Makes a node act as an extra client that keeps committing offset 999 for keys that are still
+   * empty. The workload starts to use many of these keys soon afterwards.
+   */
+  private static void keepCommittingUnusedKeys(Collaborators collaborators, String node) {
+    collaborators
+        .scheduler()
         .every(
             Duration.ofMillis(100),
             () -> {
-              // A run begins with a minute, and uses some three new keys a second.
-              long second = with.scheduler().wallClock().getEpochSecond() % 60;
-              String key = String.valueOf(15 + 4 * second + with.scheduler().random().nextInt(4));
-              with.bus()
+              // A run starts at a full minute of the wall clock. The workload uses about three new
+              // keys a second, so these keys stay just ahead of it.
+              long second = collaborators.scheduler().wallClock().getEpochSecond() % 60;
+              String key =
+                  String.valueOf(15 + 4 * second + collaborators.scheduler().random().nextInt(4));
+              collaborators
+                  .bus()
                   .request(
                       node,
                       new Kafka.CommitOffsets(Map.of(key, 999L)),
@@ -142,31 +159,33 @@ class KafkaSimulationTest {
   }
 
   @Test
-  void theReplicatedLogCostsWhatItShould() {
+  void part5cStaysWithinItsBudgetsForMessagesLagAndOffsetSize() {
     Part part = Parts.find().matching("5c").get(0);
     Run run = Simulation.of(part, part.tests().get(0)).run(1);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.serverMessagesPerOperation()).isLessThan(0.025);
     assertThat(run.figures())
         .hasEntrySatisfying("worst-lag-ms", lag -> assertThat(lag.longValue()).isLessThan(300))
-        .hasEntrySatisfying("largest-offset", last -> assertThat(last.longValue()).isLessThan(100));
+        .hasEntrySatisfying(
+            "largest-offset", offset -> assertThat(offset.longValue()).isLessThan(100));
   }
 
-  private static void assertOneLog(Run run) {
+  private static void assertNoAnomalies(Run run) {
     assertThat(run.anomalies()).describedAs("seed %d", run.seed()).isEmpty();
   }
 
-  private static Simulation replicated(GossipConfig.Acknowledge acknowledge, OfficialTest test) {
-    return Simulation.of(test, nodes(Map.of("acknowledge", acknowledge.toString())));
+  private static Simulation inMemorySimulation(
+      GossipConfig.Acknowledge acknowledge, OfficialTest test) {
+    return Simulation.of(test, nodeFactory(Map.of("acknowledge", acknowledge.toString())));
   }
 
-  private static NodeFactory nodes(Map<String, String> settings) {
-    Map<String, String> all = new HashMap<>(settings);
-    all.put("interval", "110ms");
-    return KafkaCluster.challenges(all, Map.of())::apply;
+  private static NodeFactory nodeFactory(Map<String, String> settings) {
+    Map<String, String> properties = new HashMap<>(settings);
+    properties.put("interval", "110ms");
+    return KafkaCluster.nodeFactory(properties, Map.of())::apply;
   }
 
-  private static OfficialTest test(int nodes, String... faults) {
+  private static OfficialTest kafkaTest(int nodes, String... faults) {
     return OfficialTest.of("kafka")
         .nodeCount(nodes)
         .concurrency("2n")

@@ -18,23 +18,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients are told, on a single node. */
+/** Tests the replies of a single Kafka node to valid and to malformed client requests. */
 class KafkaTest {
-  private final TestNode node = node("max-poll-entries", "3");
+  private final TestNode node = startNode("max-poll-entries", "3");
 
-  private static TestNode node(String property, String value) {
+  private static TestNode startNode(String property, String value) {
     TestScheduler scheduler = new TestScheduler();
     TestNode node = new TestNode(scheduler);
     node.host(
-        KafkaCluster.challenges(Map.of(), Map.of(property, value))
+        KafkaCluster.nodeFactory(Map.of(), Map.of(property, value))
             .apply(new Collaborators(node.bus(), scheduler, Configs.NO_STORAGE)));
     node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1']");
     scheduler.advance(Duration.ZERO);
     return node;
   }
 
-  /** The body of the one answer, without what every answer has. */
-  private String ask(String body) {
+  /**
+   * Delivers a client request, and returns the fields of the reply that follow its type and {@code
+   * in_reply_to}.
+   */
+  private String request(String body) {
     node.sent();
     node.receive("c1", "'msg_id':2," + body);
     List<String> sent = node.sent();
@@ -43,38 +46,38 @@ class KafkaTest {
   }
 
   private String send(String key, String msg) {
-    return ask("'type':'send','key':'%s','msg':%s".formatted(key, msg));
+    return request("'type':'send','key':'%s','msg':%s".formatted(key, msg));
   }
 
   @Test
-  void numbersEachKeyFromZero() {
+  void offsetsOfEachKeyStartAtZero() {
     assertThat(send("a", "1")).isEqualTo("'offset':0");
     assertThat(send("a", "2")).isEqualTo("'offset':1");
     assertThat(send("b", "3")).isEqualTo("'offset':0");
   }
 
   @Test
-  void pollsFromTheOffsetThatIsAskedFor() {
+  void pollStartsAtTheRequestedOffset() {
     send("a", "7");
     send("a", "8");
     send("a", "9");
-    assertThat(ask("'type':'poll','offsets':{'a':1}")).isEqualTo("'msgs':{'a':[[1,8],[2,9]]}");
+    assertThat(request("'type':'poll','offsets':{'a':1}")).isEqualTo("'msgs':{'a':[[1,8],[2,9]]}");
   }
 
   @Test
-  void pollsNoMoreThanConfigured() {
+  void pollReturnsAtMostMaxPollEntries() {
     for (int i = 0; i < 5; i++) {
       send("a", "0");
     }
-    assertThat(ask("'type':'poll','offsets':{'a':0}"))
+    assertThat(request("'type':'poll','offsets':{'a':0}"))
         .isEqualTo("'msgs':{'a':[[0,0],[1,0],[2,0]]}");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"'nobody-sent-to':0", "'a':1", "'a':9223372036854775807", ""})
-  void leavesOutKeysThatHaveNothing(String offsets) {
+  @ValueSource(strings = {"'unused-key':0", "'a':1", "'a':9223372036854775807", ""})
+  void pollOmitsKeysWithoutEntriesAtOrAboveTheOffset(String offsets) {
     send("a", "7");
-    assertThat(ask("'type':'poll','offsets':{%s}".formatted(offsets))).isEqualTo("'msgs':{}");
+    assertThat(request("'type':'poll','offsets':{%s}".formatted(offsets))).isEqualTo("'msgs':{}");
   }
 
   @ParameterizedTest
@@ -87,37 +90,38 @@ class KafkaTest {
         "[[],{}]",
         "'\uD83D\uDE00'"
       })
-  void keepsAnyPayload(String payload) {
+  void pollReturnsAnyJsonMessageUnchanged(String payload) {
     send("a", payload);
-    assertThat(ask("'type':'poll','offsets':{'a':0}"))
+    assertThat(request("'type':'poll','offsets':{'a':0}"))
         .isEqualTo("'msgs':{'a':[[0,%s]]}".formatted(payload));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a key", "\\u0000", "\uD83D\uDE00"})
-  void takesAnyStringForAKey(String key) {
+  void anyStringIsAValidKey(String key) {
     assertThat(send(key, "1")).isEqualTo("'offset':0");
-    assertThat(ask("'type':'poll','offsets':{'%s':0}".formatted(key))).endsWith(":[[0,1]]}");
+    assertThat(request("'type':'poll','offsets':{'%s':0}".formatted(key))).endsWith(":[[0,1]]}");
   }
 
   @Test
-  void committedOffsetsNeverGoBack() {
+  void committedOffsetsNeverDecrease() {
     send("a", "7");
     send("a", "8");
     send("b", "9");
-    assertThat(ask("'type':'commit_offsets','offsets':{'a':1,'b':0}")).isEmpty();
-    assertThat(ask("'type':'commit_offsets','offsets':{'a':0}")).isEmpty();
-    assertThat(ask("'type':'list_committed_offsets','keys':['a','b','c']"))
+    assertThat(request("'type':'commit_offsets','offsets':{'a':1,'b':0}")).isEmpty();
+    assertThat(request("'type':'commit_offsets','offsets':{'a':0}")).isEmpty();
+    assertThat(request("'type':'list_committed_offsets','keys':['a','b','c']"))
         .isEqualTo("'offsets':{'a':1,'b':0}");
   }
 
   @Test
-  void aCommitCountsOnlyAsFarAsThereAreEntries() {
-    assertThat(ask("'type':'commit_offsets','offsets':{'a':999}")).isEmpty();
-    assertThat(ask("'type':'list_committed_offsets','keys':['a']")).isEqualTo("'offsets':{}");
+  void committedOffsetIsCappedAtTheLastEntryOfTheLog() {
+    assertThat(request("'type':'commit_offsets','offsets':{'a':999}")).isEmpty();
+    assertThat(request("'type':'list_committed_offsets','keys':['a']")).isEqualTo("'offsets':{}");
     assertThat(send("a", "7")).isEqualTo("'offset':0");
-    assertThat(ask("'type':'commit_offsets','offsets':{'a':9223372036854775807}")).isEmpty();
-    assertThat(ask("'type':'list_committed_offsets','keys':['a']")).isEqualTo("'offsets':{'a':0}");
+    assertThat(request("'type':'commit_offsets','offsets':{'a':9223372036854775807}")).isEmpty();
+    assertThat(request("'type':'list_committed_offsets','keys':['a']"))
+        .isEqualTo("'offsets':{'a':0}");
     assertThat(send("a", "8")).isEqualTo("'offset':1");
   }
 
@@ -140,23 +144,23 @@ class KafkaTest {
         "'type':'list_committed_offsets','keys':[1]",
         "'type':'list_committed_offsets','keys':[null]",
       })
-  void refusesWhatMakesNoSense(String body) {
-    assertThat(ask(body)).startsWith("'code':" + ErrorCode.MALFORMED_REQUEST.code());
+  void malformedRequestIsRejected(String body) {
+    assertThat(request(body)).startsWith("'code':" + ErrorCode.MALFORMED_REQUEST.code());
   }
 
   @Test
-  void aNodeShowsAndClaimsItsEntries() {
+  void nodeReportsItsEntriesToTheVisualizerAndTheInvariantChecker() {
     send("a", "7");
     assertThat(node.node().shown()).containsEntry("entries", 1);
-    TestInvariants claims = new TestInvariants();
-    node.node().invariants(claims);
-    assertThat(claims.items()).contains("a: " + new Entry(0, Json.of(7)));
+    TestInvariants invariants = new TestInvariants();
+    node.node().invariants(invariants);
+    assertThat(invariants.items()).contains("a: " + new Entry(0, Json.of(7)));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"max-poll-entries", "offset-block"})
-  void aSettingThatMakesNoSenseIsRefusedByName(String property) {
-    assertThatThrownBy(() -> node(property, "0"))
+  void settingOfZeroIsRejectedWithThePropertyName(String property) {
+    assertThatThrownBy(() -> startNode(property, "0"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("glomers.kafka." + property);
   }

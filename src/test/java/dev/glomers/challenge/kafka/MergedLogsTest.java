@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import net.jqwik.api.ForAll;
@@ -21,51 +20,61 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that exchange prefixes of their logs in any order, and say what they have. */
+/**
+ * Tests the merging of per-node logs without the gossip engine. Model nodes copy prefixes of each
+ * other's logs in arbitrary order, and report how much of each log they hold.
+ */
 class MergedLogsTest {
   private static final List<String> KEYS = List.of("a", "b", "c");
 
+  /** A model of a Kafka node, in which direct method calls take the place of gossip. */
   private static final class Node {
     final int index;
     final MergedLogs logs;
 
-    /** What is here of each node's log. */
+    /** For each node index, the prefix of that node's gossip log that this node holds. */
     final List<List<Item>> items = new ArrayList<>();
 
-    /** What each node said to have of each log. */
-    final int[][] held;
+    /**
+     * Element [peer][author] is the length of the author's log that the peer has reported to hold.
+     */
+    final int[][] reportedLengths;
 
     Node(int index, int nodes) {
       this.index = index;
       this.logs = new MergedLogs(index, nodes);
-      this.held = new int[nodes][nodes];
+      this.reportedLengths = new int[nodes][nodes];
       for (int node = 0; node < nodes; node++) {
         items.add(new ArrayList<>());
       }
     }
 
     void send(String key) {
-      add(index, logs.number(key, Json.of(index), 0));
-      settle();
+      add(index, logs.assignOffset(key, Json.of(index), 0));
+      updateStability();
     }
 
     void commit(String key, long offset) {
-      for (Item commit : logs.raised(Map.of(key, offset))) {
+      for (Item commit : logs.effectiveCommits(Map.of(key, offset))) {
         add(index, commit);
-        logs.commit(commit);
+        logs.applyCommit(commit);
       }
-      settle();
+      updateStability();
     }
 
-    void hear(Node other, int most) {
-      List<Item> theirs = other.items.get(other.index);
-      int known = length(other.index);
-      int end = Math.min(theirs.size(), known + most);
-      theirs.subList(known, end).forEach(item -> add(other.index, item));
-      if (end == theirs.size()) {
-        Arrays.setAll(held[other.index], other::length);
+    /**
+     * Copies up to {@code maxItems} new items from a peer's own log. Once this node holds that
+     * whole log, it also learns how much of every other log the peer holds.
+     */
+    void receiveFrom(Node peer, int maxItems) {
+      List<Item> peerLog = peer.items.get(peer.index);
+      int heldLength = length(peer.index);
+      int end = Math.min(peerLog.size(), heldLength + maxItems);
+      peerLog.subList(heldLength, end).forEach(item -> add(peer.index, item));
+      if (end == peerLog.size()) {
+        Arrays.setAll(reportedLengths[peer.index], peer::length);
       }
-      settle();
+      updateStability();
     }
 
     private void add(int node, Item item) {
@@ -77,155 +86,159 @@ class MergedLogsTest {
       return items.get(node).size();
     }
 
-    private void settle() {
-      for (int node = 0; node < held.length; node++) {
-        int all = length(node);
-        for (int other = 0; other < held.length; other++) {
-          if (other != index && other != node) {
-            all = Math.min(all, held[other][node]);
+    /** Marks the prefix of each log that all nodes are known to hold as stable. */
+    private void updateStability() {
+      for (int node = 0; node < reportedLengths.length; node++) {
+        int stableLength = length(node);
+        for (int peer = 0; peer < reportedLengths.length; peer++) {
+          if (peer != index && peer != node) {
+            stableLength = Math.min(stableLength, reportedLengths[peer][node]);
           }
         }
-        logs.stable("n" + node, all);
+        logs.markStable("n" + node, stableLength);
       }
     }
 
-    List<Entry> shown(String key) {
+    List<Entry> visibleEntries(String key) {
       return logs.poll(Map.of(key, 0L), Integer.MAX_VALUE).getOrDefault(key, List.of());
     }
   }
 
   @Property
-  void allShowPrefixesOfOneLogAndNothingNewThatIsCommitted(
-      @ForAll @IntRange(min = 1, max = 5) int count, @ForAll long seed) {
-    List<Node> nodes = nodes(count);
+  void nodesServePrefixesOfOneLogAndNoEntryAppearsBelowACommittedOffset(
+      @ForAll @IntRange(min = 1, max = 5) int nodeCount, @ForAll long seed) {
+    List<Node> nodes = createNodes(nodeCount);
     Random random = new Random(seed);
-    Map<String, List<Entry>> longest = new HashMap<>();
+    Map<String, List<Entry>> longestVisibleLogs = new HashMap<>();
     Map<String, Long> committed = new HashMap<>();
     for (int step = 0; step < 200; step++) {
-      Node node = nodes.get(random.nextInt(count));
+      Node node = nodes.get(random.nextInt(nodeCount));
       int choice = random.nextInt(5);
       if (choice < 2) {
         node.send(KEYS.get(random.nextInt(KEYS.size())));
       } else if (choice == 2) {
         node.commit(KEYS.get(random.nextInt(KEYS.size())), random.nextInt(50));
-      } else if (count > 1) {
-        node.hear(
-            nodes.get((node.index + 1 + random.nextInt(count - 1)) % count), random.nextInt(9));
+      } else if (nodeCount > 1) {
+        node.receiveFrom(
+            nodes.get((node.index + 1 + random.nextInt(nodeCount - 1)) % nodeCount),
+            random.nextInt(9));
       }
       for (String key : KEYS) {
-        List<Entry> shown = node.shown(key);
-        List<Entry> log = longest.getOrDefault(key, List.of());
-        int both = Math.min(shown.size(), log.size());
-        assertThat(shown.subList(0, both)).isEqualTo(log.subList(0, both));
-        if (shown.size() > log.size()) {
-          assertThat(shown.get(log.size()).offset())
+        List<Entry> visible = node.visibleEntries(key);
+        List<Entry> log = longestVisibleLogs.getOrDefault(key, List.of());
+        int commonLength = Math.min(visible.size(), log.size());
+        assertThat(visible.subList(0, commonLength)).isEqualTo(log.subList(0, commonLength));
+        if (visible.size() > log.size()) {
+          assertThat(visible.get(log.size()).offset())
               .isGreaterThan(committed.getOrDefault(key, -1L));
-          longest.put(key, shown);
+          longestVisibleLogs.put(key, visible);
         }
         node.logs
-            .committed(KEYS)
-            .forEach((each, offset) -> committed.merge(each, offset, Math::max));
+            .committedOffsets(KEYS)
+            .forEach((committedKey, offset) -> committed.merge(committedKey, offset, Math::max));
       }
     }
   }
 
   @Property
-  void allShowEverythingOnceAllHaveTold(
-      @ForAll @IntRange(min = 1, max = 5) int count, @ForAll long seed) {
-    List<Node> nodes = nodes(count);
+  void allEntriesBecomeVisibleWithDistinctOffsetsAfterTwoFullExchanges(
+      @ForAll @IntRange(min = 1, max = 5) int nodeCount, @ForAll long seed) {
+    List<Node> nodes = createNodes(nodeCount);
     Random random = new Random(seed);
     for (int step = 0; step < 50; step++) {
-      nodes.get(random.nextInt(count)).send("a");
+      nodes.get(random.nextInt(nodeCount)).send("a");
     }
     for (int round = 0; round < 2; round++) {
       for (Node node : nodes) {
-        nodes.stream().filter(other -> other != node).forEach(other -> node.hear(other, 100));
+        nodes.stream()
+            .filter(peer -> peer.index != node.index)
+            .forEach(peer -> node.receiveFrom(peer, 100));
       }
     }
-    assertThat(nodes).allSatisfy(node -> assertThat(node.shown("a")).hasSize(50));
+    assertThat(nodes).allSatisfy(node -> assertThat(node.visibleEntries("a")).hasSize(50));
     Set<Long> offsets = new HashSet<>();
-    nodes.get(0).shown("a").forEach(entry -> offsets.add(entry.offset()));
+    nodes.get(0).visibleEntries("a").forEach(entry -> offsets.add(entry.offset()));
     assertThat(offsets).hasSize(50);
   }
 
   @Test
-  void offsetsOfASingleNodeAreDense() {
+  void singleNodeAssignsConsecutiveOffsets() {
     Node node = new Node(0, 1);
     node.send("a");
     node.send("a");
-    assertThat(node.shown("a")).extracting(Entry::offset).containsExactly(0L, 1L);
+    assertThat(node.visibleEntries("a")).extracting(Entry::offset).containsExactly(0L, 1L);
   }
 
   @Test
-  void offsetsFollowThoseThatWereSeen() {
+  void nextOffsetExceedsAllSeenOffsetsAndRespectsTheFloor() {
     Node first = new Node(0, 2);
     Node second = new Node(1, 2);
     first.send("a");
-    second.hear(first, 1);
+    second.receiveFrom(first, 1);
     assertThat(second.logs.nextOffset("a", 0)).isEqualTo(1);
     second.send("a");
-    first.hear(second, 1);
+    first.receiveFrom(second, 1);
     assertThat(first.logs.nextOffset("a", 0)).isEqualTo(2);
     assertThat(second.logs.nextOffset("a", 100)).isEqualTo(101);
   }
 
   @Test
-  void anOffsetIsUsedThoughNoLogGetsTheEntry() {
+  void assignedOffsetIsNotReusedEvenIfItsEntryIsNeverAdded() {
     MergedLogs logs = new MergedLogs(0, 1);
-    logs.number("a", Json.NULL, 0);
+    logs.assignOffset("a", Json.NULL, 0);
     assertThat(logs.nextOffset("a", 0)).isEqualTo(1);
   }
 
   @Test
-  void anOffsetThatIsShownTwiceIsAMistake() {
+  void secondEntryAtAnAlreadyVisibleOffsetThrows() {
     MergedLogs logs = new MergedLogs(0, 1);
-    logs.add("n0", 1, new Item("a", 5, Optional.of(Json.NULL)));
-    logs.add("n1", 1, new Item("a", 5, Optional.of(Json.NULL)));
-    logs.stable("n0", 1);
-    assertThatThrownBy(() -> logs.stable("n1", 1)).isInstanceOf(IllegalStateException.class);
+    logs.add("n0", 1, Item.append("a", 5, Json.NULL));
+    logs.add("n1", 1, Item.append("a", 5, Json.NULL));
+    logs.markStable("n0", 1);
+    assertThatThrownBy(() -> logs.markStable("n1", 1)).isInstanceOf(IllegalStateException.class);
   }
 
   @Test
-  void eachEntryThatIsShownIsClaimedOnce() {
+  void eachVisibleEntryIsReportedToTheInvariantCheckerOnce() {
     Node first = new Node(0, 2);
     Node second = new Node(1, 2);
-    TestInvariants claims = new TestInvariants();
+    TestInvariants invariants = new TestInvariants();
     first.send("a");
     first.send("b");
-    first.logs.invariants(claims);
-    assertThat(claims.items()).isEmpty();
-    assertThat(claims.reached()).containsExactly("an entry waits until all have it");
-    second.hear(first, 9);
-    first.hear(second, 9);
-    first.logs.invariants(claims);
+    first.logs.checkInvariants(invariants);
+    assertThat(invariants.items()).isEmpty();
+    assertThat(invariants.reached()).containsExactly("a log entry waits until all nodes hold it");
+    second.receiveFrom(first, 9);
+    first.receiveFrom(second, 9);
+    first.logs.checkInvariants(invariants);
     first.send("a");
-    second.hear(first, 9);
-    first.hear(second, 9);
-    claims.reached().clear();
-    first.logs.invariants(claims);
-    assertThat(claims.items())
+    second.receiveFrom(first, 9);
+    first.receiveFrom(second, 9);
+    invariants.reached().clear();
+    first.logs.checkInvariants(invariants);
+    assertThat(invariants.items())
         .containsExactly(
             "a: " + new Entry(0, Json.of(0)),
             "b: " + new Entry(0, Json.of(0)),
             "a: " + new Entry(2, Json.of(0)));
-    assertThat(claims.reached()).isEmpty();
+    assertThat(invariants.reached()).isEmpty();
   }
 
   @Test
-  void aNodeShowsHowManyEntriesAreShownAndWait() {
+  void summaryCountsVisibleEntriesPendingEntriesAndKeys() {
     Node first = new Node(0, 2);
     Node second = new Node(1, 2);
     first.send("a");
-    second.hear(first, 9);
-    first.hear(second, 9);
+    second.receiveFrom(first, 9);
+    first.receiveFrom(second, 9);
     first.send("b");
-    assertThat(first.logs.shows()).isEqualTo(Map.of("entries", 1, "waiting", 1, "keys", 2));
+    assertThat(first.logs.summary()).isEqualTo(Map.of("entries", 1, "waiting", 1, "keys", 2));
   }
 
-  private static List<Node> nodes(int count) {
+  private static List<Node> createNodes(int nodeCount) {
     List<Node> nodes = new ArrayList<>();
-    for (int node = 0; node < count; node++) {
-      nodes.add(new Node(node, count));
+    for (int node = 0; node < nodeCount; node++) {
+      nodes.add(new Node(node, nodeCount));
     }
     return nodes;
   }

@@ -8,113 +8,122 @@ import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a Kafka node reserves blocks of 100 offsets below a shared ceiling. The tests play the
+ * role of the lin-kv store that holds the ceiling.
+ */
 class OffsetReservationTest {
   private final TestScheduler scheduler = new TestScheduler();
   private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
-  private final OffsetReservation offsets =
+  private final OffsetReservation reservation =
       new OffsetReservation(new KvClient("lin-kv", node.bus(), scheduler), scheduler, 100);
 
   @Test
-  void aSendThatComesBeforeTheFloorIsKnownWaits() {
-    offsets.start("n1");
+  void noOffsetIsReservedUntilLinKvHasRepliedAtStartup() {
+    reservation.start("n1");
     scheduler.advance(Duration.ZERO);
     assertThat(node.sent()).singleElement().asString().contains("kafka/started/n1");
-    assertThat(offsets.covers(0)).isFalse();
+    assertThat(reservation.isReserved(0)).isFalse();
   }
 
   @Test
-  void theFirstLifeBeginsAtZero() {
+  void firstIncarnationGetsTheBlockThatStartsAtZero() {
     start("{'type':'cas_ok','in_reply_to':1}");
-    assertThat(offsets.floor).isZero();
-    assertThat(offsets.covers(99)).isTrue();
-    assertThat(offsets.covers(100)).isFalse();
+    assertThat(reservation.floor()).isZero();
+    assertThat(reservation.isReserved(99)).isTrue();
+    assertThat(reservation.isReserved(100)).isFalse();
   }
 
   @Test
-  void aLaterLifeBeginsAboveAllThatWasUsed() {
+  void restartedNodeGetsTheBlockAboveTheStoredCeiling() {
     start(
         "{'type':'error','in_reply_to':1,'code':22}",
         "{'type':'read_ok','in_reply_to':2,'value':700}",
         "{'type':'cas_ok','in_reply_to':3}");
-    assertThat(offsets.floor).isEqualTo(700);
-    assertThat(offsets.covers(799)).isTrue();
-    assertThat(offsets.covers(800)).isFalse();
+    assertThat(reservation.floor()).isEqualTo(700);
+    assertThat(reservation.isReserved(799)).isTrue();
+    assertThat(reservation.isReserved(800)).isFalse();
   }
 
-  private void start(String... answers) {
-    offsets.start("n1");
+  /** Starts the reservation, and delivers the given replies from lin-kv in order. */
+  private void start(String... replies) {
+    reservation.start("n1");
     scheduler.advance(Duration.ZERO);
-    for (String answer : answers) {
-      node.receive("lin-kv", answer.substring(1, answer.length() - 1));
+    for (String reply : replies) {
+      node.receive("lin-kv", reply.substring(1, reply.length() - 1));
     }
   }
 
-  private void startFirst() {
+  /** Starts the reservation as a node that has never run before, which gets offsets 0 to 99. */
+  private void startFirstIncarnation() {
     start("{'type':'cas_ok','in_reply_to':1}");
     node.sent();
   }
 
-  /** Answers the read that is the second request, and checks how the ceiling is raised. */
-  private void raise(String answer, String expected) {
+  /**
+   * Plays lin-kv for one update of the ceiling: replies to the node's read, checks that the node's
+   * compare-and-set contains the expected fields, and acknowledges it.
+   */
+  private void serveCeilingUpdate(String readReply, String expectedCas) {
     assertThat(node.sent()).singleElement().asString().contains("'key':'kafka/ceiling'");
-    node.receive("lin-kv", answer + ",'in_reply_to':2");
-    assertThat(node.sent()).singleElement().asString().contains(expected);
+    node.receive("lin-kv", readReply + ",'in_reply_to':2");
+    assertThat(node.sent()).singleElement().asString().contains(expectedCas);
     node.receive("lin-kv", "'type':'cas_ok','in_reply_to':3");
   }
 
   @Test
-  void whereNobodyRaisedTheCeilingALaterLifeBeginsAboveTheFirstBlock() {
+  void restartedNodeSkipsTheFirstBlockIfNoCeilingIsStored() {
     start(
         "{'type':'error','in_reply_to':1,'code':22}",
         "{'type':'error','in_reply_to':2,'code':20}",
         "{'type':'cas_ok','in_reply_to':3}");
-    assertThat(offsets.floor).isEqualTo(100);
-    assertThat(offsets.covers(199)).isTrue();
-    assertThat(offsets.covers(200)).isFalse();
+    assertThat(reservation.floor()).isEqualTo(100);
+    assertThat(reservation.isReserved(199)).isTrue();
+    assertThat(reservation.isReserved(200)).isFalse();
   }
 
   @Test
-  void whatIsCoveredCostsNothing() {
-    startFirst();
-    assertThat(offsets.cover(99).toCompletableFuture()).isDone();
-    offsets.coverSoon(49);
+  void reservingAnAlreadyReservedOffsetSendsNoMessage() {
+    startFirstIncarnation();
+    assertThat(reservation.reserve(99).toCompletableFuture()).isDone();
+    reservation.reserveAhead(49);
     assertThat(node.sent()).isEmpty();
   }
 
   @Test
-  void theCeilingIsRaisedToABlockAboveWhatIsToBeUsed() {
-    startFirst();
-    var covered = offsets.cover(150).toCompletableFuture();
-    assertThat(covered).isNotDone();
-    raise("'type':'read_ok','value':120", "'from':120,'to':250");
-    assertThat(covered).isDone();
-    assertThat(offsets.covers(249)).isTrue();
-    assertThat(offsets.covers(250)).isFalse();
+  void ceilingIsRaisedToOneBlockAboveTheRequestedOffset() {
+    startFirstIncarnation();
+    var reserved = reservation.reserve(150).toCompletableFuture();
+    assertThat(reserved).isNotDone();
+    serveCeilingUpdate("'type':'read_ok','value':120", "'from':120,'to':250");
+    assertThat(reserved).isDone();
+    assertThat(reservation.isReserved(249)).isTrue();
+    assertThat(reservation.isReserved(250)).isFalse();
   }
 
   @Test
-  void aCeilingThatAnotherRaisedHigherStays() {
-    startFirst();
-    offsets.cover(150);
-    raise("'type':'read_ok','value':900", "'from':900,'to':900");
-    assertThat(offsets.covers(899)).isTrue();
+  void higherCeilingStoredByAnotherNodeIsAdoptedRatherThanLowered() {
+    startFirstIncarnation();
+    reservation.reserve(150);
+    serveCeilingUpdate("'type':'read_ok','value':900", "'from':900,'to':900");
+    assertThat(reservation.isReserved(899)).isTrue();
   }
 
   @Test
-  void theCeilingIsRaisedWhenHalfABlockIsLeft() {
-    startFirst();
-    offsets.coverSoon(50);
-    raise("'type':'error','code':20", "'from':null,'to':200");
-    assertThat(offsets.covers(199)).isTrue();
+  void ceilingIsRaisedInAdvanceWhenHalfABlockIsLeft() {
+    startFirstIncarnation();
+    reservation.reserveAhead(50);
+    serveCeilingUpdate("'type':'error','code':20", "'from':null,'to':200");
+    assertThat(reservation.isReserved(199)).isTrue();
   }
 
   @Test
-  void whoWaitsDuringARaiseSharesItAndRaisesAgainIfItDoesNotSuffice() {
-    startFirst();
-    var first = offsets.cover(150).toCompletableFuture();
-    var second = offsets.cover(160).toCompletableFuture();
-    var third = offsets.cover(300).toCompletableFuture();
-    raise("'type':'error','code':20", "'to':250");
+  void concurrentReservationsShareOneCeilingUpdateAndRetryIfItIsTooLow() {
+    startFirstIncarnation();
+    var first = reservation.reserve(150).toCompletableFuture();
+    var second = reservation.reserve(160).toCompletableFuture();
+    var third = reservation.reserve(300).toCompletableFuture();
+    serveCeilingUpdate("'type':'error','code':20", "'to':250");
     assertThat(first).isDone();
     assertThat(second).isDone();
     assertThat(third).isNotDone();
@@ -125,10 +134,10 @@ class OffsetReservationTest {
   }
 
   @Test
-  void aNodeThatRemembersMayUseAny() {
-    KvClient nobody = new KvClient("lin-kv", node.bus(), scheduler);
-    OffsetReservation any = new OffsetReservation(nobody, scheduler, 100);
-    assertThat(any.covers(Long.MAX_VALUE - 1)).isTrue();
-    assertThat(any.floor).isZero();
+  void nodeThatNeverStartsAReservationMayUseEveryOffset() {
+    KvClient linKv = new KvClient("lin-kv", node.bus(), scheduler);
+    OffsetReservation neverStarted = new OffsetReservation(linKv, scheduler, 100);
+    assertThat(neverStarted.isReserved(Long.MAX_VALUE - 1)).isTrue();
+    assertThat(neverStarted.floor()).isZero();
   }
 }
