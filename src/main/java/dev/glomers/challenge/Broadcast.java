@@ -7,17 +7,52 @@ import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Part 3: a value that any node is sent appears on all nodes.
+ * The solution to challenge 3: a value that a client broadcasts at any node eventually appears in
+ * the reads of every node.
  *
- * <p>{@link Gossip} brings it there: in 3a to 3c at once in a mesh, in 3d and 3e once an interval
- * in a star. The node that a client sends a value to shows it once it acknowledges it, the others
- * as soon as they have it. So a value that is read is as safe as the acknowledgement promises.
+ * <h2>Problem</h2>
  *
- * <p>25 nodes, 100 operations a second for 20 s, a latency of 100 ms, simulated: messages between
- * nodes for each operation, the least that any algorithm needs, and until a value is on all nodes.
+ * <p>Every acknowledged value must reach every node, even if the network is partitioned for a while
+ * (part 3c). Parts 3d and 3e also limit the number of messages between nodes, and the time until a
+ * value has reached all nodes.
+ *
+ * <h2>Algorithm</h2>
+ *
+ * <p>The values form a grow-only set, the G-Set CRDT ({@link ReplicatedSet}). {@link Gossip}
+ * replicates the set by anti-entropy:
+ *
+ * <ol>
+ *   <li>A node appends each new value from a client to its own gossip log.
+ *   <li>The node keeps a version vector for each peer, which says how much of each node's log that
+ *       peer is known to hold.
+ *   <li>The node sends a peer one batch with all values that the peer is not known to hold, and the
+ *       peer acknowledges the whole batch. The next batch repeats the values of a lost batch.
+ *   <li>A read returns the union of all logs that the node holds.
+ * </ol>
+ *
+ * <p>In parts 3a to 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
+ * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each
+ * interval. A value then needs at most two hops. The nodes ignore the topology that Maelstrom
+ * suggests.
+ *
+ * <h2>Guarantees</h2>
+ *
+ * <p>Set union is commutative and idempotent, so lost, duplicated and reordered batches do no harm,
+ * and all nodes converge once the network heals. The node that receives a value from a client
+ * includes the value in its reads from the moment of the acknowledgement. Every other node includes
+ * the value on receipt. A value that a client has read therefore survives the same crashes as an
+ * acknowledged value does ({@code glomers.gossip.acknowledge}).
+ *
+ * <h2>Cost</h2>
+ *
+ * <p>A longer interval trades latency for messages. These figures are from simulations of a star of
+ * 25 nodes, with 100 operations a second for 20 s and a network latency of 100 ms. "msgs/op" counts
+ * the messages between nodes for each client operation, and "bound" is the minimum that any
+ * algorithm needs. "Stable latency" is the time until a value is on all nodes.
  *
  * <pre>{@code
  * interval ms  msgs/op  bound   stable latency p50 / max ms
@@ -50,18 +85,18 @@ public final class Broadcast implements Challenge {
 
   record Read() {}
 
-  record ReadOk(Json messages) {}
+  record ReadOk(List<Json> messages) {}
 
   @Override
   public void start(Cluster cluster, Handlers on) {
-    CompletionStage<ReplicatedSet> values = gossip.start(cluster, on, ReplicatedSet::new);
-    on.request(Topology.class, topology -> new TopologyOk());
+    CompletionStage<ReplicatedSet> started = gossip.start(cluster, on, ReplicatedSet::new);
+    on.request(Topology.class, unused -> new TopologyOk());
     on.request(
         BroadcastBody.class,
-        body ->
-            values
-                .thenCompose(set -> set.add(body.message()))
-                .thenApply(done -> new BroadcastOk()));
-    on.request(Read.class, read -> values.thenApply(set -> new ReadOk(set.array())));
+        request ->
+            started
+                .thenCompose(set -> set.add(request.message()))
+                .thenApply(unused -> new BroadcastOk()));
+    on.request(Read.class, request -> started.thenApply(set -> new ReadOk(set.values())));
   }
 }

@@ -14,31 +14,55 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The sum of what all nodes were told to add: part 4, exact on {@code seq-kv}, a store that may
- * answer from the past; and Maelstrom's {@code pn-counter}, which needs no store.
+ * The solution to challenge 4 and to Maelstrom's {@code pn-counter} workload: a replicated counter,
+ * built as a PN-Counter CRDT.
  *
- * <p>Each add appends the total of its life's adds to that life's log, which {@link Gossip} brings
- * to all nodes. The counter is the sum of all logs' last totals; earlier ones are dropped, to keep
- * batches and journals small. This is the state-based PN-counter of Shapiro, Preguica, Baquero and
- * Zawirski, <a href="https://inria.hal.science/inria-00555588">A comprehensive study of Convergent
- * and Commutative Replicated Data Types</a> (2011), with a place in a log instead of a split by
- * sign.
+ * <h2>Problem</h2>
  *
- * <p><b>Why it is exact.</b> Only one life changes a total, so nothing is counted twice and no add
- * overwrites another. Reads never go back: only a later total of the same log replaces one.
- * Integers have any size, so nothing overflows.
+ * <p>Clients add deltas at any node, and eventually every node must read the sum of all deltas.
+ * Challenge 4 provides {@code seq-kv}, a sequentially consistent key-value store whose reads may be
+ * stale. The {@code pn-counter} workload allows negative deltas, and needs no store.
  *
- * <p><b>When a node is killed</b>, its next life begins at zero, and the adds of former lives stay
- * in their totals. Part 4 keeps the end of each log in {@code seq-kv}, and a restarted node reads
- * them all before it serves. With {@code glomers.gossip.acknowledge=stored} no add is lost even if
- * all nodes are killed, and no read shows an add that could be lost. The part itself acknowledges
- * on receipt, and a kill may lose such an add. Without a store, a node that promises more than
- * receipt first asks the others.
+ * <h2>Algorithm</h2>
  *
- * <p><b>What it costs.</b> With n nodes that all take adds, each interval costs 2n messages to and
- * from the store, and 2(n - 1) for the logs in a star.
+ * <ol>
+ *   <li>Each incarnation of a node (one run of its process, from start to crash) keeps the total of
+ *       the deltas that its own clients have added.
+ *   <li>After each add, the node appends the new total to its gossip log, which {@link Gossip}
+ *       replicates to all nodes.
+ *   <li>A read returns the sum of the latest totals of all incarnations. Nodes drop older totals,
+ *       which keeps batches and journals small.
+ * </ol>
+ *
+ * <p>This is the state-based PN-Counter of Shapiro, Preguica, Baquero and Zawirski, <a
+ * href="https://inria.hal.science/inria-00555588">A comprehensive study of Convergent and
+ * Commutative Replicated Data Types</a> (2011). The paper counts increments and decrements
+ * separately, so that the greater of two totals is always the newer. Here the position in the
+ * gossip log identifies the newer total, so one signed total is enough.
+ *
+ * <h2>Guarantees</h2>
+ *
+ * <p>Each total has a single writer, so no delta is counted twice and no add overwrites another. A
+ * node replaces a total only with a later total from the same log, so reads never go back in time.
+ * Totals are integers of unlimited size, and cannot overflow.
+ *
+ * <h2>Crashes</h2>
+ *
+ * <p>A restarted node begins a new total at zero, and the totals of its earlier incarnations remain
+ * part of the sum. In challenge 4, each node keeps the end of its gossip log in {@code seq-kv}, and
+ * a restarted node reads the logs of all nodes before it serves requests. That challenge's settings
+ * acknowledge an add on receipt, so a crash may lose an acknowledged add. With {@code
+ * glomers.gossip.acknowledge=stored}, no acknowledged add is lost even if all nodes crash, and no
+ * read includes an add that could still be lost. Without a store, a restarted node first fetches
+ * the totals from its peers, if its acknowledgements promise more than receipt.
+ *
+ * <h2>Cost</h2>
+ *
+ * <p>If all n nodes receive adds, each gossip interval costs 2(n - 1) messages between the nodes of
+ * a star, and 2n messages to and from the store.
  */
 @Singleton
 @Named("counter")
@@ -59,61 +83,80 @@ public final class Counter implements Challenge {
 
   @Override
   public void start(Cluster cluster, Handlers on) {
-    CompletionStage<Totals> ready =
+    CompletionStage<PnCounter> ready =
         gossip
-            .start(cluster, on, Totals::new)
-            .thenCompose(totals -> totals.log.informed().thenApply(done -> totals));
+            .start(cluster, on, PnCounter::new)
+            .thenCompose(counter -> counter.recover().thenApply(unused -> counter));
     on.request(
         Add.class,
-        add ->
+        request ->
             ready
-                .thenCompose(totals -> totals.add(BigInteger.valueOf(add.delta())))
-                .thenApply(done -> new AddOk()));
-    on.request(Read.class, read -> ready.thenApply(totals -> new ReadOk(totals.sum)));
+                .thenCompose(counter -> counter.add(BigInteger.valueOf(request.delta())))
+                .thenApply(unused -> new AddOk()));
+    on.request(Read.class, request -> ready.thenApply(counter -> new ReadOk(counter.sum)));
   }
 
-  /** The sum of the adds of one life: item number {@code end} of its log. */
-  private record Total(String life, int end, BigInteger value) {}
+  /** The sum of one incarnation's adds, as recorded at a position of its gossip log. */
+  private record Total(String incarnation, int position, BigInteger value) {}
 
-  /** The last total of each log, and their sum. */
-  private static final class Totals implements Items {
-    final Replication log;
-    private final Map<String, Total> last = new HashMap<>();
-    BigInteger sum = BigInteger.ZERO;
+  /** One node's replica of the counter: the latest total of each incarnation, and their sum. */
+  private static final class PnCounter implements Items {
+    private final Replication replication;
+    private final Map<String, Total> latestTotals = new HashMap<>();
 
-    /** This life's total, whether reads show it already or not. */
-    private Total own = new Total("", 0, BigInteger.ZERO);
+    /** The counter's value at this node, which is the sum of all the latest totals. */
+    private BigInteger sum = BigInteger.ZERO;
 
-    Totals(Replication log) {
-      this.log = log;
+    /**
+     * The total that this node last appended to its gossip log, or null before the first add. It
+     * includes adds that are not acknowledged yet, which reads do not see.
+     */
+    private @Nullable Total ownTotal;
+
+    PnCounter(Replication replication) {
+      this.replication = replication;
     }
 
-    /** Done once the new total is as safe as promised. Reads show it from then on. */
-    CompletionStage<Void> add(BigInteger amount) {
-      if (amount.signum() == 0) {
-        return log.safe();
+    /** Completes once this node has recovered the adds that it promised to keep across a crash. */
+    CompletionStage<Void> recover() {
+      return replication.informed();
+    }
+
+    /**
+     * Adds a client's delta. Completes once the new total is stored or replicated as the configured
+     * acknowledgement level requires. Reads at this node include the delta from then on.
+     */
+    CompletionStage<Void> add(BigInteger delta) {
+      if (delta.signum() == 0) {
+        return replication.safe();
       }
-      String life = log.origin();
-      BigInteger before = own.life().equals(life) ? own.value() : BigInteger.ZERO;
-      Total total = new Total(life, log.length(life) + 1, before.add(amount));
-      CompletionStage<Void> safe = log.add(Json.of(total.value()));
-      own = total;
-      return safe.thenRun(() -> learn(total));
+      // The gossip engine may switch a running node to a new incarnation, which starts at zero.
+      String incarnation = replication.origin();
+      BigInteger previous =
+          ownTotal != null && ownTotal.incarnation().equals(incarnation)
+              ? ownTotal.value()
+              : BigInteger.ZERO;
+      Total total =
+          new Total(incarnation, replication.length(incarnation) + 1, previous.add(delta));
+      CompletionStage<Void> acknowledged = replication.add(Json.of(total.value()));
+      ownTotal = total;
+      return acknowledged.thenRun(() -> merge(total));
     }
 
     @Override
-    public void take(String life, int end, Json item) {
+    public void take(String incarnation, int position, Json item) {
       if (!item.isNull()) {
-        learn(new Total(life, end, item.as(BigInteger.class)));
+        merge(new Total(incarnation, position, item.as(BigInteger.class)));
       }
     }
 
-    private void learn(Total total) {
-      Total before = last.put(total.life(), total);
+    /** Replaces an incarnation's total with a newer one, and drops the old one from its log. */
+    private void merge(Total total) {
+      Total previous = latestTotals.put(total.incarnation(), total);
       sum = sum.add(total.value());
-      if (before != null) {
-        sum = sum.subtract(before.value());
-        log.drop(before.life(), before.end());
+      if (previous != null) {
+        sum = sum.subtract(previous.value());
+        replication.drop(previous.incarnation(), previous.position());
       }
     }
 
@@ -129,8 +172,8 @@ public final class Counter implements Challenge {
 
     @Override
     public void invariants(Invariants always) {
-      long ends = last.values().stream().mapToLong(Total::end).sum();
-      always.grows("the places of the last totals", ends);
+      long positionSum = latestTotals.values().stream().mapToLong(Total::position).sum();
+      always.grows("the sum of the log positions of the latest totals", positionSum);
     }
   }
 }

@@ -7,7 +7,10 @@ import dev.glomers.runtime.Handlers;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
 
-/** Part 1: says back what it is told. One reply for each request, and no message between nodes. */
+/**
+ * The solution to challenge 1: a node replies to each {@code echo} request with the request's own
+ * payload. The node keeps no state, and sends no message to other nodes.
+ */
 @Singleton
 @Named("echo")
 public final class Echo implements Challenge {

@@ -14,12 +14,32 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maelstrom's {@code lin-kv}: a key-value store like a single copy: linearizable (Herlihy and Wing,
- * 1990).
+ * The solution to Maelstrom's {@code lin-kv} workload: a linearizable key-value store, built on
+ * Raft.
  *
- * <p>Every request, including a read, is a command. By {@link Consensus} all nodes run the commands
- * in one order, each between its request and its answer. An error from the store itself is the
- * command's result at its place in that order, so it is as certain as any other answer.
+ * <h2>Problem</h2>
+ *
+ * <p>Clients read, write and compare-and-set keys at any node. The store must behave like a single
+ * copy on which each operation takes effect at one instant between its request and its reply
+ * (linearizability; Herlihy and Wing, 1990).
+ *
+ * <h2>Algorithm</h2>
+ *
+ * <p>The store is a replicated state machine. Every request, including a read, becomes a command in
+ * the Raft log of {@link Consensus}, and all nodes apply the commands in log order. The node that
+ * received a request replies when it has applied the command.
+ *
+ * <h2>Guarantees</h2>
+ *
+ * <p>A command is committed after its request arrives and before its reply is sent, so the log
+ * order is a linearization. A missing key or a failed compare-and-set is the result of the command
+ * at its position in the log, so these errors are as definite as any other reply. Only nodes that
+ * can reach a majority make progress.
+ *
+ * <h2>Cost</h2>
+ *
+ * <p>Commands are batched. With n nodes, each batching interval costs 2(n - 1) messages, and an
+ * operation usually takes at most two intervals.
  */
 @Singleton
 @Named("lin-kv")
@@ -42,7 +62,11 @@ public final class LinKv implements Challenge {
 
   record CasOk() {}
 
-  /** Any of the three requests, told apart by its fields. */
+  /**
+   * A read, write or compare-and-set request as it is stored in the Raft log. The log omits the
+   * message type: a write has a {@code value}, a compare-and-set has {@code from} and {@code to},
+   * and a read has only a key.
+   */
   private record Command(Json key, Optional<Json> value, Optional<Json> from, Optional<Json> to) {}
 
   @Override
@@ -56,26 +80,33 @@ public final class LinKv implements Challenge {
     on.request(Read.class, (client, read) -> store.submitFor(client, read).thenApply(ReadOk::new));
     on.request(
         Write.class,
-        (client, write) -> store.submitFor(client, write).thenApply(written -> new WriteOk()));
+        (client, write) -> store.submitFor(client, write).thenApply(unused -> new WriteOk()));
     on.request(
-        Cas.class, (client, cas) -> store.submitFor(client, cas).thenApply(set -> new CasOk()));
+        Cas.class, (client, cas) -> store.submitFor(client, cas).thenApply(unused -> new CasOk()));
   }
 
-  /** Carries out a request; returns the value that the key has afterwards. */
-  private static Json apply(Map<Json, Json> values, Json request) {
-    Command command = request.as(Command.class);
+  /** Applies a command to the store, and returns the value that its key has afterwards. */
+  private static Json apply(Map<Json, Json> store, Json json) {
+    Command command = json.as(Command.class);
     Json key = command.key();
-    if (!values.containsKey(key) && command.value().isEmpty()) {
+    if (command.value().isPresent()) {
+      store.put(key, command.value().get());
+      return command.value().get();
+    }
+    Json current = store.get(key);
+    if (current == null) {
       throw new RpcException(ErrorCode.KEY_DOES_NOT_EXIST, "no such key: " + key);
     }
-    Json present = values.getOrDefault(key, Json.NULL);
-    Json from = command.from().orElse(present);
-    if (!from.equals(present)) {
-      throw new RpcException(
-          ErrorCode.PRECONDITION_FAILED, "expected " + from + ", not " + present);
+    if (command.from().isEmpty()) {
+      return current;
     }
-    Json next = command.value().or(command::to).orElse(present);
-    values.put(key, next);
-    return next;
+    Json expected = command.from().get();
+    if (!expected.equals(current)) {
+      throw new RpcException(
+          ErrorCode.PRECONDITION_FAILED, "expected " + expected + ", not " + current);
+    }
+    Json replacement = command.to().orElseThrow();
+    store.put(key, replacement);
+    return replacement;
   }
 }

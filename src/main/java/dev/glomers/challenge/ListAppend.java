@@ -11,17 +11,34 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
- * Maelstrom's {@code txn-list-append}: transactions over lists, strict-serializable. They are as if
- * run one by one, each between request and answer (Papadimitriou, 1979; Herlihy and Wing, 1990).
+ * The solution to Maelstrom's {@code txn-list-append} workload: strict-serializable transactions
+ * over lists, built on Raft.
  *
- * <p>A transaction is one command, even if it only reads. By {@link Consensus} all nodes run the
- * commands in one order, each alone and as a whole. None aborts.
+ * <h2>Problem</h2>
  *
- * <p>A client that waits for each answer completes one transaction in an interval of 2(n - 1)
- * messages, and n - 1 at the leader. So four clients on each of three nodes cost at least 0.25.
+ * <p>A transaction reads lists and appends elements to lists. Transactions must appear to run one
+ * at a time, each at some instant between its request and its reply (strict serializability;
+ * Papadimitriou, 1979; Herlihy and Wing, 1990).
+ *
+ * <h2>Algorithm</h2>
+ *
+ * <p>Each transaction, even a read-only one, becomes a single command in the Raft log of {@link
+ * Consensus}. All nodes apply the commands in log order, one whole transaction at a time.
+ *
+ * <h2>Guarantees</h2>
+ *
+ * <p>The log order is a serial order, and it respects real time because a transaction is committed
+ * between its request and its reply. Transactions never conflict, so none aborts. Only nodes that
+ * can reach a majority make progress.
+ *
+ * <h2>Cost</h2>
+ *
+ * <p>With n nodes, each batching interval costs 2(n - 1) messages. A client that waits for each
+ * reply completes at most one transaction in an interval at a follower, and n - 1 transactions at
+ * the leader. With four clients on each of three nodes, a transaction therefore costs at least 0.25
+ * messages.
  */
 @Singleton
 @Named("list-append")
@@ -34,7 +51,7 @@ public final class ListAppend implements Challenge {
 
   record Txn(List<MicroOperation> txn) {
     Txn {
-      MicroOperation.require(txn, "append");
+      MicroOperation.requireReadsOr("append", txn);
     }
   }
 
@@ -51,22 +68,24 @@ public final class ListAppend implements Challenge {
     on.request(Txn.class, lists::submitFor);
   }
 
-  private record Contents(List<Json> items) {
-    static final Json NONE = Json.of(new Contents(List.of()));
-  }
+  /** The list of one key, in the form in which the state machine and its snapshots store it. */
+  private record StoredList(List<Json> items) {}
 
+  /** Runs a committed transaction, and returns its operations with the results of the reads. */
   private static TxnOk apply(Map<Json, Json> lists, Json command) {
-    List<MicroOperation> done = new ArrayList<>();
-    for (MicroOperation each : command.as(Txn.class).txn()) {
-      List<Json> items = lists.getOrDefault(each.key(), Contents.NONE).as(Contents.class).items();
-      if (each.reads()) {
-        done.add(each.found(items.isEmpty() ? Json.NULL : Json.of(items)));
+    List<MicroOperation> results = new ArrayList<>();
+    for (MicroOperation operation : command.as(Txn.class).txn()) {
+      Json stored = lists.get(operation.key());
+      List<Json> elements = stored == null ? List.of() : stored.as(StoredList.class).items();
+      if (operation.isRead()) {
+        results.add(operation.withValue(elements.isEmpty() ? Json.NULL : Json.of(elements)));
       } else {
-        List<Json> more = Stream.concat(items.stream(), Stream.of(each.value())).toList();
-        lists.put(each.key(), Json.of(new Contents(more)));
-        done.add(each);
+        List<Json> extended = new ArrayList<>(elements);
+        extended.add(operation.value());
+        lists.put(operation.key(), Json.of(new StoredList(extended)));
+        results.add(operation);
       }
     }
-    return new TxnOk(done);
+    return new TxnOk(results);
   }
 }

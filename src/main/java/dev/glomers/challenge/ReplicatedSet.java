@@ -4,61 +4,64 @@ import dev.glomers.gossip.Items;
 import dev.glomers.gossip.Replication;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/** A set that all nodes add to, and that is read as an array, often. */
+/**
+ * One node's replica of a grow-only set (the G-Set CRDT) of JSON values. A node appends each new
+ * value to its gossip log, and its set is the union of the gossip logs of all nodes.
+ */
 public final class ReplicatedSet implements Items {
-  private final Replication log;
+  private final Replication replication;
   private final Set<Json> values = new HashSet<>();
 
-  /** The array but for its end: to write it for each read would be most of a node's work. */
-  private byte[] text = {'['};
+  /**
+   * The values of the set, in the order in which they were added at this node. Every read copies
+   * them, and copying from a LinkedHashSet instead makes a simulation of part 3d 10 % slower.
+   */
+  private final List<Json> valuesInOrder = new ArrayList<>();
 
-  private int length;
-
-  public ReplicatedSet(Replication log) {
-    this.log = log;
+  public ReplicatedSet(Replication replication) {
+    this.replication = replication;
   }
 
-  /** Adds a value; done once it is as safe as promised. Reads show the value from then on. */
+  /**
+   * Adds a client's value. Completes once the value is stored or replicated as the configured
+   * acknowledgement level requires. Reads at this node include the value from then on.
+   */
   public CompletionStage<Void> add(Json value) {
-    CompletionStage<Void> safe = values.contains(value) ? log.safe() : log.add(value);
-    return safe.thenRun(() -> show(value));
+    CompletionStage<Void> acknowledged =
+        values.contains(value) ? replication.safe() : replication.add(value);
+    return acknowledged.thenRun(() -> merge(value));
+  }
+
+  /** Returns a copy of the set's values, in the order in which they were added at this node. */
+  public List<Json> values() {
+    return new ArrayList<>(valuesInOrder);
   }
 
   @Override
-  public void take(String origin, int end, Json value) {
-    show(value);
+  public void take(String incarnation, int position, Json value) {
+    merge(value);
+  }
+
+  private void merge(Json value) {
+    if (values.add(value)) {
+      valuesInOrder.add(value);
+    }
   }
 
   @Override
   public void invariants(Invariants always) {
-    always.grows("the number of values that are read", values.size());
+    always.grows("the size of the set", values.size());
   }
 
   @Override
   public Map<String, ?> shows() {
     return Map.of("values", values.size());
-  }
-
-  private void show(Json value) {
-    if (values.add(value)) {
-      int end = length + 1 + value.length();
-      text = end <= text.length ? text : Arrays.copyOf(text, 2 * end);
-      text[length] = (byte) (length == 0 ? '[' : ',');
-      value.copyTo(text, length + 1);
-      length = end;
-    }
-  }
-
-  /** Every value once, in the order of arrival. */
-  public Json array() {
-    byte[] array = Arrays.copyOf(text, Math.max(length, 1) + 1);
-    array[array.length - 1] = ']';
-    return Json.ofTrustedText(array);
   }
 }

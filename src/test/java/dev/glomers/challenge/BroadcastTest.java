@@ -20,44 +20,50 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/**
+ * Tests that broadcast values reach all nodes, in both the star and the mesh topology, despite
+ * partitions, pauses, restarts and lost messages. In a star, node 0 is the hub.
+ */
 class BroadcastTest {
   private static final int SEEDS = 40;
   private static final Duration LATENCY = Duration.ofMillis(100);
 
   /**
-   * Long enough to notice that a node does not answer, and to do without it, though nothing is
-   * known of how long answers take.
+   * Enough time for the nodes to suspect a silent peer and to route around it, even if they have
+   * not measured that peer's round-trip time yet.
    */
-  private static final Duration FAILOVER = Duration.ofSeconds(20);
+  private static final Duration FAILOVER_TIME = Duration.ofSeconds(20);
 
   /**
-   * By then all have what any has, from the end of all faults; but where messages were late by
-   * seconds, time-outs that have learnt so last twice as long.
+   * Enough time for all nodes to converge after the last fault has ended. After messages were
+   * delayed by seconds, the nodes' adaptive timeouts are longer, and they need twice this time.
    */
-  private static final Duration HEALED = Duration.ofSeconds(2);
+  private static final Duration CONVERGENCE_TIME = Duration.ofSeconds(2);
 
-  private enum Shape {
-    /** As in 3d. */
+  /** A gossip topology, with the gossip interval that the tests use for it. */
+  private enum Topology {
+    /** All values pass through a hub in periodic batches, as in part 3d. */
     STAR("440ms"),
+    /** Every node sends each value to all other nodes at once, as in parts 3b and 3c. */
     MESH("0ms");
 
     final String interval;
 
-    Shape(String interval) {
+    Topology(String interval) {
       this.interval = interval;
     }
 
-    TestCluster<Broadcast> cluster(int nodes) {
-      return cluster(nodes, "received");
+    TestCluster<Broadcast> startCluster(int nodes) {
+      return startCluster(nodes, "received");
     }
 
-    TestCluster<Broadcast> cluster(int nodes, String acknowledge) {
-      TestCluster<Broadcast> cluster = new TestCluster<>(nodes, nodes(acknowledge));
+    TestCluster<Broadcast> startCluster(int nodes, String acknowledge) {
+      TestCluster<Broadcast> cluster = new TestCluster<>(nodes, nodeFactory(acknowledge));
       cluster.delay(LATENCY);
       return cluster;
     }
 
-    Function<Collaborators, Broadcast> nodes(String acknowledge) {
+    Function<Collaborators, Broadcast> nodeFactory(String acknowledge) {
       return Configs.gossip(
               Map.of("interval", interval, "topology", name(), "acknowledge", acknowledge))
           .andThen(Broadcast::new);
@@ -82,15 +88,15 @@ class BroadcastTest {
       TestCluster<Broadcast> cluster, IntStream nodes, String... values) {
     nodes.forEach(
         node ->
-            assertThat(read(cluster, node).replaceAll("[\\[\\]]", "").split(","))
-                .as("n" + node)
+            assertThat(read(cluster, node).replaceAll("[\\[\\]]", "").split(",", -1))
+                .as("values read at n%d", node)
                 .containsExactlyInAnyOrder(values));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 5, 25, 100})
-  void allReadWhatOneIsSentWithinAnIntervalAndTwoLatencies(int nodes) {
-    TestCluster<Broadcast> cluster = Shape.STAR.cluster(nodes);
+  void starDeliversAValueToAllNodesWithinOneIntervalAndTwoHops(int nodes) {
+    TestCluster<Broadcast> cluster = Topology.STAR.startCluster(nodes);
     send(cluster, nodes - 1, "1");
     cluster.run(Duration.ofMillis(440).plus(LATENCY.multipliedBy(2)));
     assertAllRead(cluster, IntStream.range(0, nodes), "1");
@@ -98,55 +104,55 @@ class BroadcastTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 5, 25, 100})
-  void allReadWhatOneIsSentAfterOneHop(int nodes) {
-    TestCluster<Broadcast> cluster = Shape.MESH.cluster(nodes);
+  void meshDeliversAValueToAllNodesInOneHop(int nodes) {
+    TestCluster<Broadcast> cluster = Topology.MESH.startCluster(nodes);
     send(cluster, nodes - 1, "1");
     cluster.run(LATENCY);
     assertAllRead(cluster, IntStream.range(0, nodes), "1");
   }
 
   @Test
-  void anyJsonIsAMessageAndIsReadOnce() {
-    TestCluster<Broadcast> cluster = Shape.STAR.cluster(2);
+  void jsonValueBroadcastAtTwoNodesIsReadOnceAndUnchanged() {
+    TestCluster<Broadcast> cluster = Topology.STAR.startCluster(2);
     send(cluster, 0, "{'a':[1.50,null]}");
     send(cluster, 1, "{'a':[1.50,null]}");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(read(cluster, 0)).isEqualTo("[{\"a\":[1.50,null]}]");
     assertThat(read(cluster, 1)).isEqualTo("[{\"a\":[1.50,null]}]");
   }
 
   @ParameterizedTest
   @EnumSource
-  void anIdleClusterIsSilent(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(25);
+  void idleClusterSendsNoMessages(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(25);
     send(cluster, 3, "1");
     cluster.run(Duration.ofSeconds(10));
-    int sent = cluster.sent().size();
+    int sentBefore = cluster.sent().size();
     cluster.run(Duration.ofMinutes(1));
-    assertThat(cluster.sent()).hasSize(sent);
+    assertThat(cluster.sent()).hasSize(sentBefore);
   }
 
   @ParameterizedTest
   @EnumSource
-  void withoutTheHubTheOthersGoOn(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(5);
+  void otherNodesKeepReplicatingWhileTheFirstNodeIsPaused(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(5);
     send(cluster, 1, "1");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     cluster.node(0).pause();
     send(cluster, 4, "2");
-    cluster.run(FAILOVER);
+    cluster.run(FAILOVER_TIME);
     assertAllRead(cluster, IntStream.range(1, 5), "1", "2");
     cluster.node(0).resume();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, IntStream.range(0, 5), "1", "2");
   }
 
   @ParameterizedTest
   @EnumSource
-  void eachSideOfACutConvergesAndAllOnceItHeals(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(5);
+  void eachSideOfAPartitionConvergesAndAllNodesConvergeAfterItHeals(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(5);
     send(cluster, 2, "0");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     IntStream.range(2, 5)
         .forEach(
             node -> {
@@ -155,42 +161,45 @@ class BroadcastTest {
             });
     send(cluster, 1, "1");
     send(cluster, 3, "3");
-    cluster.run(FAILOVER);
+    cluster.run(FAILOVER_TIME);
     assertAllRead(cluster, IntStream.range(0, 2), "0", "1");
     assertAllRead(cluster, IntStream.range(2, 5), "0", "3");
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, IntStream.range(0, 5), "0", "1", "3");
   }
 
   @ParameterizedTest
   @EnumSource
-  void whatOneCannotSendAnotherItSendsThroughAThird(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(3);
-    cluster.run(HEALED);
+  void thirdNodeRelaysValuesBetweenTwoNodesThatCannotReachEachOther(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(3);
+    cluster.run(CONVERGENCE_TIME);
     cluster.cut(0, 2);
     send(cluster, 0, "0");
     send(cluster, 2, "2");
-    cluster.run(FAILOVER);
+    cluster.run(FAILOVER_TIME);
     assertAllRead(cluster, IntStream.range(0, 3), "0", "2");
   }
 
   @Test
-  void oneThatHasFoundItsHubAgainIsNotServedByAnother() {
-    TestCluster<Broadcast> cluster = Shape.STAR.cluster(3);
+  void leafStopsRelayingToAPeerOnceThatPeerCanReachTheHubAgain() {
+    TestCluster<Broadcast> cluster = Topology.STAR.startCluster(3);
     cluster.cut(0, 2);
-    sendOften(cluster, Duration.ofSeconds(10));
+    broadcastContinuously(cluster, Duration.ofSeconds(10));
     cluster.heal();
-    sendOften(cluster, Duration.ofSeconds(5));
-    int sent = cluster.sent().size();
-    sendOften(cluster, Duration.ofSeconds(10));
-    assertThat(cluster.sent().stream().skip(sent))
+    broadcastContinuously(cluster, Duration.ofSeconds(5));
+    int sentBefore = cluster.sent().size();
+    broadcastContinuously(cluster, Duration.ofSeconds(10));
+    assertThat(cluster.sent().stream().skip(sentBefore))
         .noneMatch(message -> "n1".equals(message.src()) && "n2".equals(message.dest()));
   }
 
-  /** Sends n0 and n1 more, so that n2 always has something to hear, and never something to say. */
-  private static void sendOften(TestCluster<Broadcast> cluster, Duration time) {
-    for (Duration end = time; end.compareTo(Duration.ZERO) > 0; end = end.minusMillis(100)) {
+  /**
+   * Broadcasts a new value at n0 or n1 every 100 ms, so that n2 always has values to receive but
+   * none of its own to send.
+   */
+  private static void broadcastContinuously(TestCluster<Broadcast> cluster, Duration duration) {
+    for (long elapsed = 0; elapsed < duration.toMillis(); elapsed += 100) {
       int value = cluster.random().nextInt();
       send(cluster, value & 1, String.valueOf(value));
       cluster.run(Duration.ofMillis(100));
@@ -199,11 +208,11 @@ class BroadcastTest {
 
   @ParameterizedTest
   @EnumSource
-  void aNodeThatRestartsCatchesUpThoughNothingHappens(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(3);
+  void restartedNodesCatchUpEvenIfNoNewValueIsBroadcast(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(3);
     send(cluster, 0, "0");
     send(cluster, 1, "1");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     cluster.node(0).restart();
     cluster.node(1).restart();
     cluster.run(Duration.ofSeconds(7));
@@ -212,21 +221,21 @@ class BroadcastTest {
 
   @ParameterizedTest
   @EnumSource
-  void aNodeThatRestartsSendsNothingThatItDidNotHaveBefore(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(3);
+  void valuesBroadcastBeforeAndJustAfterARestartReachAllNodes(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(3);
     send(cluster, 0, "0");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     cluster.node(0).restart();
     send(cluster, 0, "1");
     send(cluster, 1, "2");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, IntStream.range(0, 3), "0", "1", "2");
   }
 
   @ParameterizedTest
   @EnumSource
-  void whatAFormerLifeSaidLateDoesNotSilenceTheNewOne(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(3);
+  void delayedMessagesFromBeforeARestartDoNotBlockTheNodesNewValues(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(3);
     cluster.hold(0, 2);
     cluster.hold(1, 2);
     send(cluster, 2, "1");
@@ -236,24 +245,26 @@ class BroadcastTest {
     send(cluster, 2, "2");
     cluster.run(LATENCY);
     cluster.release();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     send(cluster, 2, "3");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     IntStream.range(0, 3)
-        .forEach(node -> assertThat(read(cluster, node)).as("n" + node).contains("2", "3"));
+        .forEach(
+            node ->
+                assertThat(read(cluster, node)).as("values read at n%d", node).contains("2", "3"));
   }
 
   @ParameterizedTest
   @EnumSource
-  void nothingIsLostThoughMessagesAre(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(5);
+  void allValuesReachAllNodesDespiteLostAndDuplicatedMessages(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(5);
     cluster.disturb(LATENCY, 0.3, 0.3);
     for (int i = 0; i < 50; i++) {
       send(cluster, i % 5, String.valueOf(i));
       cluster.run(Duration.ofMillis(50));
     }
     cluster.calm();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(
         cluster,
         IntStream.range(0, 5),
@@ -261,30 +272,30 @@ class BroadcastTest {
   }
 
   @Test
-  void aTopologyIsAcknowledged() {
+  void topologyRequestIsAcknowledged() {
     TestReply reply =
-        Shape.STAR.cluster(2).request(0, "{'type':'topology','topology':{'n0':['n1']}}");
+        Topology.STAR.startCluster(2).request(0, "{'type':'topology','topology':{'n0':['n1']}}");
     assertThat(reply.body(TopologyOk.class)).isNotNull();
   }
 
   @Test
-  void aReceivedValueIsAcknowledgedAndReadAtOnce() {
-    TestCluster<Broadcast> cluster = Shape.STAR.cluster(2);
+  void withAcknowledgeReceivedAValueIsAcknowledgedAndReadableAtOnce() {
+    TestCluster<Broadcast> cluster = Topology.STAR.startCluster(2);
     assertThat(send(cluster, 0, "1").body(BroadcastOk.class)).isNotNull();
     assertThat(read(cluster, 0)).isEqualTo("[1]");
   }
 
   @ParameterizedTest
   @EnumSource
-  void aReplicatedValueIsAcknowledgedAndReadOnceAnotherNodeHasIt(Shape shape) {
-    TestCluster<Broadcast> cluster = shape.cluster(2, "replicated");
+  void withAcknowledgeReplicatedAValueIsAcknowledgedAndReadableOnceAPeerHoldsIt(Topology topology) {
+    TestCluster<Broadcast> cluster = topology.startCluster(2, "replicated");
     cluster.cut(0, 1);
     TestReply reply = send(cluster, 0, "1");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(reply.arrived()).isFalse();
     assertThat(read(cluster, 0)).isEqualTo("[]");
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(reply.arrived()).isTrue();
     assertThat(read(cluster, 0)).isEqualTo("[1]");
   }
@@ -306,12 +317,13 @@ class BroadcastTest {
         "MESH | one-way,reordering,duplication,latency,clock",
         "MESH | partition,kill,pause,loss"
       })
-  void allHaveWhatWasReplicatedOnceTheFaultsEnd(Shape shape, String faults) {
-    OfficialTest test = Tests.of("broadcast", 5, 20, 10, 100, faults.split(","));
+  void acknowledgedValuesReachAllNodesAfterSimulatedFaultsEnd(Topology topology, String faults) {
+    OfficialTest test = Tests.of("broadcast", 5, 20, 10, 100, faults.split(",", -1));
     Simulation simulation =
-        Simulation.of(test, shape.nodes("replicated")::apply)
+        Simulation.of(test, topology.nodeFactory("replicated")::apply)
             .killing(Victims.ONE)
-            .recovering(faults.contains("latency") ? HEALED.multipliedBy(2) : HEALED);
+            .recovering(
+                faults.contains("latency") ? CONVERGENCE_TIME.multipliedBy(2) : CONVERGENCE_TIME);
     assertThat(Tests.invalid(simulation, SEEDS)).isEmpty();
   }
 }

@@ -15,61 +15,72 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three nodes in one world with faults. */
+/**
+ * Runs three counter nodes that use the seq-kv store in the simulator, and checks that their reads
+ * are correct under faults and are not too stale.
+ */
 class CounterSimulationTest {
-  private static final int LATENCY = 10;
-  private static final int INTERVAL = 500;
+  private static final int LATENCY_MILLIS = 10;
+  private static final int INTERVAL_MILLIS = 500;
   private static final int SEEDS = 20;
 
   @ParameterizedTest
   @CsvSource({"RECEIVED, 0.2, 0", "RECEIVED, 100, 1", "STORED, 0.2, 0", "STORED, 100, 1"})
-  void readsAreBehindByAnIntervalUnderLoad(Acknowledge acknowledge, double rate, int intervals) {
-    int longest = intervals * INTERVAL + 15 * LATENCY;
-    assertThat(worstLag(acknowledge, rate)).isBetween(longest - INTERVAL, longest);
+  void readsLagByAboutOneGossipIntervalUnderLoadAndByLessWhenIdle(
+      Acknowledge acknowledge, double rate, int intervals) {
+    int maxLagMillis = intervals * INTERVAL_MILLIS + 15 * LATENCY_MILLIS;
+    assertThat(assertValidAndMeasureLag(acknowledge, rate))
+        .isBetween(maxLagMillis - INTERVAL_MILLIS, maxLagMillis);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"partition", "loss", "one-way", "pause", "slow-services", "service-loss"})
-  void isExact(String fault) {
-    worstLag(Acknowledge.RECEIVED, 50, fault);
+  void counterStaysExactUnderFaultsOtherThanKills(String fault) {
+    assertValidAndMeasureLag(Acknowledge.RECEIVED, 50, fault);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"partition", "kill", "slow-services", "service-loss", "pause"})
-  void losesNothingThatIsStored(String fault) {
-    worstLag(Acknowledge.STORED, 50, "kill", fault);
+  void withAcknowledgeStoredNoAddIsLostWhenNodesAreKilled(String fault) {
+    assertValidAndMeasureLag(Acknowledge.STORED, 50, "kill", fault);
   }
 
-  /** Of many valid runs, in milliseconds. */
-  private static int worstLag(Acknowledge acknowledge, double rate, String... faults) {
+  /**
+   * Simulates many seeds and asserts that no run has an anomaly. Returns the longest time, in
+   * milliseconds, by which a read lagged behind an acknowledged add.
+   */
+  private static int assertValidAndMeasureLag(
+      Acknowledge acknowledge, double rate, String... faults) {
     Function<Collaborators, Counter> nodes =
         Configs.gossip(
                 Map.of(
                     "interval",
-                    INTERVAL + "ms",
+                    INTERVAL_MILLIS + "ms",
                     "acknowledge",
                     acknowledge.name(),
                     "durability",
                     "seq-kv",
                     "store-delay",
-                    acknowledge == Acknowledge.STORED ? "0s" : INTERVAL + "ms"))
+                    acknowledge == Acknowledge.STORED ? "0s" : INTERVAL_MILLIS + "ms"))
             .andThen(Counter::new);
-    Simulation simulation = Simulation.of(test(rate, faults), nodes::apply);
-    int worst = 0;
+    Simulation simulation = Simulation.of(counterTest(rate, faults), nodes::apply);
+    int worstLagMillis = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
       Run run = simulation.run(seed);
       assertThat(run.anomalies()).describedAs("seed %d", seed).isEmpty();
-      worst = Math.max(worst, Objects.requireNonNull(run.figures().get("worst-lag-ms")).intValue());
+      worstLagMillis =
+          Math.max(
+              worstLagMillis, Objects.requireNonNull(run.figures().get("worst-lag-ms")).intValue());
     }
-    return worst;
+    return worstLagMillis;
   }
 
-  private static OfficialTest test(double rate, String... faults) {
+  private static OfficialTest counterTest(double rate, String... faults) {
     return OfficialTest.of("g-counter")
         .nodeCount(3)
         .rate(rate)
         .timeLimit(10)
-        .latency(LATENCY)
+        .latency(LATENCY_MILLIS)
         .nemesis(List.of(faults))
         .nemesisInterval(3)
         .build();

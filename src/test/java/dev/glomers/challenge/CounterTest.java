@@ -6,7 +6,7 @@ import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Codec;
-import dev.glomers.protocol.JsonWriter;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.TestNode;
@@ -26,9 +26,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node, {@code n1} of three, with a store of its own. */
+/**
+ * Tests how a counter node persists its total in the seq-kv store and gossips the total to its
+ * peers. Only node n1 of a three-node cluster runs, and the tests carry its messages to and from a
+ * store.
+ */
 class CounterTest {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** Matches totals in a gossip message: {@code [incarnation, preceding log length, [totals]]}. */
   private static final Pattern TOTAL = Pattern.compile("\\['n\\d\\.\\w+',\\d+,\\[[^]]*]]");
 
   private final TestScheduler scheduler = new TestScheduler();
@@ -36,17 +42,22 @@ class CounterTest {
   private TestNode node = new TestNode(scheduler);
   private Acknowledge acknowledge = Acknowledge.RECEIVED;
 
-  /** Which requests the store takes, and which of those it answers. */
-  private Predicate<String> taken = request -> true;
+  /** Selects the requests that reach the store. The other requests are lost. */
+  private Predicate<String> reachesStore = request -> true;
 
-  private Predicate<String> answered = request -> true;
+  /** Selects the requests whose replies reach the node. The other replies are lost. */
+  private Predicate<String> replyReachesNode = request -> true;
 
-  private final List<String> toStore = new ArrayList<>();
-  private final List<String> toOthers = new ArrayList<>();
+  /** The requests that the node has sent to the store, in abbreviated form. */
+  private final List<String> sentToStore = new ArrayList<>();
+
+  /** The messages that the node has sent to clients and peers, each as destination and body. */
+  private final List<String> sentToOthers = new ArrayList<>();
 
   private record ErrorReply(int code, String text) {}
 
-  private void start() {
+  /** Starts a new incarnation of the node. The store keeps its contents. */
+  private void startNode() {
     node = new TestNode(scheduler);
     Function<Collaborators, Gossip> gossip =
         Configs.gossip(
@@ -59,72 +70,77 @@ class CounterTest {
                 "seq-kv",
                 "store-delay",
                 acknowledge == Acknowledge.STORED ? "0s" : "1s"));
-    Collaborators given = new Collaborators(node.bus(), scheduler, Configs.NO_STORAGE);
-    node.host(new Counter(gossip.apply(given)));
+    Collaborators collaborators = new Collaborators(node.bus(), scheduler, Configs.NO_STORAGE);
+    node.host(new Counter(gossip.apply(collaborators)));
     receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1','n2','n3']");
     scheduler.advance(Duration.ofMillis(1));
-    settle();
-    toStore.clear();
-    toOthers.clear();
+    exchangeMessages();
+    sentToStore.clear();
+    sentToOthers.clear();
   }
 
   private void receive(String src, String body) {
     node.receive(src, body);
-    settle();
+    exchangeMessages();
   }
 
-  private void pass(Duration time) {
+  private void advanceTime(Duration time) {
     for (long ms = 0; ms < time.toMillis(); ms += 50) {
       scheduler.advance(Duration.ofMillis(50));
-      settle();
+      exchangeMessages();
     }
   }
 
-  /** Carries messages between the node and the store until there are none. */
-  private void settle() {
+  /** Delivers messages between the node and the store until the node sends no more. */
+  private void exchangeMessages() {
     for (List<String> sent = node.sent(); !sent.isEmpty(); sent = node.sent()) {
       for (String line : sent) {
         if (line.contains("'dest':'seq-kv'")) {
-          toStore.add(line.replaceAll(".*'type':'|'msg_id':\\d+,|}}|,'create.*", ""));
-          if (taken.test(line)) {
-            handle(line);
+          sentToStore.add(line.replaceAll(".*'type':'|'msg_id':\\d+,|}}|,'create.*", ""));
+          if (reachesStore.test(line)) {
+            deliverToStore(line);
           }
         } else {
-          toOthers.add(
+          sentToOthers.add(
               line.replaceAll("\\{'src':'n1','dest':'|}}$", "").replace("','body':{'type':", " "));
         }
       }
     }
   }
 
-  private void handle(String line) {
+  private void deliverToStore(String line) {
     Message request = decode(line);
     Record body;
     try {
       body = store.handle(request);
     } catch (RpcException e) {
-      body = new ErrorReply(e.code(), "no");
+      body = new ErrorReply(e.code(), "the store rejected the request");
     }
-    if (answered.test(line)) {
+    if (replyReachesNode.test(line)) {
       String type = body instanceof ErrorReply ? "error" : Body.type(body.getClass());
-      JsonWriter reply = new JsonWriter();
-      Codec.encode(reply, "seq-kv", "n1", type, null, request.msgId(), body);
-      node.receive(reply.toString().strip());
+      String json = Json.of(body).toString();
+      String fields = json.substring(1, json.length() - 1);
+      String header = "'type':'%s','in_reply_to':%d".formatted(type, request.msgId());
+      node.receive("seq-kv", fields.isEmpty() ? header : header + "," + fields);
     }
   }
 
-  /** What another node has in the store. */
-  private void store(String src, String log) {
+  /** Writes a peer's gossip log to the store, as that peer would. */
+  private void storePeerLog(String src, String log) {
     String body = "'type':'write','key':'log/%s/0','value':%s".formatted(src, chunk(log));
     store.handle(
         decode("{'src':'%s','dest':'seq-kv','body':{'msg_id':1,%s}}".formatted(src, body)));
   }
 
-  /** The write of the first life that changes its chunk. */
+  /**
+   * Returns the abbreviated compare-and-set request with which the node's first incarnation
+   * replaces its stored log.
+   */
   private static String cas(String from, String to) {
     return "cas','key':'log/n1/0','from':%s,'to':%s".formatted(chunk(from), chunk(to));
   }
 
+  /** Returns the stored form of a first incarnation's gossip log with the given contents. */
   private static String chunk(String log) {
     return "{'life':0,'log':[%s],'full':false}".formatted(log);
   }
@@ -138,17 +154,21 @@ class CounterTest {
     receive("c1", "'type':'add','msg_id':2,'delta':" + delta);
   }
 
-  /** The answer to a read; empty if there is none yet. */
+  /**
+   * Sends a read, and returns the value in the reply, or an empty string if the reply is delayed.
+   */
   private String read() {
-    int before = toOthers.size();
+    int before = sentToOthers.size();
     receive("c9", "'type':'read','msg_id':2");
-    String answers = String.join("", toOthers.subList(before, toOthers.size()));
-    return answers.replaceAll(".*'value':", "");
+    String replies = String.join("", sentToOthers.subList(before, sentToOthers.size()));
+    return replies.replaceAll(".*'value':", "");
   }
 
-  /** The totals in what other nodes were sent. */
-  private List<String> told() {
-    return toOthers.stream()
+  /**
+   * Returns the totals that the node has gossiped, each preceded by the ID of the receiving peer.
+   */
+  private List<String> gossipedTotals() {
+    return sentToOthers.stream()
         .filter(line -> line.startsWith("n"))
         .flatMap(
             line ->
@@ -157,108 +177,108 @@ class CounterTest {
   }
 
   @Test
-  void countsWhatItWasToldToAdd() {
-    start();
+  void readReturnsTheSumOfAllDeltas() {
+    startNode();
     add("3");
     add("0");
     add("-5");
     assertThat(read()).isEqualTo("-2");
-    assertThat(toOthers).contains("c1 'add_ok','in_reply_to':2");
+    assertThat(sentToOthers).contains("c1 'add_ok','in_reply_to':2");
   }
 
   @Test
-  void storesOnceAnInterval() {
-    start();
+  void addsWithinOneIntervalShareOneWriteToTheStore() {
+    startNode();
     add("3");
     add("4");
-    assertThat(toStore).isEmpty();
-    pass(INTERVAL);
-    assertThat(toStore).containsExactly(cas("", "['n1.0',1,[7]]"));
+    assertThat(sentToStore).isEmpty();
+    advanceTime(INTERVAL);
+    assertThat(sentToStore).containsExactly(cas("", "['n1.0',1,[7]]"));
   }
 
   @Test
-  void tellsOnlyTheLastTotal() {
-    start();
+  void nodeGossipsOnlyItsLatestTotal() {
+    startNode();
     add("3");
     add("4");
-    pass(INTERVAL.multipliedBy(2));
-    assertThat(told()).containsExactly("n2 ['n1.0',1,[7]]", "n3 ['n1.0',1,[7]]");
+    advanceTime(INTERVAL.multipliedBy(2));
+    assertThat(gossipedTotals()).containsExactly("n2 ['n1.0',1,[7]]", "n3 ['n1.0',1,[7]]");
   }
 
   @Test
-  void tellsNothingThatIsNotStoredIfItPromisesThat() {
+  void withAcknowledgeStoredATotalIsGossipedOnlyAfterItIsStored() {
     acknowledge = Acknowledge.STORED;
-    start();
-    taken = request -> false;
+    startNode();
+    reachesStore = request -> false;
     add("3");
-    pass(INTERVAL);
-    assertThat(told()).isEmpty();
-    taken = request -> true;
-    pass(INTERVAL.multipliedBy(3));
-    assertThat(told()).contains("n2 ['n1.0',0,[3]]", "n3 ['n1.0',0,[3]]");
+    advanceTime(INTERVAL);
+    assertThat(gossipedTotals()).isEmpty();
+    reachesStore = request -> true;
+    advanceTime(INTERVAL.multipliedBy(3));
+    assertThat(gossipedTotals()).contains("n2 ['n1.0',0,[3]]", "n3 ['n1.0',0,[3]]");
   }
 
   @Test
-  void asksTheStoreForNothingWhileNobodyAdds() {
-    start();
+  void nodeSendsNoRequestsToTheStoreWhileItsTotalIsUnchanged() {
+    startNode();
     add("3");
-    pass(INTERVAL.multipliedBy(2));
+    advanceTime(INTERVAL.multipliedBy(2));
     add("0");
     read();
-    toStore.clear();
-    pass(INTERVAL.multipliedBy(10));
-    assertThat(toStore).isEmpty();
+    sentToStore.clear();
+    advanceTime(INTERVAL.multipliedBy(10));
+    assertThat(sentToStore).isEmpty();
   }
 
   @Test
-  void repeatsAWriteWhoseOutcomeIsUnknownAndCountsItOnce() {
-    start();
+  void writeWhoseReplyIsLostIsRetriedWithoutCountingTheAddTwice() {
+    startNode();
     add("3");
-    answered = request -> false;
-    pass(INTERVAL);
+    replyReachesNode = request -> false;
+    advanceTime(INTERVAL);
     add("4");
-    pass(INTERVAL.multipliedBy(3));
-    assertThat(toStore).hasSizeGreaterThan(1).containsOnly(cas("", "['n1.0',0,[3]]"));
-    answered = request -> true;
-    toStore.clear();
-    pass(INTERVAL.multipliedBy(5));
-    assertThat(toStore).last().isEqualTo(cas("['n1.0',0,[3]]", "['n1.0',1,[7]]"));
+    advanceTime(INTERVAL.multipliedBy(3));
+    assertThat(sentToStore).hasSizeGreaterThan(1).containsOnly(cas("", "['n1.0',0,[3]]"));
+    replyReachesNode = request -> true;
+    sentToStore.clear();
+    advanceTime(INTERVAL.multipliedBy(5));
+    assertThat(sentToStore).last().isEqualTo(cas("['n1.0',0,[3]]", "['n1.0',1,[7]]"));
     assertThat(read()).isEqualTo("7");
   }
 
   @Test
-  void canAcknowledgeOnlyWhatIsStoredWithOneWriteForMany() {
+  void withAcknowledgeStoredAddsWaitForTheStoreAndShareWrites() {
     acknowledge = Acknowledge.STORED;
-    start();
-    taken = request -> false;
+    startNode();
+    reachesStore = request -> false;
     add("1");
-    pass(Duration.ofMillis(50));
+    advanceTime(Duration.ofMillis(50));
     add("2");
     add("4");
-    assertThat(toOthers).isEmpty();
+    assertThat(sentToOthers).isEmpty();
     assertThat(read()).isEqualTo("0");
-    taken = request -> true;
-    toOthers.clear();
-    pass(INTERVAL.multipliedBy(3));
-    assertThat(toOthers.stream().filter(line -> line.contains("add_ok"))).hasSize(3);
+    reachesStore = request -> true;
+    sentToOthers.clear();
+    advanceTime(INTERVAL.multipliedBy(3));
+    assertThat(sentToOthers.stream().filter(line -> line.contains("add_ok"))).hasSize(3);
     assertThat(read()).isEqualTo("7");
-    assertThat(toStore)
+    assertThat(sentToStore)
         .contains(cas("", "['n1.0',0,[1]]"), cas("['n1.0',0,[1]]", "['n1.0',0,[1,3,7]]"));
   }
 
   @Test
-  void aRestartedNodeKnowsAllBeforeItServesAndTellsIt() {
-    start();
+  void restartedNodeLoadsAllStoredTotalsBeforeServingReadsAndPassesThemOn() {
+    startNode();
     add("3");
-    pass(INTERVAL);
-    store("n2", "['n2.0',4,[50]]");
-    store("n3", "['n3.2',5,[600]]");
+    advanceTime(INTERVAL);
+    storePeerLog("n2", "['n2.0',4,[50]]");
+    storePeerLog("n3", "['n3.2',5,[600]]");
 
-    taken = request -> !request.contains("'key':'log/n3/0'");
-    start();
+    reachesStore = request -> !request.contains("'key':'log/n3/0'");
+    startNode();
     assertThat(read()).isEmpty();
-    taken = request -> true;
-    pass(INTERVAL.multipliedBy(3));
+    reachesStore = request -> true;
+    advanceTime(INTERVAL.multipliedBy(3));
     assertThat(read()).isEqualTo("653");
     receive(
         "n2",
@@ -266,45 +286,46 @@ class CounterTest {
         'type':'sync','asks':true,'have':{},'batch':{'origin':'n2.0','hub':'n2','to':'','ack':0,\
         'end':0,'at':1,'echo':0,'waited':0,'within':0,'next':0,'log':[]}\
         """);
-    assertThat(told()).contains("n2 ['n2.0',4,[50]]", "n2 ['n3.2',5,[600]]", "n2 ['n1.0',0,[3]]");
+    assertThat(gossipedTotals())
+        .contains("n2 ['n2.0',4,[50]]", "n2 ['n3.2',5,[600]]", "n2 ['n1.0',0,[3]]");
   }
 
   @Test
-  void aWriteOfAnEarlierLifeComesTooLate() {
-    start();
+  void delayedStoreWriteFromAnEarlierIncarnationHasNoEffect() {
+    startNode();
     List<String> delayed = new ArrayList<>();
-    taken = request -> !delayed.add(request);
+    reachesStore = request -> !delayed.add(request);
     add("3");
-    pass(INTERVAL);
-    taken = request -> true;
-    start();
+    advanceTime(INTERVAL);
+    reachesStore = request -> true;
+    startNode();
     add("4");
-    pass(INTERVAL);
+    advanceTime(INTERVAL);
 
     assertThat(delayed).first().asString().contains("['n1.0',0,[3]]");
-    answered = request -> false;
-    delayed.forEach(this::handle);
-    answered = request -> true;
-    start();
+    replyReachesNode = request -> false;
+    delayed.forEach(this::deliverToStore);
+    replyReachesNode = request -> true;
+    startNode();
     assertThat(read()).isEqualTo("4");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1.5", "'1'", "null", "true", "[1]", "9223372036854775808"})
-  void refusesADeltaThatIsNoLong(String delta) {
-    start();
+  void deltaThatIsNotA64BitIntegerIsRejected(String delta) {
+    startNode();
     add(delta);
-    assertThat(toOthers).singleElement().asString().contains("'code':12,'text':'delta: n");
+    assertThat(sentToOthers).singleElement().asString().contains("'code':12,'text':'delta: n");
     assertThat(read()).isEqualTo("0");
   }
 
   @Test
-  void neverOverflows() {
-    start();
+  void sumBeyond64BitsDoesNotOverflow() {
+    startNode();
     add("9223372036854775807");
     add("9223372036854775807");
     assertThat(read()).isEqualTo("18446744073709551614");
-    pass(INTERVAL);
-    assertThat(toStore).containsExactly(cas("", "['n1.0',1,[18446744073709551614]]"));
+    advanceTime(INTERVAL);
+    assertThat(sentToStore).containsExactly(cas("", "['n1.0',1,[18446744073709551614]]"));
   }
 }

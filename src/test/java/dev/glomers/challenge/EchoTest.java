@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the replies of the echo node of challenge 1. */
 class EchoTest {
   private final TestNode node = new TestNode(new TestScheduler()).started(new Echo());
 
@@ -21,7 +22,7 @@ class EchoTest {
         "{'b':[1,{}],'a':'\\u00e9'}",
         "'\uD83D\uDE00'"
       })
-  void saysBackWhatItIsTold(String payload) {
+  void replyContainsAnyJsonPayloadUnchanged(String payload) {
     node.receive("c1", "'type':'echo','msg_id':2,'echo':" + payload);
     assertThat(node.sent())
         .containsExactly(
@@ -30,7 +31,7 @@ class EchoTest {
   }
 
   @Test
-  void hasToBeToldSomething() {
+  void requestWithoutAPayloadIsRejectedAsMalformed() {
     node.receive("c1", "'type':'echo','msg_id':2");
     assertThat(node.sent()).singleElement().asString().contains("'code':12,'text':'echo: missing'");
   }

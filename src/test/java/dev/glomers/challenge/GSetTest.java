@@ -9,12 +9,14 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
+/** Tests the replication of a grow-only set among three nodes. */
 class GSetTest {
-  private static final Duration HEALED = Duration.ofSeconds(10);
+  /** Enough time for all nodes that can reach each other to converge. */
+  private static final Duration CONVERGENCE_TIME = Duration.ofSeconds(10);
 
   private record ReadOk(Json value) {}
 
-  private static TestCluster<GSet> cluster(String acknowledge) {
+  private static TestCluster<GSet> startCluster(String acknowledge) {
     Map<String, String> config = Map.of("interval", "500ms", "acknowledge", acknowledge);
     return new TestCluster<>(3, Configs.gossip(config).andThen(GSet::new));
   }
@@ -28,8 +30,8 @@ class GSetTest {
   }
 
   @Test
-  void anyJsonIsAnElementAndIsReadOnceEverywhere() {
-    TestCluster<GSet> cluster = cluster("received");
+  void jsonElementAddedSeveralTimesAppearsOnceAtEveryNode() {
+    TestCluster<GSet> cluster = startCluster("received");
     add(cluster, 1, "{'a':[1,null]}");
     add(cluster, 1, "{'a':[1,null]}");
     add(cluster, 2, "{'a':[1,null]}");
@@ -40,34 +42,34 @@ class GSetTest {
   }
 
   @Test
-  void whatIsAddedWhileTheNetworkIsCutIsReadEverywhereOnceItIsNot() {
-    TestCluster<GSet> cluster = cluster("received");
+  void elementsAddedDuringAPartitionReachAllNodesAfterItHeals() {
+    TestCluster<GSet> cluster = startCluster("received");
     cluster.cut(0, 1);
     cluster.cut(0, 2);
     assertThat(add(cluster, 0, "1").arrived()).isTrue();
     assertThat(add(cluster, 2, "2").arrived()).isTrue();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(read(cluster, 0)).isEqualTo("[1]");
     assertThat(read(cluster, 1)).isEqualTo("[2]");
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     for (int node = 0; node < 3; node++) {
       assertThat(read(cluster, node)).isIn("[1,2]", "[2,1]");
     }
   }
 
   @Test
-  void anElementIsReadHereOnceItIsAcknowledged() {
-    TestCluster<GSet> cluster = cluster("replicated");
+  void withAcknowledgeReplicatedAnElementIsReadOnlyOnceItWouldSurviveARestart() {
+    TestCluster<GSet> cluster = startCluster("replicated");
     TestReply added = add(cluster, 1, "1");
-    TestReply again = add(cluster, 1, "1");
+    TestReply repeated = add(cluster, 1, "1");
     assertThat(read(cluster, 1)).isEqualTo("[]");
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(added.arrived()).isTrue();
-    assertThat(again.arrived()).isTrue();
+    assertThat(repeated.arrived()).isTrue();
     assertThat(read(cluster, 1)).isEqualTo("[1]");
     cluster.node(1).restart();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(read(cluster, 1)).isEqualTo("[1]");
   }
 }

@@ -10,70 +10,74 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What clients are told by a node that is alone, one after the other. */
+/**
+ * Tests reads, writes and compare-and-set operations that run one after another on a single-node
+ * lin-kv store.
+ */
 class LinKvTest {
-  /** Enough for an election, and for an operation. */
-  private static final Duration SOON = Duration.ofSeconds(5);
+  /** Enough time for the node to elect itself, or to commit an operation. */
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
-  private final TestCluster<LinKv> node = node();
+  private final TestCluster<LinKv> cluster = startCluster();
 
   private record ReadOk(Json value) {}
 
-  private static TestCluster<LinKv> node() {
-    TestCluster<LinKv> node = new TestCluster<>(1, Configs.consensus(Map.of()).andThen(LinKv::new));
-    node.run(SOON);
-    return node;
+  private static TestCluster<LinKv> startCluster() {
+    TestCluster<LinKv> cluster =
+        new TestCluster<>(1, Configs.consensus(Map.of()).andThen(LinKv::new));
+    cluster.run(SETTLE_TIME);
+    return cluster;
   }
 
-  private TestReply ask(String body) {
-    TestReply reply = node.request(0, "{%s}".formatted(body));
-    node.run(SOON);
+  private TestReply request(String body) {
+    TestReply reply = cluster.request(0, "{%s}".formatted(body));
+    cluster.run(SETTLE_TIME);
     return reply;
   }
 
   private TestReply write(String key, String value) {
-    return ask("'type':'write','key':%s,'value':%s".formatted(key, value));
+    return request("'type':'write','key':%s,'value':%s".formatted(key, value));
   }
 
   private TestReply cas(String key, String from, String to) {
-    return ask("'type':'cas','key':%s,'from':%s,'to':%s".formatted(key, from, to));
+    return request("'type':'cas','key':%s,'from':%s,'to':%s".formatted(key, from, to));
   }
 
   private TestReply read(String key) {
-    return ask("'type':'read','key':%s".formatted(key));
+    return request("'type':'read','key':%s".formatted(key));
   }
 
-  private String value(String key) {
+  private String readValue(String key) {
     return read(key).body(ReadOk.class).value().toString().replace('"', '\'');
   }
 
   @Test
-  void whatWasWrittenLastIsRead() {
+  void readReturnsTheLastValueWrittenToItsKey() {
     assertThat(write("'k'", "1").isOk()).isTrue();
     assertThat(write("'k'", "[2,{'a':null}]").isOk()).isTrue();
     assertThat(write("5", "3").isOk()).isTrue();
-    assertThat(value("'k'")).isEqualTo("[2,{'a':null}]");
-    assertThat(value("5")).isEqualTo("3");
+    assertThat(readValue("'k'")).isEqualTo("[2,{'a':null}]");
+    assertThat(readValue("5")).isEqualTo("3");
   }
 
   @Test
-  void aKeyThatNobodyWroteDoesNotExist() {
+  void readAndCasOfAnUnwrittenKeyFailWithKeyDoesNotExist() {
     assertThat(read("'k'").error()).isEqualTo(ErrorCode.KEY_DOES_NOT_EXIST.code());
     assertThat(cas("'k'", "null", "1").error()).isEqualTo(ErrorCode.KEY_DOES_NOT_EXIST.code());
     assertThat(read("'k'").error()).isEqualTo(ErrorCode.KEY_DOES_NOT_EXIST.code());
   }
 
   @Test
-  void whatIsExpectedIsReplaced() {
+  void casReplacesAValueThatEqualsTheExpectedJson() {
     write("'k'", "{'a':1,'b':2}");
     assertThat(cas("'k'", "{'b':2,'a':1}", "7").isOk()).isTrue();
-    assertThat(value("'k'")).isEqualTo("7");
+    assertThat(readValue("'k'")).isEqualTo("7");
   }
 
   @Test
-  void whatIsNotExpectedStays() {
+  void casWithAWrongExpectedValueFailsAndLeavesTheValueUnchanged() {
     write("'k'", "1");
     assertThat(cas("'k'", "2", "3").error()).isEqualTo(ErrorCode.PRECONDITION_FAILED.code());
-    assertThat(value("'k'")).isEqualTo("1");
+    assertThat(readValue("'k'")).isEqualTo("1");
   }
 }

@@ -10,55 +10,56 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** One transaction after the other on a node that is alone. */
+/** Tests list-append transactions that run one after another on a single node. */
 class ListAppendTest {
-  /** Enough for an election, and for a transaction. */
-  private static final Duration SOON = Duration.ofSeconds(5);
+  /** Enough time for the node to elect itself, or to commit a transaction. */
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
-  private final TestCluster<ListAppend> node = node();
+  private final TestCluster<ListAppend> cluster = startCluster();
 
   private record TxnOk(Json txn) {}
 
-  private static TestCluster<ListAppend> node() {
-    TestCluster<ListAppend> node =
+  private static TestCluster<ListAppend> startCluster() {
+    TestCluster<ListAppend> cluster =
         new TestCluster<>(1, Configs.consensus(Map.of()).andThen(ListAppend::new));
-    node.run(SOON);
-    return node;
+    cluster.run(SETTLE_TIME);
+    return cluster;
   }
 
-  private TestReply ask(String txn) {
-    TestReply reply = node.request(0, "{'type':'txn','txn':%s}".formatted(txn));
-    node.run(SOON);
+  private TestReply submit(String txn) {
+    TestReply reply = cluster.request(0, "{'type':'txn','txn':%s}".formatted(txn));
+    cluster.run(SETTLE_TIME);
     return reply;
   }
 
-  private String txn(String txn) {
-    return ask(txn).body(TxnOk.class).txn().toString().replace('"', '\'');
+  /** Runs a transaction, and returns the operations in its reply as JSON with single quotes. */
+  private String execute(String txn) {
+    return submit(txn).body(TxnOk.class).txn().toString().replace('"', '\'');
   }
 
   @Test
-  void aListThatNobodyAppendedToIsNull() {
-    assertThat(txn("[['r',1,null]]")).isEqualTo("[['r',1,null]]");
+  void readOfAKeyWithoutAppendsReturnsNull() {
+    assertThat(execute("[['r',1,null]]")).isEqualTo("[['r',1,null]]");
   }
 
   @Test
-  void whatIsAppendedIsReadInItsOrder() {
-    assertThat(txn("[['append',1,'a'],['append',2,[null]],['append',1,'b']]"))
+  void readReturnsElementsInTheOrderOfTheirAppends() {
+    assertThat(execute("[['append',1,'a'],['append',2,[null]],['append',1,'b']]"))
         .isEqualTo("[['append',1,'a'],['append',2,[null]],['append',1,'b']]");
-    assertThat(txn("[['append',1,'a'],['r',1,null],['r',2,null]]"))
+    assertThat(execute("[['append',1,'a'],['r',1,null],['r',2,null]]"))
         .isEqualTo("[['append',1,'a'],['r',1,['a','b','a']],['r',2,[[null]]]]");
   }
 
   @Test
-  void aTransactionReadsWhatItHasAppendedSoFar() {
-    assertThat(txn("[['r',1,null],['append',1,5],['r',1,null],['append',1,6]]"))
+  void transactionReadsItsOwnEarlierAppends() {
+    assertThat(execute("[['r',1,null],['append',1,5],['r',1,null],['append',1,6]]"))
         .isEqualTo("[['r',1,null],['append',1,5],['r',1,[5]],['append',1,6]]");
   }
 
   @Test
-  void ofATransactionThatWritesNothingIsAppended() {
-    assertThat(ask("[['append',1,5],['w',1,6]]").error())
+  void transactionWithARegisterWriteIsRejectedWithoutApplyingItsAppends() {
+    assertThat(submit("[['append',1,5],['w',1,6]]").error())
         .isEqualTo(ErrorCode.MALFORMED_REQUEST.code());
-    assertThat(txn("[['r',1,null]]")).isEqualTo("[['r',1,null]]");
+    assertThat(execute("[['r',1,null]]")).isEqualTo("[['r',1,null]]");
   }
 }

@@ -11,16 +11,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A counter without a store: three nodes. */
+/**
+ * Tests three counter nodes that replicate their totals by gossip alone, without a key-value store.
+ */
 class PnCounterTest {
-  private static final Duration HEALED = Duration.ofSeconds(10);
+  /** Enough time for all nodes that can reach each other to converge. */
+  private static final Duration CONVERGENCE_TIME = Duration.ofSeconds(10);
 
-  /** Long enough to do without a node that was never heard. */
-  private static final Duration UNKNOWN_PATIENCE = Duration.ofSeconds(15);
+  /** Enough time for a restarted node to give up on a peer that has never replied to it. */
+  private static final Duration FAILURE_DETECTION_TIME = Duration.ofSeconds(15);
 
   private record ReadOk(BigInteger value) {}
 
-  private static TestCluster<Counter> cluster(String acknowledge) {
+  private static TestCluster<Counter> startCluster(String acknowledge) {
     Map<String, String> config = Map.of("interval", "500ms", "acknowledge", acknowledge);
     return new TestCluster<>(3, Configs.gossip(config).andThen(Counter::new));
   }
@@ -40,8 +43,8 @@ class PnCounterTest {
   }
 
   @Test
-  void allReadTheSumOfWhatWasAddedAnywhere() {
-    TestCluster<Counter> cluster = cluster("received");
+  void everyNodeReadsTheSumOfTheAddsAtAllNodes() {
+    TestCluster<Counter> cluster = startCluster("received");
     add(cluster, 0, 5);
     add(cluster, 1, -7);
     add(cluster, 2, 4);
@@ -51,50 +54,50 @@ class PnCounterTest {
   }
 
   @Test
-  void anAddIsInTheSumOnceHoweverOftenItIsTold() {
-    TestCluster<Counter> cluster = cluster("received");
+  void eachAddCountsOnceDespiteLostAndDuplicatedMessages() {
+    TestCluster<Counter> cluster = startCluster("received");
     cluster.disturb(Duration.ofSeconds(1), 0.2, 0.5);
     for (int i = 1; i <= 100; i++) {
       add(cluster, i % 3, i % 2 == 0 ? i : -2L * i);
       cluster.run(Duration.ofMillis(100));
     }
     cluster.calm();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, -2450);
   }
 
   @Test
-  void aRestartedNodeCountsFromZeroBesideWhatItHadCounted() {
-    TestCluster<Counter> cluster = cluster("received");
+  void addsFromBeforeAndAfterARestartBothCount() {
+    TestCluster<Counter> cluster = startCluster("received");
     add(cluster, 1, 5);
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     cluster.node(1).restart();
     add(cluster, 1, 3);
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, 8);
   }
 
   @Test
-  void whatIsReplacedIsToldNoMore() {
-    TestCluster<Counter> cluster = cluster("received");
+  void supersededTotalsAreNotSentToARestartedNode() {
+    TestCluster<Counter> cluster = startCluster("received");
     for (int i = 0; i < 100; i++) {
       add(cluster, 1, 1000);
     }
-    cluster.run(HEALED);
-    int before = cluster.sent().size();
+    cluster.run(CONVERGENCE_TIME);
+    int sentBefore = cluster.sent().size();
     cluster.node(2).restart();
     add(cluster, 0, 1);
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertAllRead(cluster, 100_001);
-    assertThat(cluster.sent().subList(before, cluster.sent().size()))
+    assertThat(cluster.sent().subList(sentBefore, cluster.sent().size()))
         .noneMatch(message -> message.toString().contains("99000"))
         .anyMatch(message -> message.toString().contains("100000"));
   }
 
   @Test
-  void anAddIsReadHereOnceItIsAcknowledged() {
-    TestCluster<Counter> cluster = cluster("replicated");
-    cluster.run(HEALED);
+  void withAcknowledgeReplicatedAnAddIsReadOnlyOnceAPeerHoldsIt() {
+    TestCluster<Counter> cluster = startCluster("replicated");
+    cluster.run(CONVERGENCE_TIME);
     cluster.cut(2, 0);
     cluster.cut(2, 1);
     TestReply added = add(cluster, 2, 5);
@@ -102,30 +105,30 @@ class PnCounterTest {
     assertThat(added.arrived()).isFalse();
     assertThat(read(cluster, 2).body(ReadOk.class).value()).isZero();
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(added.arrived()).isTrue();
     assertAllRead(cluster, 5);
   }
 
   @ParameterizedTest
   @CsvSource({"0, 1", "1, 0", "1, 2", "2, 0"})
-  void aRestartedNodeDoesNotWaitForOneThatIsGone(int restarted, int gone) {
-    TestCluster<Counter> cluster = cluster("replicated");
-    cluster.run(HEALED);
+  void restartedNodeServesReadsEvenIfOnePeerNeverReplies(int restarted, int paused) {
+    TestCluster<Counter> cluster = startCluster("replicated");
+    cluster.run(CONVERGENCE_TIME);
     add(cluster, restarted, 5);
-    cluster.run(HEALED);
-    cluster.node(gone).pause();
+    cluster.run(CONVERGENCE_TIME);
+    cluster.node(paused).pause();
     cluster.node(restarted).restart();
-    cluster.run(UNKNOWN_PATIENCE);
+    cluster.run(FAILURE_DETECTION_TIME);
     assertThat(read(cluster, restarted).body(ReadOk.class).value()).isEqualTo(5);
   }
 
   @Test
-  void whereAKillLosesNothingARestartedNodeServesOnceItKnowsTheRest() {
-    TestCluster<Counter> cluster = cluster("replicated");
-    cluster.run(HEALED);
+  void withAcknowledgeReplicatedARestartedNodeDelaysReadsUntilItHasCaughtUp() {
+    TestCluster<Counter> cluster = startCluster("replicated");
+    cluster.run(CONVERGENCE_TIME);
     add(cluster, 2, 5);
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     cluster.cut(2, 0);
     cluster.cut(2, 1);
     cluster.node(2).restart();
@@ -133,7 +136,7 @@ class PnCounterTest {
     cluster.run(Duration.ofSeconds(1));
     assertThat(reply.arrived()).isFalse();
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(CONVERGENCE_TIME);
     assertThat(reply.body(ReadOk.class).value()).isEqualTo(5);
   }
 }

@@ -16,18 +16,24 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests that generated IDs are unique and ordered by time, across nodes, restarts and jumps of the
+ * clock.
+ */
 class UniqueIdsTest {
   private static final Instant NOW = Instant.parse("2025-01-01T00:00:00Z");
 
-  private static final class Source {
+  /** One incarnation of a unique-ID node, whose wall clock stands still until a test sets it. */
+  private static final class IdNode {
     private final TestScheduler scheduler;
     private final Node node;
     private final List<String> sent = new ArrayList<>();
 
     /**
-     * @param seed another one for each life, as the real scheduler draws it
+     * Starts a node whose random numbers come from the given seed. In production, every start of a
+     * node has a different seed.
      */
-    Source(String id, long seed) {
+    IdNode(String nodeId, long seed) {
       scheduler = new TestScheduler(seed);
       scheduler.setWallClock(NOW);
       Messenger messenger =
@@ -35,9 +41,10 @@ class UniqueIdsTest {
               scheduler,
               (dest, line, length) ->
                   sent.add(new String(line, 0, length, StandardCharsets.US_ASCII)));
-      node = new Node(new UniqueIds(scheduler), messenger, text -> {});
+      node = new Node(new UniqueIds(scheduler), messenger, unused -> {});
       node.receive(
-          message("'type':'init','msg_id':1,'node_id':'%s','node_ids':['n1','n2']".formatted(id)),
+          message(
+              "'type':'init','msg_id':1,'node_id':'%s','node_ids':['n1','n2']".formatted(nodeId)),
           Duration.ZERO);
     }
 
@@ -47,20 +54,20 @@ class UniqueIdsTest {
       return Codec.decode(bytes, 0, bytes.length);
     }
 
-    Source at(Instant time) {
+    IdNode withClockAt(Instant time) {
       scheduler.setWallClock(time);
       return this;
     }
 
-    String next() {
-      return next(1).get(0);
+    String generate() {
+      return generate(1).get(0);
     }
 
-    List<String> next(int count) {
+    List<String> generate(int count) {
       sent.clear();
-      Message generate = message("'type':'generate','msg_id':1");
+      Message request = message("'type':'generate','msg_id':1");
       for (int i = 0; i < count; i++) {
-        node.receive(generate, Duration.ZERO);
+        node.receive(request, Duration.ZERO);
       }
       return sent.stream()
           .map(line -> line.substring(line.indexOf("\"id\":\"") + 6, line.lastIndexOf('"')))
@@ -69,51 +76,52 @@ class UniqueIdsTest {
   }
 
   @Test
-  void aNodeAtOneMomentIssuesAMillionDifferentIdsInOrder() {
-    List<String> ids = new Source("n1", 1).next(1_100_000);
+  void idsStayUniqueAndSortedWhenOverAMillionAreGeneratedInOneMillisecond() {
+    List<String> ids = new IdNode("n1", 1).generate(1_100_000);
     assertThat(ids).isSorted();
     assertThat(new HashSet<>(ids)).hasSize(ids.size());
   }
 
   @Test
-  void aClockThatJumpsBackChangesNothing() {
-    Source source = new Source("n1", 1);
-    List<String> ids = new ArrayList<>(source.next(10));
-    ids.addAll(source.at(NOW.minus(Duration.ofDays(1))).next(10));
-    ids.addAll(source.at(NOW).next(10));
+  void idsStayUniqueAndSortedWhenTheClockJumpsBack() {
+    IdNode node = new IdNode("n1", 1);
+    List<String> ids = new ArrayList<>(node.generate(10));
+    ids.addAll(node.withClockAt(NOW.minus(Duration.ofDays(1))).generate(10));
+    ids.addAll(node.withClockAt(NOW).generate(10));
     assertThat(ids).isSorted().doesNotHaveDuplicates();
   }
 
   @Test
-  void aRestartedNodeIssuesOtherIdsThoughItsClockShowsTheSame() {
+  void restartedNodeGeneratesNewIdsEvenAtTheSameClockTime() {
     Set<String> ids = new HashSet<>();
-    for (int life = 0; life < 100; life++) {
-      ids.addAll(new Source("n1", life).next(10));
+    for (int incarnation = 0; incarnation < 100; incarnation++) {
+      ids.addAll(new IdNode("n1", incarnation).generate(10));
     }
     assertThat(ids).hasSize(1000);
   }
 
   @Test
-  void nodesIssueDifferentIdsThoughTheyDrawTheSame() {
-    assertThat(new Source("n1", 1).next(10))
-        .doesNotContainAnyElementsOf(new Source("n2", 1).next(10));
+  void nodesGenerateDifferentIdsEvenWithTheSameRandomSeed() {
+    assertThat(new IdNode("n1", 1).generate(10))
+        .doesNotContainAnyElementsOf(new IdNode("n2", 1).generate(10));
   }
 
   @Test
   void idsOfDifferentNodesSortByTime() {
-    Source one = new Source("n1", 1);
-    Source two = new Source("n2", 2);
+    IdNode first = new IdNode("n1", 1);
+    IdNode second = new IdNode("n2", 2);
     List<String> ids = new ArrayList<>();
     for (int ms = 0; ms < 100; ms++) {
-      ids.add((ms % 3 == 0 ? one : two).at(NOW.plusMillis(ms)).next());
+      ids.add((ms % 3 == 0 ? first : second).withClockAt(NOW.plusMillis(ms)).generate());
     }
     assertThat(ids).isSorted();
   }
 
   @Test
-  void idsAreOfOneLength() {
-    Source source = new Source("n1", 1);
-    int length = source.next().length();
-    assertThat(source.at(Instant.EPOCH.plus(Duration.ofDays(200 * 365))).next()).hasSize(length);
+  void idsStillHaveTheSameLengthAfterMoreThanACentury() {
+    IdNode node = new IdNode("n1", 1);
+    int length = node.generate().length();
+    assertThat(node.withClockAt(Instant.EPOCH.plus(Duration.ofDays(200 * 365))).generate())
+        .hasSize(length);
   }
 }

@@ -4,12 +4,13 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** Settings of transactions. */
+/** The settings of the totally available transactions of challenge 6. */
 @ConfigMapping(prefix = "glomers.txn")
 public interface TxnConfig {
   /**
-   * How long a node that has just started may hold back transactions until it has caught up. Should
-   * exceed a few round trips and be less than the clients' time-out.
+   * The maximum time for which a node that has just started delays transactions while it catches up
+   * with its peers. It should be longer than a few round trips, and shorter than the clients'
+   * timeout.
    */
   @WithDefault("2s")
   Duration catchUpTimeout();

@@ -16,48 +16,53 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One transaction after the other on a node that is alone. */
+/**
+ * Tests the results of valid and of malformed transactions that run one after another on a single
+ * node.
+ */
 class TxnTest {
-  private final TxnCluster world = new TxnCluster(1, 1);
+  private final TxnCluster cluster = new TxnCluster(1, 1);
 
   @Test
-  void readsNullWhereNothingWasWritten() {
-    assertThat(world.txn(0, "[['r',1,null]]")).isEqualTo("[['r',1,null]]");
+  void readOfAnUnwrittenKeyReturnsNull() {
+    assertThat(cluster.execute(0, "[['r',1,null]]")).isEqualTo("[['r',1,null]]");
   }
 
   @Test
-  void readsItsOwnWrites() {
-    assertThat(world.txn(0, "[['w',1,5],['r',1,null],['w',1,6],['r',1,null],['r',1,null]]"))
+  void transactionReadsItsOwnWrites() {
+    assertThat(cluster.execute(0, "[['w',1,5],['r',1,null],['w',1,6],['r',1,null],['r',1,null]]"))
         .isEqualTo("[['w',1,5],['r',1,5],['w',1,6],['r',1,6],['r',1,6]]");
   }
 
   @Test
-  void readsTheSameTwice() {
-    world.txn(0, "[['w',1,5]]");
-    assertThat(world.txn(0, "[['r',1,null],['r',1,null]]")).isEqualTo("[['r',1,5],['r',1,5]]");
+  void repeatedReadInATransactionReturnsTheSameValue() {
+    cluster.execute(0, "[['w',1,5]]");
+    assertThat(cluster.execute(0, "[['r',1,null],['r',1,null]]"))
+        .isEqualTo("[['r',1,5],['r',1,5]]");
   }
 
   @Test
-  void commitsTheLastWriteOfAKey() {
-    world.txn(0, "[['w',1,5],['w',2,7],['w',1,6]]");
-    assertThat(world.txn(0, "[['r',1,null],['r',2,null]]")).isEqualTo("[['r',1,6],['r',2,7]]");
+  void transactionCommitsOnlyItsLastWriteToEachKey() {
+    cluster.execute(0, "[['w',1,5],['w',2,7],['w',1,6]]");
+    assertThat(cluster.execute(0, "[['r',1,null],['r',2,null]]"))
+        .isEqualTo("[['r',1,6],['r',2,7]]");
   }
 
   @Test
-  void acceptsAnEmptyTransaction() {
-    assertThat(world.txn(0, "[]")).isEqualTo("[]");
+  void emptyTransactionSucceeds() {
+    assertThat(cluster.execute(0, "[]")).isEqualTo("[]");
   }
 
   @Test
-  void itsKeysAreThoseThatWereWritten() {
-    assertThat(world.node(0).challenge().keys()).isEmpty();
-    world.txn(0, "[['w',1,5],['w','k',5],['r',2,null]]");
-    assertThat(world.node(0).challenge().keys())
+  void nodeListsWrittenKeysButNotKeysThatWereOnlyRead() {
+    assertThat(cluster.node(0).challenge().keys()).isEmpty();
+    cluster.execute(0, "[['w',1,5],['w','k',5],['r',2,null]]");
+    assertThat(cluster.node(0).challenge().keys())
         .containsExactlyInAnyOrder(Json.of(1), Json.of("k"));
   }
 
   @Test
-  void aTimeThatMakesNoSenseIsRefusedByName() {
+  void negativeCatchUpTimeoutIsRejectedWithThePropertyName() {
     TestScheduler scheduler = new TestScheduler();
     MessageBus bus = new TestNode(scheduler).bus();
     Gossip gossip =
@@ -81,10 +86,10 @@ class TxnTest {
         "[1,[2,{'a':null}]]",
         "{'b':1,'a':2}"
       })
-  void takesAnyKeyAndValue(String json) {
-    assertThat(world.txn(0, "[['w',%s,%s]]".formatted(json, json)))
+  void anyJsonValueWorksAsAKeyAndAsAValue(String json) {
+    assertThat(cluster.execute(0, "[['w',%s,%s]]".formatted(json, json)))
         .isEqualTo("[['w',%s,%s]]", json, json);
-    assertThat(world.txn(0, "[['r',%s,null]]".formatted(json)))
+    assertThat(cluster.execute(0, "[['r',%s,null]]".formatted(json)))
         .isEqualTo("[['r',%s,%s]]", json, json);
   }
 
@@ -107,8 +112,8 @@ class TxnTest {
         "[['w',1,9],[null,1,2]]",
         "[['w',1,9],[['r'],1,2]]"
       })
-  void refusesWhatIsNoTransactionAndAppliesNothingOfIt(String txn) {
-    assertThat(world.ask(0, txn).error()).isEqualTo(ErrorCode.MALFORMED_REQUEST.code());
-    assertThat(world.txn(0, "[['r',1,null]]")).isEqualTo("[['r',1,null]]");
+  void malformedTransactionIsRejectedWithoutApplyingAnyOfItsWrites(String txn) {
+    assertThat(cluster.submit(0, txn).error()).isEqualTo(ErrorCode.MALFORMED_REQUEST.code());
+    assertThat(cluster.execute(0, "[['r',1,null]]")).isEqualTo("[['r',1,null]]");
   }
 }
