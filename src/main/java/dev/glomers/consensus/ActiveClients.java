@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tracks the clients of one node, to tell when waiting can no longer enlarge a batch.
+ * Tracks the clients of one node, in order to detect when waiting can no longer enlarge a batch.
  *
- * <p>A client sends its next request only after the reply to its previous one. Once every client of
- * a node is waiting for a reply, no further request can join the batch, and any delay only holds
- * back the load that the clients want to offer.
+ * <p>A client sends its next request only after the reply to its previous request. Once every
+ * client of a node is waiting for a reply, no further request can join the batch, and any delay
+ * only reduces the throughput.
  */
 final class ActiveClients {
   /** A client that has sent no request for this long is not expected to join the current batch. */
@@ -18,30 +18,36 @@ final class ActiveClients {
 
   private final Scheduler scheduler;
 
-  /** The clients that have their reply, each with the time of its latest request. */
-  private final Map<String, Duration> answered = new HashMap<>();
+  /** For each client that is not waiting for a reply, the time of its latest request. */
+  private final Map<String, Duration> freeClients = new HashMap<>();
 
-  private boolean anyKnown;
+  private boolean hasSeenClient;
 
   ActiveClients(Scheduler scheduler) {
     this.scheduler = scheduler;
   }
 
-  /** Records that a client has sent a request. Run the result when the request is answered. */
+  /**
+   * Records that a client has sent a request. Returns a callback that the caller must run when it
+   * replies to that request.
+   */
   Runnable beginRequest(String client) {
     Duration now = scheduler.now();
-    anyKnown = true;
-    answered.remove(client);
-    answered.values().removeIf(this::isLongAgo);
-    return () -> answered.put(client, now);
+    hasSeenClient = true;
+    freeClients.remove(client);
+    freeClients.values().removeIf(this::isIdle);
+    return () -> freeClients.put(client, now);
   }
 
-  /** Whether no active client is free to send a request. False while no client is known. */
+  /**
+   * Returns whether every client is either waiting for a reply or idle, so that no new request is
+   * expected. Returns false until the first client has sent a request.
+   */
   boolean allWaiting() {
-    return anyKnown && answered.values().stream().allMatch(this::isLongAgo);
+    return hasSeenClient && freeClients.values().stream().allMatch(this::isIdle);
   }
 
-  private boolean isLongAgo(Duration requestedAt) {
-    return requestedAt.plus(IDLE_TIMEOUT).compareTo(scheduler.now()) < 0;
+  private boolean isIdle(Duration lastRequestAt) {
+    return lastRequestAt.plus(IDLE_TIMEOUT).compareTo(scheduler.now()) < 0;
   }
 }

@@ -1,13 +1,12 @@
 package dev.glomers.consensus;
 
+import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.consensus.PersistentState.Snapshot;
-import dev.glomers.consensus.PersistentState.Values;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,161 +16,219 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /**
- * Runs commands on all nodes in one order. Holds this node's state machine (§2), which runs an
- * entry as soon as it is committed, and the pending requests of this node's clients.
+ * One node's replica of a Raft state machine (§2), through which a challenge submits commands. All
+ * nodes apply all submitted commands in the same order. {@link Consensus#start} creates the
+ * replica.
+ *
+ * <p>A command that is submitted at this node is first <i>queued</i>. It becomes <i>proposed</i>
+ * when it is handed to a leader, and from then on may be in some node's log. Once the command is
+ * committed, this node applies it and completes its result.
+ *
+ * @param <R> the type of a command's result
  */
 public final class Agreement<R> {
-  final PersistentState state;
-  final ActiveClients clients;
-  private final BiFunction<Map<Json, Json>, Json, R> machine;
+  /** A snapshot is due once the commands after the last one are this many times its size. */
+  private static final long SNAPSHOT_EXPANSION_FACTOR = 2;
 
-  /** Unique: used by no other node and by no earlier life of this one. */
+  private final BiFunction<Map<Json, Json>, Json, R> machine;
+  private final PersistentState state;
+  private final ActiveClients clients;
+
+  /** The ID of this node's client session. No other node or earlier incarnation has the same ID. */
   private final String session;
 
-  private final long snapshotBytes;
+  /** No snapshot is taken until the commands after the last one exceed this size, in bytes. */
+  private final long minBytesBetweenSnapshots;
 
-  /** Runs when there is another request to tell. */
-  private final Runnable submitted;
+  /** Notifies the Raft server that a newly submitted command is waiting to be proposed. */
+  private final Runnable onSubmit;
 
-  final Map<Json, Json> values = new LinkedHashMap<>();
+  /** The contents of the state machine after applying the log up to {@link #commitIndex}. */
+  private final Map<Json, Json> machineState = new LinkedHashMap<>();
 
-  /** Figure 2: commitIndex, and lastApplied too: an entry runs as soon as it is committed. */
-  long commit;
+  /**
+   * The index of the highest log entry that is known to be committed (figure 2). It is also the
+   * paper's lastApplied, because this node applies an entry as soon as the entry is committed.
+   */
+  private long commitIndex;
 
-  /** Requests not yet sent or logged, and requests that may be in some log; both in order. */
-  private final Queue<Submission<R>> untold = new ArrayDeque<>();
+  /** The submitted commands that have not been handed to any leader yet, oldest first. */
+  private final Queue<Submission<R>> queued = new ArrayDeque<>();
 
-  private final Queue<Submission<R>> told = new ArrayDeque<>();
+  /** The commands that have been handed to a leader and have not been applied yet, oldest first. */
+  private final Queue<Submission<R>> proposed = new ArrayDeque<>();
 
-  /** The last snapshot, which replaces the beginning of the log when the next one is taken. */
-  private Snapshot taken;
+  /** The serial number of the last applied command of this node's session, or 0 if none is. */
+  private long lastAppliedSerialNumber;
 
-  /** How many of the told requests have run. */
-  private long ran;
+  /**
+   * The most recent snapshot. The log keeps the entries that this snapshot covers until the next
+   * snapshot is taken, unless the snapshot came from the journal or from the leader.
+   */
+  private Snapshot latestSnapshot;
 
+  /** The total size, in bytes, of the commands that were applied after the latest snapshot. */
+  private long bytesSinceSnapshot;
+
+  /** A command that was submitted at this node, and the future that receives its result. */
   private record Submission<R>(Json command, CompletableFuture<R> result) {
-    void fail(ErrorCode code, String words) {
-      result.completeExceptionally(new RpcException(code, words));
+    void fail(ErrorCode code, String message) {
+      result.completeExceptionally(new RpcException(code, message));
     }
   }
-
-  /** A session's requests that its node's log lacks: those after the first {@code present}. */
-  record Requests(String session, long present, List<Json> commands) {}
 
   Agreement(
       BiFunction<Map<Json, Json>, Json, R> machine,
       PersistentState state,
       ActiveClients clients,
       String session,
-      long snapshotBytes,
-      Runnable submitted) {
+      long minBytesBetweenSnapshots,
+      Runnable onSubmit) {
     this.machine = machine;
     this.state = state;
     this.clients = clients;
-    taken = state.base;
     this.session = session;
-    this.snapshotBytes = snapshotBytes;
-    this.submitted = submitted;
+    this.minBytesBetweenSnapshots = minBytesBetweenSnapshots;
+    this.onSubmit = onSubmit;
+    latestSnapshot = state.snapshot();
   }
 
   /**
-   * Runs a command once, after every command that any node had answered before this call.
+   * Submits a command to the replicated state machine. The command is applied at most once, and
+   * after every command whose result any node had returned before this call.
    *
-   * @param command anything with a JSON form
-   * @return the command's result; fails with the {@link RpcException} that the machine threw, with
-   *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command certainly never runs, or with
-   *     {@link ErrorCode#TIMEOUT} if it ran but its result is unknown. Stays incomplete while no
-   *     majority answers
+   * @param command any value that can be written as JSON
+   * @return a stage that completes with the command's result, and stays incomplete while no
+   *     majority is reachable. It fails with the {@link RpcException} that the state machine threw,
+   *     with {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, or
+   *     with {@link ErrorCode#TIMEOUT} if the command was applied but its result is unknown
    */
   public CompletionStage<R> submit(Object command) {
     Submission<R> submission = new Submission<>(Json.of(command), new CompletableFuture<>());
-    untold.add(submission);
-    submitted.run();
+    queued.add(submission);
+    onSubmit.run();
     return submission.result();
   }
 
   /**
-   * Like {@link #submit(Object)}, for a client that has one request in flight at a time. Once all
-   * such clients of this node are waiting, the node sends its batch without further delay.
+   * Submits a command like {@link #submit(Object)}, on behalf of a client that has one request in
+   * flight at a time. Once all such clients of this node are waiting for replies, the batch cannot
+   * grow, and the node sends it without further delay.
    *
-   * @param client the sender of the request
+   * @param client the ID of the client that sent the request
    */
   public CompletionStage<R> submitFor(String client, Object command) {
-    Runnable answered = clients.beginRequest(client);
-    return submit(command).whenComplete((result, failure) -> answered.run());
+    Runnable endRequest = clients.beginRequest(client);
+    return submit(command).whenComplete((result, failure) -> endRequest.run());
   }
 
-  /** This session, and the number of its last request. */
-  List<Object> added() {
-    return List.of(session, ran + told.size() + untold.size());
+  /** Returns whether every active client of this node is waiting for a reply. */
+  boolean allClientsWaiting() {
+    return clients.allWaiting();
   }
 
-  /** Refuses the requests that were not sent or logged: they never run. */
-  void refuseUntold() {
-    while (!untold.isEmpty()) {
-      untold.remove().fail(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader, or no space on disk");
+  /**
+   * Marks all queued commands as proposed, and returns every proposed command that this node's log
+   * does not contain. These commands can no longer be rejected, because a leader may append them.
+   */
+  Proposal prepareProposal() {
+    proposed.addAll(queued);
+    queued.clear();
+    long lastLogged = state.lastSerialNumber(session);
+    long loggedButNotApplied = lastLogged - lastAppliedSerialNumber;
+    List<Json> commands =
+        proposed.stream().skip(loggedButNotApplied).map(Submission::command).toList();
+    return new Proposal(session, lastLogged, commands);
+  }
+
+  /** Fails the commands that no leader has seen with a definite error: they are never applied. */
+  void rejectQueuedCommands(String reason) {
+    while (!queued.isEmpty()) {
+      queued.remove().fail(ErrorCode.TEMPORARILY_UNAVAILABLE, reason);
     }
   }
 
-  /** The requests that are not in the log. After this call they may run. */
-  Requests tell() {
-    told.addAll(untold);
-    untold.clear();
-    long present = state.present(session);
-    List<Json> commands = told.stream().skip(present - ran).map(Submission::command).toList();
-    return new Requests(session, present, commands);
-  }
-
-  /** §5.3: runs the entries up to an index, which are committed. */
-  void commit(long index) {
-    if (commit < index) {
-      compact();
+  /** Records that the log is committed up to an index, and applies the new entries (§5.3). */
+  void commitUpTo(long index) {
+    if (commitIndex < index) {
+      takeSnapshotIfDue();
     }
-    while (commit < index) {
-      run(state.entry(++commit));
+    while (commitIndex < index) {
+      commitIndex++;
+      apply(state.entry(commitIndex));
     }
   }
 
-  /** §7; thesis, 5.1.2. What is after the last snapshot but one stays: others may lack it yet. */
-  private void compact() {
-    long least = Math.max(snapshotBytes, 2L * taken.state().length());
-    if (state.bytes(taken.index(), commit) > least) {
-      state.replace(taken, state.from(taken.index() + 1));
-      List<List<Json>> pairs = new ArrayList<>();
-      values.forEach((key, value) -> pairs.add(List.of(key, value)));
-      taken = state.snapshot(commit, Json.of(new Values(pairs)));
-    }
-  }
-
-  private void run(LogEntry entry) {
-    if (entry.session().isEmpty()) {
+  private void apply(LogEntry entry) {
+    bytesSinceSnapshot += entry.command().length();
+    if (entry.isNoOp()) {
       return;
     }
-    boolean isOwn = entry.session().equals(session);
-    CompletableFuture<R> result = isOwn ? next().result() : new CompletableFuture<>();
+    // Only the node that proposed a command has a client waiting for the result.
+    CompletableFuture<R> result =
+        entry.session().equals(session)
+            ? removeOldestProposed().result()
+            : new CompletableFuture<>();
     try {
-      result.complete(machine.apply(values, entry.command()));
+      result.complete(machine.apply(machineState, entry.command()));
     } catch (RpcException e) {
       result.completeExceptionally(e);
     }
   }
 
-  /** This node's next request to run: its requests run in order. */
-  private Submission<R> next() {
-    ran++;
-    return told.remove();
+  /** Removes the submission that has just been applied. A session's commands apply in order. */
+  private Submission<R> removeOldestProposed() {
+    lastAppliedSerialNumber++;
+    return proposed.remove();
   }
 
-  /** §7: resets the state machine to the snapshot at the beginning of the log. */
-  void restore() {
-    taken = state.base;
-    commit = taken.index();
-    values.clear();
-    for (List<Json> pair : state.base.state().as(Values.class).pairs()) {
-      values.put(pair.get(0), pair.get(1));
+  /** Takes a snapshot if the log has grown enough since the last one (§7; dissertation, 5.1.2). */
+  private void takeSnapshotIfDue() {
+    long threshold =
+        Math.max(
+            minBytesBetweenSnapshots, SNAPSHOT_EXPANSION_FACTOR * latestSnapshot.data().length());
+    if (bytesSinceSnapshot > threshold) {
+      // Truncate only up to the previous snapshot. A follower that lags a little can then still
+      // catch up from the log.
+      state.replaceLog(latestSnapshot, state.entriesFrom(latestSnapshot.lastIncludedIndex() + 1));
+      setLatestSnapshot(state.createSnapshot(commitIndex, machineState));
     }
-    while (ran < state.present(session)) {
-      next().fail(ErrorCode.TIMEOUT, "it ran, but this node does not know its result");
+  }
+
+  /** Resets the state machine to the snapshot that precedes the log (§7). */
+  void restoreFromSnapshot() {
+    setLatestSnapshot(state.snapshot());
+    commitIndex = latestSnapshot.lastIncludedIndex();
+    machineState.clear();
+    machineState.putAll(latestSnapshot.decodeMachineState());
+    while (lastAppliedSerialNumber < state.lastSerialNumber(session)) {
+      removeOldestProposed()
+          .fail(
+              ErrorCode.TIMEOUT,
+              "the command was applied, but this node received a snapshot instead of the result");
     }
+  }
+
+  private void setLatestSnapshot(Snapshot snapshot) {
+    latestSnapshot = snapshot;
+    bytesSinceSnapshot = 0;
+  }
+
+  long commitIndex() {
+    return commitIndex;
+  }
+
+  /** Returns the number of keys in this node's state machine. */
+  int keyCount() {
+    return machineState.size();
+  }
+
+  String session() {
+    return session;
+  }
+
+  /** Returns the serial number that belongs to the last command submitted at this node. */
+  long lastSubmittedSerialNumber() {
+    return lastAppliedSerialNumber + proposed.size() + queued.size();
   }
 }

@@ -1,9 +1,9 @@
 package dev.glomers.consensus;
 
-import dev.glomers.consensus.Follower.Appended;
-import dev.glomers.consensus.Leader.AppendEntries;
-import dev.glomers.consensus.Raft.RequestVote;
-import dev.glomers.consensus.Raft.Vote;
+import dev.glomers.consensus.Messages.AppendEntries;
+import dev.glomers.consensus.Messages.Appended;
+import dev.glomers.consensus.Messages.RequestVote;
+import dev.glomers.consensus.Messages.Vote;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Cluster;
@@ -18,47 +18,81 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /**
- * Agreement, for a challenge to inject: all nodes run the same commands in the same order, as long
- * as a majority answers.
+ * The Raft consensus algorithm, as a service that a challenge injects to run a replicated state
+ * machine. All nodes apply the same commands in the same order, and make progress as long as a
+ * majority of them can communicate.
  *
- * <p>This is Raft, to be read beside the paper (Ongaro and Ousterhout, <i>In Search of an
- * Understandable Consensus Algorithm</i>, extended version, 2014) and Ongaro's thesis
+ * <pre>{@code
+ * Agreement<Json> register =
+ *     consensus.start(cluster, on, (state, value) -> {
+ *       state.put(KEY, value);
+ *       return value;
+ *     });
+ * on.request(Write.class, write -> register.submit(write.value()).thenApply(WriteOk::new));
+ * }</pre>
+ *
+ * <p>The code is meant to be read beside the paper (Ongaro and Ousterhout, <i>In Search of an
+ * Understandable Consensus Algorithm</i>, extended version, 2014) and Ongaro's dissertation
  * (<i>Consensus: Bridging Theory and Practice</i>, 2014). Sections and figures are the paper's,
- * unless the thesis is named. {@link Raft} is a server of figure 2, {@link PersistentState} what it
- * stores. {@link Leader} and {@link Follower} replicate the log. {@link Agreement} runs committed
- * commands and answers. {@link Figure3} claims the invariants.
+ * unless the dissertation is named.
  *
- * <p><b>When messages are sent.</b> Once an interval the leader sends every other node the new
- * entries and the commit index, each node at its own time. A follower answers shortly before the
- * next message is due: it acknowledges the entries and adds its clients' requests. Everything
- * together costs 2(n - 1) messages an interval, and the leader commits n - 1 times.
+ * <ul>
+ *   <li>{@link Messages} and {@link PersistentState} are the RPCs and the state of figure 2.
+ *   <li>{@link Raft} is one server. It tracks terms and runs elections.
+ *   <li>{@link Leader} and {@link Follower} are the two sides of log replication.
+ *   <li>{@link Agreement} accepts commands, applies the committed ones and takes snapshots.
+ *   <li>{@link TimingPolicy} and {@link ActiveClients} decide when messages are sent.
+ *   <li>{@link SafetyInvariants} lets the simulator check the safety properties of figure 3.
+ * </ul>
  *
- * <p>Batching gives way in two cases. Under load, a node sends as soon as all of its clients are
- * waiting ({@link Agreement#submitFor}), so the interval does not limit the throughput. On a slow
- * network, the interval shrinks if {@link ConsensusConfig#shortInterval} is set.
+ * <h2>Batching</h2>
  *
- * <p>Reads are commands too, which cost no message of their own. A read index (thesis, 6.4) would
- * take as long, and a lease would rely on clocks that run at one speed: safety relies on none here.
+ * <p>Once in each interval, the leader sends each follower the new entries and the commit index.
+ * The messages to different followers are spread over the interval. A follower replies shortly
+ * before the leader's next message is due. The reply acknowledges the entries and forwards the
+ * commands of the follower's clients. With n nodes, an interval costs 2(n - 1) messages, and the
+ * leader advances its commit index n - 1 times.
  *
- * <p><b>Why a request runs once.</b> Each life of a node is a client session (thesis, 6.3), which
- * numbers its requests. The node sends the leader all requests that are not in its own log, again
- * and again, until they are. A leader appends a request only if it is the session's next one after
- * those in its log. So every log has each request once, in order and without gaps; a snapshot keeps
- * one number for each session. A new leader has all committed entries (§5.4), so it does not append
- * those again; requests lost with the old leader are sent again. The replicated state need not keep
- * results (thesis, 6.3): the node that sent a request runs it too, and it alone knows the client. A
- * node that gets a snapshot instead of the entry does not know the result, and says so.
+ * <p>Nodes send earlier in two cases. Under load, a node sends as soon as all of its clients are
+ * waiting for replies ({@link Agreement#submitFor}), so the interval does not limit the throughput.
+ * On a slow network, the interval shrinks if {@link ConsensusConfig#shortInterval} is set.
  *
- * <p>A node refuses a request for certain only if it has not sent it to anyone, after two elections
- * without a leader, and within one heartbeat. A request that was sent is answered once it has run,
- * or else never.
+ * <p>Reads go through the log like any other command, and cost no extra message. A read index
+ * (dissertation, 6.4) would be no faster. A lease would require clocks that run at the same rate,
+ * whereas the safety of this implementation does not depend on clocks.
  *
- * <p><b>What is stored.</b> Votes, answers and the leader's own share in a majority wait until the
- * state behind them is durable; entries are sent before (thesis, 10.2.1). Once a log is twice as
- * long as the last snapshot, a new snapshot replaces it (§7; thesis, 5.1.2).
+ * <h2>Why a command is applied at most once</h2>
+ *
+ * <ol>
+ *   <li>Each incarnation of a node (one run of its process, from start to crash) is a client
+ *       session (dissertation, 6.3), and gives its commands consecutive serial numbers.
+ *   <li>The node keeps proposing a command to the leader until the command is in the node's own
+ *       log. Commands that were lost with a leader are thus proposed to the next leader.
+ *   <li>A leader appends a command only if its serial number directly follows the session's last
+ *       serial number in the leader's log. So every log contains a session's commands once, in
+ *       order and without gaps. A snapshot keeps the last serial number of each session.
+ *   <li>A new leader holds all committed entries (§5.4), so it appends none of them again.
+ * </ol>
+ *
+ * <p>Unlike in the dissertation, the state machine does not have to store results. The node that
+ * proposed a command applies the command itself, and is the only node that knows the client. If
+ * that node receives a snapshot instead of the entry, it reports that the result is unknown.
+ *
+ * <p>A node rejects a command with a definite error only if it has never sent the command to
+ * another node or put it in its log. It does so while its disk is full, and within one heartbeat
+ * interval once it has started two elections without finding a leader. Any other command gets its
+ * reply once it has been applied, or never.
+ *
+ * <h2>Persistence</h2>
+ *
+ * <p>A node sends a vote or an acknowledgement only after persisting the state that the message
+ * depends on. The leader sends entries while it is still writing them, but counts itself toward a
+ * quorum only once they are durable (dissertation, 10.2.1). A node takes a snapshot once the
+ * commands since its last snapshot are twice as large as that snapshot (§7; dissertation, 5.1.2).
  */
 @Singleton
 public final class Consensus {
@@ -75,51 +109,54 @@ public final class Consensus {
     this.config = config;
     Range.atLeast(Duration.ZERO, config.interval(), "glomers.consensus.interval");
     Range.atLeast(Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
-    if (config.durability().compareTo(Durability.DISK) > 0) {
+    if (config.durability() != Durability.MEMORY && config.durability() != Durability.DISK) {
       throw new IllegalArgumentException(
-          "glomers.durability: not for consensus: " + config.durability());
+          "glomers.durability: consensus supports only memory and disk, not "
+              + config.durability());
     }
   }
 
   /**
-   * Runs a replicated state machine (§2). Every node must start the same one.
+   * Starts this node's replica of a state machine (§2). Every node must start the same machine.
    *
-   * @param <R> the result of a command
-   * @param machine applies a command (second argument) to the state (first argument), which it may
-   *     change; it depends on nothing else. If it throws an {@link RpcException} as the result, the
-   *     code must be definite and the state unchanged
+   * @param <R> the type of a command's result
+   * @param machine applies a command (its second argument) to the state (its first argument), and
+   *     returns the result. It may modify the state, and must be deterministic: it may depend on
+   *     nothing but its arguments. It may throw an {@link RpcException} as the command's result, in
+   *     which case the error code must be definite and the state must be unchanged
+   * @return the handle through which this node submits commands
    */
   public <R> Agreement<R> start(
       Cluster cluster, Handlers on, BiFunction<Map<Json, Json>, Json, R> machine) {
     Storage disk = config.durability() == Durability.DISK ? storage.get() : null;
     PersistentState state = new PersistentState(disk, scheduler);
+    ActiveClients clients = new ActiveClients(scheduler);
     String session = cluster.self() + "." + scheduler.random().nextLong(Long.MAX_VALUE);
-    CompletableFuture<Raft> open = new CompletableFuture<>();
-    Runnable submitted =
+
+    // Messages and commands wait until the node has recovered its persistent state.
+    CompletableFuture<Raft> recovered = new CompletableFuture<>();
+    Runnable onSubmit =
         () -> {
-          if (open.isDone()) {
-            open.join().submitted();
+          if (recovered.isDone()) {
+            recovered.join().onCommandSubmitted();
           }
         };
     Agreement<R> agreement =
-        new Agreement<>(
-            machine,
-            state,
-            new ActiveClients(scheduler),
-            session,
-            config.snapshotBytes(),
-            submitted);
-    Pace pace = new Pace(config.interval(), config.shortInterval(), cluster.size());
-    Raft raft = new Raft(cluster, bus, scheduler, agreement, pace);
-    on.observe(new Figure3(raft));
-    on.message(RequestVote.class, open, Raft::requestVote);
-    on.message(Vote.class, open, Raft::vote);
-    on.message(AppendEntries.class, open, Raft::appendEntries);
-    on.message(Appended.class, open, Raft::appended);
-    open.thenAccept(Raft::begin);
-    // The node can send only after it has answered init.
+        new Agreement<>(machine, state, clients, session, config.snapshotBytes(), onSubmit);
+    TimingPolicy timing =
+        new TimingPolicy(config.interval(), config.shortInterval(), cluster.size());
+    Raft raft = new Raft(cluster, bus, scheduler, state, agreement, timing);
+
+    on.observe(new SafetyInvariants(raft));
+    on.message(RequestVote.class, recovered, Raft::onRequestVote);
+    on.message(Vote.class, recovered, Raft::onVote);
+    on.message(AppendEntries.class, recovered, Raft::onAppendEntries);
+    on.message(Appended.class, recovered, Raft::onAppended);
+    CompletionStage<Raft> ready = recovered;
+    ready.thenAccept(Raft::start);
+    // The timer defers the start, because a node must reply to init before it sends anything.
     scheduler.after(
-        Duration.ZERO, () -> state.open(cluster.self()).thenRun(() -> open.complete(raft)));
+        Duration.ZERO, () -> state.recover(cluster.self()).thenRun(() -> recovered.complete(raft)));
     return agreement;
   }
 }

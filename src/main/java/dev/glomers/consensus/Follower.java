@@ -1,7 +1,7 @@
 package dev.glomers.consensus;
 
-import dev.glomers.consensus.Agreement.Requests;
-import dev.glomers.consensus.Leader.AppendEntries;
+import dev.glomers.consensus.Messages.AppendEntries;
+import dev.glomers.consensus.Messages.Appended;
 import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.runtime.Scheduler;
@@ -10,138 +10,173 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the log of one term's leader (§5.3). It answers just before the leader sends again, so
- * that the answer carries its clients' requests up to then. It answers earlier once all of its
- * clients are waiting, because no further request can arrive.
+ * The follower's side of Raft's log replication (§5.3), for one leader in one term.
+ *
+ * <p>A follower forwards its clients' commands in its replies to the leader. It delays each reply
+ * until just before the leader's next message is due, so that the reply carries as many commands as
+ * possible. It replies earlier once all of its clients are waiting, because then no further command
+ * can arrive.
  */
 final class Follower {
-  final String leader;
   private final Raft raft;
+  private final PersistentState state;
+  private final Agreement<?> agreement;
+  private final TimingPolicy timing;
+  private final Scheduler scheduler;
+  private final String leaderId;
 
-  /** Of the leader's last message: the leader's clock, the arrival, and whether the log matched. */
-  private long atNanos;
+  /** The leader's clock when it sent its latest message. Replies echo this value. */
+  private long lastMessageSentAtNanos;
 
-  private Duration heardAt = Duration.ZERO;
-  private boolean matches;
+  /** This node's clock when the leader's latest message arrived. */
+  private Duration lastMessageReceivedAt = Duration.ZERO;
 
-  /** The log matches the leader's up to this index. */
-  private long matched;
+  /** Whether this log contained the prevLogIndex and prevLogTerm of the leader's latest message. */
+  private boolean lastMessageMatched;
 
-  private Scheduler.@Nullable Timer pendingAnswer;
+  /** The highest index up to which this log is known to match the leader's log. */
+  private long matchIndex;
 
-  /** Whether the last answer is sent again because the leader's next message is late. */
-  private boolean repeats;
+  /** The timer of a delayed reply to the leader, or null if no reply is scheduled. */
+  private Scheduler.@Nullable Timer replyTimer;
 
   /**
-   * The answer to the last {@link AppendEntries}; may be sent again.
-   *
-   * @param waitedNanos the time since that message arrived
-   * @param matches whether the log matched at that message's {@code prevIndex}
-   * @param index if so, the log matches and is durable up to here; if not, the commit index
-   * @param allClientsWait whether every client of the follower is waiting for a reply
+   * Whether this follower has scheduled or sent an extra reply to the leader's latest message, in
+   * order to forward commands that arrived after the regular reply.
    */
-  record Appended(
-      long term,
-      long atNanos,
-      long waitedNanos,
-      boolean matches,
-      long index,
-      Requests requests,
-      boolean allClientsWait) {}
+  private boolean hasExtraReply;
 
-  Follower(Raft raft, String leader) {
+  Follower(Raft raft, String leaderId) {
     this.raft = raft;
-    this.leader = leader;
+    this.leaderId = leaderId;
+    state = raft.state;
+    agreement = raft.agreement;
+    timing = raft.timing;
+    scheduler = raft.scheduler;
   }
 
-  boolean hearsLeader() {
-    return heardAt.plus(raft.pace.electionTimeout()).compareTo(raft.scheduler.now()) > 0;
+  String leaderId() {
+    return leaderId;
   }
 
-  /** A client's request goes with the pending answer; without one, the last answer is repeated. */
-  void submitted() {
-    Duration interval = raft.pace.intervalForTrip();
-    if (interval.isZero() || raft.agreement.clients.allWaiting()) {
-      answer();
-    } else if (pendingAnswer == null && !repeats) {
-      // A busy leader's next message arrives before then.
-      Duration next = heardAt.plus(interval.multipliedBy(3).dividedBy(2));
-      repeats = true;
-      answer(next.minus(raft.scheduler.now()));
+  /** Returns whether a message from the leader has arrived within the last election timeout. */
+  boolean isLeaderAlive() {
+    return lastMessageReceivedAt.plus(timing.electionTimeout()).compareTo(scheduler.now()) > 0;
+  }
+
+  /**
+   * Makes sure that a newly submitted command reaches the leader. The command normally travels with
+   * the next regular reply. If the leader is idle, the follower sends an extra reply for it.
+   */
+  void onCommandSubmitted() {
+    Duration interval = timing.expectedBatchInterval();
+    if (interval.isZero() || agreement.allClientsWaiting()) {
+      replyNow();
+    } else if (replyTimer == null && !hasExtraReply) {
+      // A busy leader sends again within one and a half intervals, which cancels the extra reply.
+      Duration deadline = lastMessageReceivedAt.plus(interval.multipliedBy(3).dividedBy(2));
+      hasExtraReply = true;
+      replyWithin(deadline.minus(scheduler.now()));
     }
   }
 
-  void appendEntries(AppendEntries message) {
-    raft.pace.adoptTrip(Duration.ofNanos(message.tripNanos()));
-    if (repeats) {
-      cancel();
-      repeats = false;
+  /** Handles a message from the leader: the receiver's rules for AppendEntries in figure 2. */
+  void onAppendEntries(AppendEntries message) {
+    timing.setRoundTripEstimate(Duration.ofNanos(message.roundTripNanos()));
+    if (hasExtraReply) {
+      cancelReplyTimer();
+      hasExtraReply = false;
     }
-    atNanos = message.atNanos();
-    heardAt = raft.scheduler.now();
-    message.snapshot().forEach(this::install);
-    matches = raft.state.matches(message.prevIndex(), message.prevTerm());
-    if (matches) {
-      long index = message.prevIndex();
-      for (LogEntry entry : message.entries()) {
-        // §5.3: deletes entries that conflict with the leader's, and appends new ones.
-        if (!raft.state.matches(++index, entry.term())) {
-          raft.state.append(index, entry);
-        }
+    lastMessageSentAtNanos = message.sentAtNanos();
+    lastMessageReceivedAt = scheduler.now();
+
+    message.snapshot().forEach(this::installSnapshot);
+    lastMessageMatched = state.containsEntry(message.prevLogIndex(), message.prevLogTerm());
+    if (lastMessageMatched) {
+      acceptEntries(message);
+    }
+
+    // A follower that is behind replies at once, so that the leader can repair its log quickly.
+    boolean isCaughtUp = lastMessageMatched && message.snapshot().isEmpty();
+    replyWithin(isCaughtUp ? timing.replyDelay() : Duration.ZERO);
+    // This check runs after the entries are committed, because a commit may free a waiting client.
+    raft.whenDurableInSameRole(this::replyEarlyIfAllClientsWait);
+  }
+
+  /**
+   * Replaces the log and the state machine with the leader's snapshot. If the log already contains
+   * the snapshot's last entry, the log stays, because this follower may have acknowledged later
+   * entries (figure 13, rule 6).
+   */
+  private void installSnapshot(Snapshot snapshot) {
+    if (!state.containsEntry(snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm())) {
+      state.replaceLog(snapshot, List.of());
+      agreement.restoreFromSnapshot();
+    }
+  }
+
+  /**
+   * Appends the leader's new entries, which deletes conflicting entries (§5.3), and advances the
+   * commit index once the entries are durable.
+   */
+  private void acceptEntries(AppendEntries message) {
+    long index = message.prevLogIndex();
+    for (LogEntry entry : message.entries()) {
+      index++;
+      if (!state.containsEntry(index, entry.term())) {
+        state.appendAt(index, entry);
       }
-      matched = Math.max(matched, index);
-      long commit = Math.min(message.commit(), index);
-      raft.whenDurable(() -> raft.agreement.commit(commit));
     }
-    boolean waits = matches && message.snapshot().isEmpty();
-    answer(waits ? raft.pace.within() : Duration.ZERO);
-    // This runs after the commit above, which may free clients to send further requests.
-    raft.whenDurable(this::answerEarlyIfAllClientsWait);
+    matchIndex = Math.max(matchIndex, index);
+    long commitIndex = Math.min(message.leaderCommit(), index);
+    raft.whenDurableInSameRole(() -> agreement.commitUpTo(commitIndex));
   }
 
-  private void answerEarlyIfAllClientsWait() {
-    if (pendingAnswer != null && raft.agreement.clients.allWaiting()) {
-      answer();
+  private void replyEarlyIfAllClientsWait() {
+    if (replyTimer != null && agreement.allClientsWaiting()) {
+      replyNow();
     }
   }
 
-  /** Figure 13, 6: a log with the snapshot's last entry stays; its rest may be acknowledged. */
-  private void install(Snapshot snapshot) {
-    if (!raft.state.matches(snapshot.index(), snapshot.term())) {
-      raft.state.replace(snapshot, List.of());
-      raft.agreement.restore();
+  /**
+   * Replies to the leader after the given delay, or at once if the delay is not positive. A reply
+   * that is already scheduled is not postponed.
+   */
+  private void replyWithin(Duration delay) {
+    if (delay.isZero() || delay.isNegative()) {
+      replyNow();
+    } else if (replyTimer == null) {
+      replyTimer = scheduler.after(delay, this::replyNow);
     }
   }
 
-  /** Answers within a time; does not postpone an answer that is already due. */
-  private void answer(Duration within) {
-    if (within.isZero() || within.isNegative()) {
-      answer();
-    } else if (pendingAnswer == null) {
-      pendingAnswer = raft.scheduler.after(within, this::answer);
-    }
-  }
-
-  private void answer() {
-    cancel();
-    boolean success = matches;
-    long index = success ? matched : raft.agreement.commit;
-    raft.whenDurable(
+  /** Replies to the leader's latest message as soon as this node's log is durable. */
+  private void replyNow() {
+    cancelReplyTimer();
+    // These values are read before the write, because later entries may not be durable after it.
+    boolean success = lastMessageMatched;
+    long index = success ? matchIndex : agreement.commitIndex();
+    raft.whenDurableInSameRole(
         () -> {
-          long term = raft.state.term;
-          long waitedNanos = raft.scheduler.now().minus(heardAt).toNanos();
-          Requests requests = raft.agreement.tell();
-          boolean allClientsWait = raft.agreement.clients.allWaiting();
-          Appended answer =
-              new Appended(term, atNanos, waitedNanos, success, index, requests, allClientsWait);
-          raft.send(leader, answer, repeats ? "its clients wait" : "it answers its leader");
+          Appended reply =
+              new Appended(
+                  state.currentTerm(),
+                  lastMessageSentAtNanos,
+                  scheduler.now().minus(lastMessageReceivedAt).toNanos(),
+                  success,
+                  index,
+                  agreement.prepareProposal(),
+                  agreement.allClientsWaiting());
+          String reason =
+              hasExtraReply ? "it has client commands to forward" : "the leader expects a reply";
+          raft.send(leaderId, reply, reason);
         });
   }
 
-  private void cancel() {
-    if (pendingAnswer != null) {
-      pendingAnswer.cancel();
-      pendingAnswer = null;
+  private void cancelReplyTimer() {
+    if (replyTimer != null) {
+      replyTimer.cancel();
+      replyTimer = null;
     }
   }
 }

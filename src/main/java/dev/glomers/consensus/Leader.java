@@ -1,206 +1,272 @@
 package dev.glomers.consensus;
 
-import dev.glomers.consensus.Agreement.Requests;
-import dev.glomers.consensus.Follower.Appended;
+import static dev.glomers.consensus.PersistentState.NO_OP_SESSION;
+
+import dev.glomers.consensus.Messages.AppendEntries;
+import dev.glomers.consensus.Messages.Appended;
+import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.ToLongFunction;
 
 /**
- * Appends requests to its log and replicates it (§5.3). A message has all entries since the last
- * one (batching) and does not wait for its acknowledgement (pipelining; thesis, 10.2).
+ * The leader's side of Raft's log replication (§5.3), for one term. The leader appends commands to
+ * its log, sends them to the followers, and commits the entries that a quorum has persisted.
+ *
+ * <p>One message carries all entries since the previous message (batching), and the leader does not
+ * wait for the previous message to be acknowledged (pipelining; dissertation, 10.2).
  */
 final class Leader {
   /**
-   * A message repeats up to this many entries that the follower has not acknowledged. The follower
-   * can then accept it even if the previous message is late or lost, which saves a round trip.
+   * The maximum number of sent but unacknowledged entries that an AppendEntries message repeats.
+   * The follower can then accept the message even if the previous one is late or lost, which saves
+   * a round trip.
    */
   private static final int MAX_REPEATED_ENTRIES = 32;
 
   private final Raft raft;
   private final PersistentState state;
-  private final Pace pace;
-  private final Map<String, RemoteLog> others = new LinkedHashMap<>();
+  private final Agreement<?> agreement;
+  private final TimingPolicy timing;
+  private final Scheduler scheduler;
+  private final Map<String, Progress> followers = new LinkedHashMap<>();
 
-  /** The log is durable on this node up to this index. */
-  private long durable;
+  /** The index up to which the leader's own log is durable. It is the leader's own matchIndex. */
+  private long durableIndex;
 
-  /**
-   * AppendEntries (figure 2) and InstallSnapshot (figure 13) in one.
-   *
-   * @param snapshot stands before the entries if the receiver may lack more than those
-   * @param commit the leader's commit index once the receiver has these entries
-   * @param tripNanos how long a round trip may take
-   */
-  record AppendEntries(
-      long term,
-      long atNanos,
-      List<Snapshot> snapshot,
-      long prevIndex,
-      long prevTerm,
-      List<LogEntry> entries,
-      long commit,
-      long tripNanos) {}
+  /** The leader's record of how far one follower has replicated the log, and when it is served. */
+  private static final class Progress {
+    final String followerId;
 
-  /** What the leader knows of another node's log. */
-  private final class RemoteLog {
-    /** Figure 2: nextIndex, the next entry to send, and matchIndex, the last known to match. */
-    long next = state.last() + 1;
+    /** The index of the next entry to send to the follower (figure 2). */
+    long nextIndex;
 
-    long match;
+    /** The index of the highest entry that the follower is known to have persisted (figure 2). */
+    long matchIndex;
 
-    /** The highest commit index that was sent to it. */
-    long told;
+    /** The leaderCommit of the last message that was sent to the follower. */
+    long sentCommitIndex;
 
-    Duration heardAt = raft.scheduler.now();
+    /** When the leader last sent the follower a regular batch or heartbeat. */
+    Duration lastSentAt;
 
-    /** When missing entries or a snapshot were last sent to it again. */
-    Duration backedUpAt = heardAt;
-
-    /** Spreads the messages to the nodes, and with them the commits, evenly over an interval. */
-    final Duration turn =
-        pace.interval().multipliedBy(others.size()).dividedBy(raft.cluster.size() - 1);
-
-    Duration sentAt = heardAt.minus(pace.heartbeat()).plus(turn);
+    /** When the follower's last reply arrived, or when the term began if none has arrived. */
+    Duration lastReplyAt;
 
     /**
-     * Whether the follower has reported, since the last message to it, that all its clients wait.
+     * When the leader last began to repair the follower's log by resending entries or a snapshot.
+     * The leader ignores rejections of messages that it sent before that time.
      */
-    boolean allClientsWait;
+    Duration lastRepairAt;
 
-    boolean hasNews() {
-      return next <= state.last() || told < raft.agreement.commit;
-    }
+    /**
+     * Whether the follower has reported, since the last batch, that all its clients are waiting.
+     */
+    boolean allClientsWaiting;
 
-    Duration due() {
-      if (!hasNews()) {
-        return sentAt.plus(pace.heartbeat());
-      }
-      return allClientsWait && isBatchComplete() ? sentAt : sentAt.plus(pace.interval());
+    Progress(String followerId, long nextIndex, Duration now, Duration lastSentAt) {
+      this.followerId = followerId;
+      this.nextIndex = nextIndex;
+      this.lastSentAt = lastSentAt;
+      lastReplyAt = now;
+      lastRepairAt = now;
     }
   }
 
   Leader(Raft raft) {
     this.raft = raft;
     state = raft.state;
-    pace = raft.pace;
-    raft.cluster.peers().forEach(peer -> others.put(peer, new RemoteLog()));
+    agreement = raft.agreement;
+    timing = raft.timing;
+    scheduler = raft.scheduler;
+
+    Duration now = scheduler.now();
+    List<String> peers = raft.cluster.peers();
+    for (int i = 0; i < peers.size(); i++) {
+      // Staggering spreads the messages, and with them the commits, evenly over an interval.
+      Duration stagger = timing.batchInterval().multipliedBy(i).dividedBy(peers.size());
+      Duration lastSentAt = now.minus(timing.heartbeatInterval()).plus(stagger);
+      String peer = peers.get(i);
+      followers.put(peer, new Progress(peer, state.lastLogIndex() + 1, now, lastSentAt));
+    }
   }
 
-  void begin() {
-    // §8: a no-op. Only an entry of this term shows which of the earlier ones are committed.
-    propose(new Requests("", state.present(""), List.of(Json.NULL)));
-    propose(raft.agreement.tell());
+  /**
+   * Begins the term with a no-op entry, followed by this node's own waiting commands. The leader
+   * learns which earlier entries are committed only by committing an entry of its own term (§8).
+   */
+  void start() {
+    append(new Proposal(NO_OP_SESSION, state.lastSerialNumber(NO_OP_SESSION), List.of(Json.NULL)));
+    append(agreement.prepareProposal());
   }
 
-  /** Thesis, 6.3: appends a session's next requests, so each is in the log once and in order. */
-  void propose(Requests requests) {
-    String session = requests.session();
-    long number = requests.present();
-    for (Json command : requests.commands()) {
-      if (++number == state.present(session) + 1) {
-        state.append(state.last() + 1, new LogEntry(state.term, session, number, command));
+  /**
+   * Appends the proposed commands that continue their session's sequence in the log, and ignores
+   * the others. Each command thus enters the log once and in order (dissertation, 6.3).
+   */
+  void append(Proposal proposal) {
+    String session = proposal.session();
+    long serialNumber = proposal.prevSerialNumber();
+    for (Json command : proposal.commands()) {
+      serialNumber++;
+      if (serialNumber == state.lastSerialNumber(session) + 1) {
+        LogEntry entry = new LogEntry(state.currentTerm(), session, serialNumber, command);
+        state.appendAt(state.lastLogIndex() + 1, entry);
       }
     }
-    long last = state.last();
-    // 10.2.1: followers write in parallel; this node counts once its own write is durable.
-    raft.whenDurable(() -> advance(last));
-    advance(durable);
+    // The leader replicates entries while it is still writing them, but counts itself toward a
+    // quorum only once they are durable (dissertation, 10.2.1).
+    long lastLogIndex = state.lastLogIndex();
+    raft.whenDurableInSameRole(
+        () -> {
+          durableIndex = lastLogIndex;
+          commitAndScheduleSend();
+        });
+    commitAndScheduleSend();
   }
 
-  void appended(String src, Appended answer) {
-    RemoteLog other = Objects.requireNonNull(others.get(src));
-    Duration now = raft.scheduler.now();
-    other.heardAt = now;
-    other.allClientsWait = answer.allClientsWait();
-    pace.measured(now.minusNanos(answer.atNanos()).minusNanos(answer.waitedNanos()));
-    if (answer.matches()) {
-      other.match = Math.max(other.match, answer.index());
-      other.next = Math.max(other.next, other.match + 1);
-    } else if (answer.atNanos() >= other.backedUpAt.toNanos()) {
-      // §5.3: goes back to the follower's commit index at once, where the logs surely match.
-      other.next = answer.index() + 1;
-      other.backedUpAt = now;
-      send(src, other, "the follower's log does not match");
+  /** Updates a follower's progress from its reply, and appends the commands that it forwarded. */
+  void onAppended(String followerId, Appended reply) {
+    Progress follower = Objects.requireNonNull(followers.get(followerId));
+    Duration now = scheduler.now();
+    follower.lastReplyAt = now;
+    follower.allClientsWaiting = reply.allClientsWaiting();
+    timing.recordRoundTrip(
+        now.minusNanos(reply.requestSentAtNanos()).minusNanos(reply.replyDelayNanos()));
+    if (reply.success()) {
+      follower.matchIndex = Math.max(follower.matchIndex, reply.matchIndex());
+      follower.nextIndex = Math.max(follower.nextIndex, follower.matchIndex + 1);
+    } else if (reply.requestSentAtNanos() >= follower.lastRepairAt.toNanos()) {
+      // Instead of decrementing nextIndex step by step (§5.3), go straight back to the follower's
+      // commit index, where the two logs are certain to match.
+      follower.nextIndex = reply.matchIndex() + 1;
+      follower.lastRepairAt = now;
+      sendAppendEntries(follower, "the follower's log does not match");
     }
-    propose(answer.requests());
+    append(reply.proposal());
   }
 
-  private void advance(long durableIndex) {
-    durable = durableIndex;
-    raft.agreement.commit(commit(null));
-    schedule();
+  private void commitAndScheduleSend() {
+    agreement.commitUpTo(commitIndexGiven(follower -> follower.matchIndex));
+    scheduleNextSend();
   }
 
-  /** What a majority has; the receiver of a message, if there is one, counts as having all. */
-  private long commit(@Nullable RemoteLog receiver) {
-    LongStream matches =
-        others.values().stream().mapToLong(o -> o == receiver ? state.last() : o.match);
-    long[] sorted = LongStream.concat(matches, LongStream.of(durable)).sorted().toArray();
-    long index = sorted[(sorted.length - 1) / 2];
-    long commit = raft.agreement.commit;
-    // §5.4.2: entries of earlier terms are committed only with an entry of this term.
-    return index > commit && state.term(index) == state.term ? index : commit;
+  /**
+   * Returns the commit index that will hold once the given follower has persisted the leader's
+   * whole log. Sending this index with the entries lets the follower commit a round trip earlier.
+   */
+  private long commitIndexOnceReplicatedTo(Progress receiver) {
+    return commitIndexGiven(
+        follower -> follower == receiver ? state.lastLogIndex() : follower.matchIndex);
   }
 
-  /** Whether this node's clients can add no more requests, and the log is ready to be committed. */
-  private boolean isBatchComplete() {
-    return durable == state.last() && raft.agreement.clients.allWaiting();
+  /**
+   * Returns the highest index that is committed if the followers have the given match indices (the
+   * last rule for leaders in figure 2).
+   */
+  private long commitIndexGiven(ToLongFunction<Progress> matchIndexOf) {
+    List<Long> matchIndices = new ArrayList<>();
+    matchIndices.add(durableIndex);
+    for (Progress follower : followers.values()) {
+      matchIndices.add(matchIndexOf.applyAsLong(follower));
+    }
+    matchIndices.sort(Comparator.reverseOrder());
+    long quorumIndex = matchIndices.get(raft.quorumSize() - 1);
+    // An entry of an earlier term is committed only together with an entry of this term (§5.4.2).
+    boolean advances =
+        quorumIndex > agreement.commitIndex() && state.termAt(quorumIndex) == state.currentTerm();
+    return advances ? quorumIndex : agreement.commitIndex();
   }
 
-  private void schedule() {
-    others.values().stream()
-        .map(RemoteLog::due)
+  private void scheduleNextSend() {
+    followers.values().stream()
+        .map(this::nextSendTime)
         .min(Duration::compareTo)
-        .ifPresent(due -> raft.next(due.minus(raft.scheduler.now()), this::sendDue));
+        .ifPresent(due -> raft.resetTimer(due.minus(scheduler.now()), this::sendDueMessages));
   }
 
-  private void sendDue() {
-    Duration now = raft.scheduler.now();
-    Duration since = now.minus(pace.quorumTimeout());
-    long heard = others.values().stream().filter(o -> o.heardAt.compareTo(since) >= 0).count();
-    if (raft.isMajority(1 + heard)) {
-      others.forEach(
-          (node, other) -> {
-            if (other.due().compareTo(now) <= 0) {
-              other.sentAt = now;
-              other.allClientsWait = false;
-              send(node, other, other.hasNews() ? "a batch is due" : "a heartbeat is due");
-            }
-          });
-      schedule();
-    } else {
-      // Thesis, 6.2: a leader that cannot commit steps down and keeps no clients waiting.
-      raft.lookForLeader();
+  /** Returns the time at which a follower's next batch or heartbeat is due. It may be past. */
+  private Duration nextSendTime(Progress follower) {
+    if (!hasUpdatesFor(follower)) {
+      return follower.lastSentAt.plus(timing.heartbeatInterval());
     }
+    // A batch is complete if neither node's clients can add a command, and the leader's share of
+    // the quorum is durable. Waiting for the end of the interval would then gain nothing.
+    boolean isBatchComplete =
+        follower.allClientsWaiting
+            && durableIndex == state.lastLogIndex()
+            && agreement.allClientsWaiting();
+    return isBatchComplete ? follower.lastSentAt : follower.lastSentAt.plus(timing.batchInterval());
   }
 
-  /** Sends the entries that a node lacks, and the commit index once it has them. */
-  private void send(String node, RemoteLog other, String reason) {
-    Snapshot base = state.base;
-    // §7: the entries that it lacks may be in the snapshot only.
-    List<Snapshot> snapshot = other.next <= base.index() ? List.of(base) : List.of();
-    long skipped = Math.max(other.match, other.next - 1 - MAX_REPEATED_ENTRIES);
-    long prev = Math.max(skipped, base.index());
-    long prevTerm = state.term(prev);
-    List<LogEntry> entries = state.from(prev + 1);
-    long trip = pace.trip().toNanos();
-    // 10.2.2: assumes that they arrive.
-    other.next = state.last() + 1;
-    other.told = commit(other);
-    Duration now = raft.scheduler.now();
-    other.backedUpAt = snapshot.isEmpty() ? other.backedUpAt : now;
-    raft.send(
-        node,
+  /** Returns whether there are entries or a commit index that the follower has not been sent. */
+  private boolean hasUpdatesFor(Progress follower) {
+    return follower.nextIndex <= state.lastLogIndex()
+        || follower.sentCommitIndex < agreement.commitIndex();
+  }
+
+  private void sendDueMessages() {
+    if (!isInContactWithQuorum()) {
+      // A leader that cannot commit steps down, so that clients stop waiting (dissertation, 6.2).
+      raft.becomeLeaderless();
+      return;
+    }
+    Duration now = scheduler.now();
+    for (Progress follower : followers.values()) {
+      if (nextSendTime(follower).compareTo(now) <= 0) {
+        follower.lastSentAt = now;
+        follower.allClientsWaiting = false;
+        sendAppendEntries(
+            follower, hasUpdatesFor(follower) ? "a batch is due" : "a heartbeat is due");
+      }
+    }
+    scheduleNextSend();
+  }
+
+  /** Returns whether the leader and the followers that replied recently still form a quorum. */
+  private boolean isInContactWithQuorum() {
+    Duration cutoff = scheduler.now().minus(timing.quorumTimeout());
+    long activeFollowers =
+        followers.values().stream()
+            .filter(follower -> follower.lastReplyAt.compareTo(cutoff) >= 0)
+            .count();
+    return 1 + activeFollowers >= raft.quorumSize();
+  }
+
+  /** Sends a follower the entries that it lacks, preceded by the snapshot if it needs that too. */
+  private void sendAppendEntries(Progress follower, String reason) {
+    Duration now = scheduler.now();
+    Snapshot snapshot = state.snapshot();
+    // The follower needs the snapshot if the leader has discarded its next entry (§7).
+    boolean needsSnapshot = follower.nextIndex <= snapshot.lastIncludedIndex();
+    if (needsSnapshot) {
+      follower.lastRepairAt = now;
+    }
+    long lastOmittedIndex =
+        Math.max(follower.matchIndex, follower.nextIndex - 1 - MAX_REPEATED_ENTRIES);
+    long prevLogIndex = Math.max(lastOmittedIndex, snapshot.lastIncludedIndex());
+    AppendEntries message =
         new AppendEntries(
-            state.term, now.toNanos(), snapshot, prev, prevTerm, entries, other.told, trip),
-        reason);
+            state.currentTerm(),
+            now.toNanos(),
+            needsSnapshot ? List.of(snapshot) : List.of(),
+            prevLogIndex,
+            state.termAt(prevLogIndex),
+            state.entriesFrom(prevLogIndex + 1),
+            commitIndexOnceReplicatedTo(follower),
+            timing.roundTripEstimate().toNanos());
+    // Pipelining: the leader assumes that the message will arrive (dissertation, 10.2.2).
+    follower.nextIndex = state.lastLogIndex() + 1;
+    follower.sentCommitIndex = message.leaderCommit();
+    raft.send(follower.followerId, message, reason);
   }
 }

@@ -6,6 +6,7 @@ import dev.glomers.runtime.GroupCommit;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,172 +15,283 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The persistent state of figure 2: currentTerm, votedFor and the log, whose beginning may have
- * become a snapshot (§7). An answer waits until the state that it depends on is durable.
+ * The state that a Raft server must keep across crashes (figure 2): currentTerm, votedFor and the
+ * log. A snapshot may have replaced the beginning of the log (§7).
+ *
+ * <p>A change takes effect in memory at once. A caller that needs the change to be durable, for
+ * example before it sends a reply, calls {@link #whenDurable}, which writes the change to the
+ * node's journal.
  */
 final class PersistentState {
-  /** Null to keep all in memory. */
+  /** The value of votedFor while the server has not voted in its current term. */
+  static final String NO_VOTE = "";
+
+  /** The session of the no-op entry that a leader appends at the start of its term. */
+  static final String NO_OP_SESSION = "";
+
+  /** The disk that holds the journal, or null if the state is kept in memory only. */
   private final @Nullable Storage storage;
 
-  /** Only this class changes its fields. The vote is empty if there is none. */
-  long term;
+  private final GroupCommit journal;
 
-  String vote = "";
-  Snapshot base = new Snapshot(0, 0, Map.of(), Json.of(new Values(List.of())));
-  private final List<LogEntry> entries = new ArrayList<>();
+  private long currentTerm;
+  private String votedFor = NO_VOTE;
 
-  /** Whether the journal lacks any change, and the first index whose entry it lacks. */
-  private boolean changed;
+  /** The snapshot that precedes the log. A new server has an empty snapshot at index 0. */
+  private Snapshot snapshot = new Snapshot(0, 0, Map.of(), Snapshot.encode(Map.of()));
 
-  private long changedFrom = 1;
+  /** The log entries that follow the snapshot, in the order of their indices. */
+  private final List<LogEntry> log = new ArrayList<>();
 
-  /** Whether the next record must replace all earlier records. */
-  private boolean replaces;
+  /** Whether the term, the vote or an entry has changed since the last write to the journal. */
+  private boolean hasUnwrittenChanges;
 
-  final GroupCommit journal;
+  /** The index of the first log entry that has not been handed to the journal yet. */
+  private long firstUnwrittenIndex = 1;
 
-  /** Whether, in this life, another node's entries replaced entries of this log. */
-  boolean truncated;
+  /** Whether the next write must replace the whole journal, because the snapshot has changed. */
+  private boolean mustRewriteJournal;
 
-  /**
-   * A request; or the no-op with which a leader begins its term, whose session is empty. A session
-   * is a life of the node that received the request, and numbers its requests from 1.
-   */
-  record LogEntry(long term, String session, long number, Json command) implements Tuple {}
+  private boolean hasDeletedConflictingEntries;
 
   /**
-   * Replaces the log up to an entry with this index and term (§7) by the state after it, and by how
-   * many requests of each session ran up to there.
+   * An entry of the Raft log: a client's command, or the no-op with which a leader begins its term.
+   *
+   * @param term the term of the leader that created the entry
+   * @param session identifies the incarnation of the node that received the command from a client
+   * @param serialNumber the position of the command among its session's commands, from 1
    */
-  record Snapshot(long index, long term, Map<String, Long> sessions, Json state) implements Tuple {}
+  record LogEntry(long term, String session, long serialNumber, Json command) implements Tuple {
+    boolean isNoOp() {
+      return session.equals(NO_OP_SESSION);
+    }
+  }
 
-  /** A snapshot's state: each key of the state machine with its value. */
-  record Values(List<List<Json>> pairs) {}
+  /**
+   * A copy of the state machine that replaces all log entries up to and including an index (§7).
+   *
+   * @param lastSerialNumbers for each session, the serial number of its last replaced command
+   * @param data the contents of the state machine, as {@code {"pairs": [[key, value], ...]}}
+   */
+  record Snapshot(
+      long lastIncludedIndex, long lastIncludedTerm, Map<String, Long> lastSerialNumbers, Json data)
+      implements Tuple {
+    static Json encode(Map<Json, Json> machineState) {
+      List<KeyValue> pairs = new ArrayList<>();
+      machineState.forEach((key, value) -> pairs.add(new KeyValue(key, value)));
+      return Json.of(new SnapshotData(pairs));
+    }
 
-  /** A record of the journal. A snapshot replaces the log; the entries, all from an index on. */
-  private record Kept(
-      long term, String vote, List<Snapshot> snapshot, long from, List<LogEntry> entries)
+    Map<Json, Json> decodeMachineState() {
+      Map<Json, Json> machineState = new LinkedHashMap<>();
+      for (KeyValue pair : data.as(SnapshotData.class).pairs()) {
+        machineState.put(pair.key(), pair.value());
+      }
+      return machineState;
+    }
+  }
+
+  /** A state machine's map as a list of pairs, because its keys need not be strings. */
+  private record SnapshotData(List<KeyValue> pairs) {}
+
+  private record KeyValue(Json key, Json value) implements Tuple {}
+
+  /**
+   * One record of the journal. Recovery replays the records in order.
+   *
+   * @param snapshot a snapshot that replaces the whole log; empty in most records
+   * @param entries the entries that replace the log from {@code firstIndex} on
+   */
+  private record JournalRecord(
+      long currentTerm,
+      String votedFor,
+      List<Snapshot> snapshot,
+      long firstIndex,
+      List<LogEntry> entries)
       implements Tuple {}
 
   PersistentState(@Nullable Storage storage, Scheduler scheduler) {
     this.storage = storage;
-    journal = new GroupCommit(storage, scheduler, this::changes);
+    journal = new GroupCommit(storage, scheduler, this::takeUnwrittenChanges);
   }
 
-  /** Restores what the node's earlier lives wrote: those are no changes to write again. */
-  CompletionStage<Void> open(String node) {
-    return storage == null
-        ? CompletableFuture.completedStage(null)
-        : storage.open(node, record -> read(record.as(Kept.class))).thenRun(this::changes);
+  /** Restores the state that this node wrote to its journal before it restarted. */
+  CompletionStage<Void> recover(String nodeId) {
+    if (storage == null) {
+      return CompletableFuture.completedStage(null);
+    }
+    return storage
+        .open(nodeId, record -> replay(record.as(JournalRecord.class)))
+        .thenRun(this::markAllWritten);
   }
 
-  private void read(Kept kept) {
-    term = kept.term();
-    vote = kept.vote();
-    kept.snapshot().forEach(snapshot -> replace(snapshot, List.of()));
-    put(kept.from(), kept.entries());
+  private void replay(JournalRecord record) {
+    currentTerm = record.currentTerm();
+    votedFor = record.votedFor();
+    record.snapshot().forEach(recovered -> replaceLog(recovered, List.of()));
+    overwriteFrom(record.firstIndex(), record.entries());
   }
 
-  void vote(long newTerm, String node) {
-    term = newTerm;
-    vote = node;
-    changed = true;
+  /** Writes all changes made so far to the journal, and runs an action once they are durable. */
+  void whenDurable(Runnable action) {
+    journal.whenDurable(action);
   }
 
-  /** The index of the last entry; indices start at 1. */
-  long last() {
-    return base.index() + entries.size();
+  /** Returns whether the last write to the journal failed because the disk was full. */
+  boolean isDiskFull() {
+    return journal.isFull();
   }
 
-  private int place(long index) {
-    return (int) (index - base.index() - 1);
+  /** Returns the journal's next write, and from then on regards all current changes as written. */
+  private GroupCommit.Changes takeUnwrittenChanges() {
+    // After a failed write, writing the whole state also restores the changes of that write.
+    boolean rewrite = mustRewriteJournal || isDiskFull();
+    List<JournalRecord> records = List.of();
+    if (rewrite) {
+      records = List.of(journalRecord(List.of(snapshot), snapshot.lastIncludedIndex() + 1));
+    } else if (hasUnwrittenChanges) {
+      records = List.of(journalRecord(List.of(), firstUnwrittenIndex));
+    }
+    markAllWritten();
+    return new GroupCommit.Changes(rewrite, records, () -> {});
+  }
+
+  private JournalRecord journalRecord(List<Snapshot> newSnapshot, long firstIndex) {
+    return new JournalRecord(
+        currentTerm, votedFor, newSnapshot, firstIndex, entriesFrom(firstIndex));
+  }
+
+  private void markAllWritten() {
+    hasUnwrittenChanges = false;
+    mustRewriteJournal = false;
+    firstUnwrittenIndex = lastLogIndex() + 1;
+  }
+
+  long currentTerm() {
+    return currentTerm;
+  }
+
+  /** Returns the candidate that got this server's vote in the current term, or {@link #NO_VOTE}. */
+  String votedFor() {
+    return votedFor;
+  }
+
+  void setTermAndVote(long term, String candidate) {
+    currentTerm = term;
+    votedFor = candidate;
+    hasUnwrittenChanges = true;
+  }
+
+  /** Returns the snapshot that precedes the first entry that is still in the log. */
+  Snapshot snapshot() {
+    return snapshot;
+  }
+
+  /** Returns the index of the last entry in the log or the snapshot. Indices start at 1. */
+  long lastLogIndex() {
+    return snapshot.lastIncludedIndex() + log.size();
+  }
+
+  long lastLogTerm() {
+    return termAt(lastLogIndex());
   }
 
   LogEntry entry(long index) {
-    return entries.get(place(index));
+    return log.get(listPosition(index));
   }
 
-  /** The term of an entry in the log, or of the last one in the snapshot. */
-  long term(long index) {
-    return index == base.index() ? base.term() : entry(index).term();
+  /** Returns the term of an entry that is in the log or is the last entry of the snapshot. */
+  long termAt(long index) {
+    return index == snapshot.lastIncludedIndex()
+        ? snapshot.lastIncludedTerm()
+        : entry(index).term();
   }
 
-  List<LogEntry> from(long index) {
-    return List.copyOf(entries.subList(place(index), entries.size()));
+  List<LogEntry> entriesFrom(long index) {
+    return List.copyOf(log.subList(listPosition(index), log.size()));
   }
 
-  /** The total length of the commands after one index, up to another. */
-  long bytes(long after, long to) {
-    return entries.subList(place(after + 1), place(to + 1)).stream()
-        .mapToLong(entry -> entry.command().length())
-        .sum();
+  /** Converts a Raft log index to a position in the list of entries that follow the snapshot. */
+  private int listPosition(long index) {
+    return (int) (index - snapshot.lastIncludedIndex() - 1);
   }
 
-  /** How many requests of a session the log has; they are its first ones, in order. */
-  long present(String session) {
-    for (int i = entries.size() - 1; i >= 0; i--) {
-      if (entries.get(i).session().equals(session)) {
-        return entries.get(i).number();
+  /**
+   * Returns whether a candidate's log, which ends with the given index and term, is at least as
+   * up-to-date as this server's log (§5.4.1).
+   */
+  boolean isCandidateUpToDate(long candidateLastLogIndex, long candidateLastLogTerm) {
+    return candidateLastLogTerm == lastLogTerm()
+        ? candidateLastLogIndex >= lastLogIndex()
+        : candidateLastLogTerm > lastLogTerm();
+  }
+
+  /**
+   * Returns whether this log contains the leader's entry with the given index and term (§5.3).
+   * Entries inside the snapshot always match, because they are committed.
+   */
+  boolean containsEntry(long index, long term) {
+    return index < snapshot.lastIncludedIndex()
+        || (index <= lastLogIndex() && termAt(index) == term);
+  }
+
+  /** Puts an entry at an index, and deletes any existing entries from that index on (§5.3). */
+  void appendAt(long index, LogEntry entry) {
+    hasDeletedConflictingEntries |= index <= lastLogIndex();
+    overwriteFrom(index, List.of(entry));
+    firstUnwrittenIndex = Math.min(firstUnwrittenIndex, index);
+    hasUnwrittenChanges = true;
+  }
+
+  private void overwriteFrom(long index, List<LogEntry> entries) {
+    log.subList(listPosition(index), log.size()).clear();
+    log.addAll(entries);
+  }
+
+  /** Returns whether a leader's entry has replaced entries of this log since the node started. */
+  boolean hasDeletedConflictingEntries() {
+    return hasDeletedConflictingEntries;
+  }
+
+  /**
+   * Returns the serial number of a session's last command in the log or the snapshot, or 0 if there
+   * is none. All earlier commands of the session precede that command.
+   */
+  long lastSerialNumber(String session) {
+    for (int i = log.size() - 1; i >= 0; i--) {
+      if (log.get(i).session().equals(session)) {
+        return log.get(i).serialNumber();
       }
     }
-    return base.sessions().getOrDefault(session, 0L);
+    return snapshot.lastSerialNumbers().getOrDefault(session, 0L);
   }
 
-  /** §5.4.1: whether a log with this last entry is at least as up-to-date as this one. */
-  boolean isUpToDate(long lastIndex, long lastTerm) {
-    long ownTerm = term(last());
-    return lastTerm > ownTerm || (lastTerm == ownTerm && lastIndex >= last());
-  }
-
-  /** §5.3: whether the log has this entry of the leader's. A snapshot's entries are committed. */
-  boolean matches(long index, long term) {
-    return index < base.index() || (index <= last() && term(index) == term);
-  }
-
-  /** Appends an entry; it replaces those from its index on. */
-  void append(long index, LogEntry entry) {
-    truncated |= index <= last();
-    put(index, List.of(entry));
-    changedFrom = Math.min(changedFrom, index);
-    changed = true;
-  }
-
-  private void put(long index, List<LogEntry> added) {
-    entries.subList(place(index), entries.size()).clear();
-    entries.addAll(added);
-  }
-
-  /** §7: a snapshot of the state that the entries up to an index led to. */
-  Snapshot snapshot(long index, Json state) {
-    return new Snapshot(index, term(index), sessions(index), state);
-  }
-
-  /** How many requests of each session the log has up to an index. */
-  Map<String, Long> sessions(long index) {
-    Map<String, Long> sessions = new TreeMap<>(base.sessions());
-    for (LogEntry entry : entries.subList(0, place(index + 1))) {
-      sessions.put(entry.session(), entry.number());
+  /** Returns, for each session, the serial number of its last command at or before a log index. */
+  Map<String, Long> lastSerialNumbersAt(long index) {
+    Map<String, Long> serialNumbers = new TreeMap<>(snapshot.lastSerialNumbers());
+    for (LogEntry entry : log.subList(0, listPosition(index + 1))) {
+      serialNumbers.put(entry.session(), entry.serialNumber());
     }
-    return sessions;
+    return serialNumbers;
   }
 
-  /** §7: replaces the log with a snapshot and the entries after it. */
-  void replace(Snapshot snapshot, List<LogEntry> rest) {
-    base = snapshot;
-    entries.clear();
-    entries.addAll(rest);
-    replaces = true;
+  /**
+   * Creates a snapshot of a state machine that has applied the log up to the given index (§7). The
+   * log stays unchanged.
+   */
+  Snapshot createSnapshot(long lastApplied, Map<Json, Json> machineState) {
+    return new Snapshot(
+        lastApplied,
+        termAt(lastApplied),
+        lastSerialNumbersAt(lastApplied),
+        Snapshot.encode(machineState));
   }
 
-  private GroupCommit.Changes changes() {
-    // Whatever a failed write was to bring, the whole state has it.
-    boolean all = replaces || journal.isFull();
-    long from = all ? base.index() + 1 : changedFrom;
-    Kept kept = new Kept(term, vote, all ? List.of(base) : List.of(), from, from(from));
-    List<Kept> records = changed || all ? List.of(kept) : List.of();
-    changed = false;
-    replaces = false;
-    changedFrom = last() + 1;
-    return new GroupCommit.Changes(all, records, () -> {});
+  /** Replaces the whole log with a snapshot and the entries that follow the snapshot (§7). */
+  void replaceLog(Snapshot newSnapshot, List<LogEntry> followingEntries) {
+    snapshot = newSnapshot;
+    log.clear();
+    log.addAll(followingEntries);
+    mustRewriteJournal = true;
   }
 }

@@ -1,272 +1,373 @@
 package dev.glomers.consensus;
 
-import dev.glomers.consensus.Agreement.Requests;
-import dev.glomers.consensus.Follower.Appended;
-import dev.glomers.consensus.Leader.AppendEntries;
+import static dev.glomers.consensus.PersistentState.NO_VOTE;
+
+import dev.glomers.consensus.Messages.AppendEntries;
+import dev.glomers.consensus.Messages.Appended;
+import dev.glomers.consensus.Messages.Proposal;
+import dev.glomers.consensus.Messages.RequestVote;
+import dev.glomers.consensus.Messages.Vote;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One server of figure 2, with leader election (§5.2). A pre-vote comes first (thesis, 9.6), so a
- * node that was cut off or stopped deposes no leader when it returns.
+ * One Raft server (figure 2). It tracks the current term, runs leader elections (§5.2), and
+ * delegates log replication to a {@link Leader} or a {@link Follower}.
+ *
+ * <p>Every election begins with a pre-vote (dissertation, 9.6): a server increments its term only
+ * after a quorum has said that it would vote for the server. A server that returns from a partition
+ * or a pause therefore cannot depose a working leader.
+ *
+ * <pre>{@code
+ *             election timeout           quorum of pre-votes           quorum of votes
+ * leaderless ----------------> pre-vote -------------------> candidate ---------------> leader
+ *     |                           ^
+ *     | AppendEntries             | election timeout
+ *     v                           |
+ *  follower ----------------------+
+ * }</pre>
+ *
+ * <p>A server in any role becomes leaderless when it sees a higher term, and a leader also does so
+ * when it loses contact with a quorum. A server that is collecting votes becomes a follower when it
+ * receives AppendEntries from a current leader, and starts over when its election times out.
  */
 final class Raft {
-  /** After this many failed elections, requests are refused instead of kept waiting. */
-  private static final int HOPELESS_ELECTIONS = 2;
+  /**
+   * A server that has started this many elections without finding a leader assumes that it is
+   * partitioned from the majority. It then rejects new commands instead of keeping them waiting.
+   */
+  private static final int ELECTIONS_UNTIL_ISOLATED = 2;
 
   final Cluster cluster;
-  private final MessageBus bus;
   final Scheduler scheduler;
-  final Agreement<?> agreement;
   final PersistentState state;
-  final Pace pace;
+  final Agreement<?> agreement;
+  final TimingPolicy timing;
+  private final MessageBus bus;
 
-  /** The role in the current term. A node with neither role looks for a leader. */
-  @Nullable Leader leader;
+  /** This server's state as the leader of the current term, or null if it is not the leader. */
+  private @Nullable Leader leader;
 
-  @Nullable Follower follower;
+  /** This server's state as a follower, or null if it is not following a known leader. */
+  private @Nullable Follower follower;
 
-  /** A candidate's request for votes or pre-votes, and the nodes that have granted it. */
-  @Nullable RequestVote asked;
+  /** The latest request for votes or pre-votes, or null if this server is not collecting any. */
+  private @Nullable RequestVote voteRequest;
 
-  private final Set<String> supporters = new HashSet<>();
+  /** The servers, including this one, that have granted the current request for (pre-)votes. */
+  private final Set<String> votesGranted = new HashSet<>();
 
-  /** How many elections have begun since there was a leader. */
-  private int elections;
+  /** The number of elections that this server has started since it last knew of a leader. */
+  private int electionsWithoutLeader;
 
-  private boolean refusalScheduled;
+  /** Whether a timer is already set that will reject the commands waiting for a leader. */
+  private boolean isRejectionScheduled;
 
-  /** The leader's next message; without that role, the election timeout. */
+  /** On the leader, the timer for the next AppendEntries. On other servers, the election timer. */
   private Scheduler.Timer timer = () -> {};
 
-  private long rolesEnded;
+  /** Increases whenever this server gives up its role, which invalidates that role's callbacks. */
+  private long roleEpoch;
 
-  /**
-   * Asks for a vote (figure 2).
-   *
-   * @param atNanos the sender's clock; the answer returns it, so the sender measures the round trip
-   * @param trial whether this is a pre-vote: how would the receiver vote? (thesis, 9.6)
-   */
-  record RequestVote(long term, long atNanos, boolean trial, long lastIndex, long lastTerm) {}
-
-  /** The answer to a {@link RequestVote}, with the voter's term. */
-  record Vote(RequestVote asked, long term, boolean granted) {}
-
-  Raft(Cluster cluster, MessageBus bus, Scheduler scheduler, Agreement<?> agreement, Pace pace) {
+  Raft(
+      Cluster cluster,
+      MessageBus bus,
+      Scheduler scheduler,
+      PersistentState state,
+      Agreement<?> agreement,
+      TimingPolicy timing) {
     this.cluster = cluster;
     this.bus = bus;
     this.scheduler = scheduler;
+    this.state = state;
     this.agreement = agreement;
-    this.pace = pace;
-    state = agreement.state;
+    this.timing = timing;
   }
 
-  void next(Duration delay, Runnable task) {
+  /**
+   * Starts the server after it has recovered its persistent state. The first node of the cluster
+   * starts an election at once, because a cluster that has just started has no leader to wait for.
+   */
+  void start() {
+    agreement.restoreFromSnapshot();
+    resetElectionTimer();
+    if (cluster.index() == 0) {
+      startPreVote();
+    }
+  }
+
+  /** Passes a newly submitted command toward the leader, or rejects it if that is hopeless. */
+  void onCommandSubmitted() {
+    if (state.isDiskFull()) {
+      agreement.rejectQueuedCommands("this node's disk is full");
+    } else if (seemsIsolated()) {
+      scheduleRejection();
+    } else if (leader != null) {
+      leader.append(agreement.prepareProposal());
+    } else if (follower != null) {
+      follower.onCommandSubmitted();
+    }
+  }
+
+  private boolean seemsIsolated() {
+    return electionsWithoutLeader >= ELECTIONS_UNTIL_ISOLATED;
+  }
+
+  /**
+   * Rejects the queued commands after one heartbeat interval, unless a leader appears by then. The
+   * delay is backpressure. If this server rejected commands at once, its clients would use up the
+   * test's request rate, and little load would reach the servers that have a quorum.
+   */
+  private void scheduleRejection() {
+    if (!isRejectionScheduled) {
+      isRejectionScheduled = true;
+      scheduler.after(
+          timing.maxHeartbeatInterval(),
+          () -> {
+            isRejectionScheduled = false;
+            rejectCommandsIfIsolated();
+          });
+    }
+  }
+
+  private void rejectCommandsIfIsolated() {
+    if (seemsIsolated()) {
+      agreement.rejectQueuedCommands("this node cannot reach a leader");
+    }
+  }
+
+  /** Adopts a term that is higher than this server's, and gives up the current role (§5.1). */
+  private void adoptTermIfHigher(long term) {
+    if (term > state.currentTerm()) {
+      state.setTermAndVote(term, NO_VOTE);
+      becomeLeaderless();
+    }
+  }
+
+  /** Gives up the current role, and waits for a leader's message or the next election timeout. */
+  void becomeLeaderless() {
+    roleEpoch++;
+    leader = null;
+    follower = null;
+    resetElectionTimer();
+  }
+
+  /**
+   * Stops collecting votes and restarts the election timer. The delay is random, between one and
+   * two election timeouts, which makes split votes rare (§5.2, §9.3).
+   */
+  private void resetElectionTimer() {
+    voteRequest = null;
+    long timeoutNanos = timing.electionTimeout().toNanos();
+    long jitterNanos = scheduler.random().nextLong(timeoutNanos);
+    resetTimer(Duration.ofNanos(timeoutNanos + jitterNanos), this::startPreVote);
+  }
+
+  /** Asks the peers whether they would elect this server in the next term (dissertation, 9.6). */
+  private void startPreVote() {
+    electionsWithoutLeader++;
+    rejectCommandsIfIsolated();
+    becomeLeaderless();
+    bus.because("it has no leader and requests pre-votes");
+    collectVotes(state.currentTerm() + 1, /* preVote= */ true);
+  }
+
+  /** Enters a new term, votes for this server, and requests the peers' votes (§5.2). */
+  private void becomeCandidate(long term) {
+    state.setTermAndVote(term, cluster.self());
+    resetElectionTimer();
+    state.whenDurable(
+        () -> {
+          // A message with a higher term may have arrived during the write.
+          if (term == state.currentTerm()) {
+            bus.because("an election began");
+            collectVotes(term, /* preVote= */ false);
+          }
+        });
+  }
+
+  private void collectVotes(long term, boolean preVote) {
+    votesGranted.clear();
+    RequestVote request = requestMissingVotes(term, preVote);
+    countVote(request, cluster.self());
+  }
+
+  /** Sends a RequestVote to every peer that has not granted its vote yet, and returns it. */
+  private RequestVote requestMissingVotes(long term, boolean preVote) {
+    RequestVote request =
+        new RequestVote(
+            term, scheduler.now().toNanos(), preVote, state.lastLogIndex(), state.lastLogTerm());
+    voteRequest = request;
+    for (String peer : cluster.peers()) {
+      if (!votesGranted.contains(peer)) {
+        bus.send(peer, request);
+      }
+    }
+    scheduler.after(timing.maxHeartbeatInterval(), () -> retryVoteRequest(request));
+    return request;
+  }
+
+  /**
+   * Resends a RequestVote whose election is still undecided, because the request may have been lost
+   * or its receiver may not have started yet (§5.1). A server that seems to be partitioned saves
+   * these messages.
+   */
+  private void retryVoteRequest(RequestVote request) {
+    if (request.equals(voteRequest) && !seemsIsolated()) {
+      bus.because("votes are still missing");
+      requestMissingVotes(request.term(), request.preVote());
+    }
+  }
+
+  /** Counts a granted vote or pre-vote, and moves on to the next role once there is a quorum. */
+  private void countVote(RequestVote request, String voter) {
+    votesGranted.add(voter);
+    if (votesGranted.size() < quorumSize()) {
+      return;
+    }
+    if (request.preVote()) {
+      becomeCandidate(request.term());
+    } else {
+      becomeLeader();
+    }
+  }
+
+  private void becomeLeader() {
+    voteRequest = null;
+    electionsWithoutLeader = 0;
+    timer.cancel();
+    leader = new Leader(this);
+    leader.start();
+  }
+
+  void onRequestVote(String candidate, RequestVote request) {
+    boolean voteGranted = request.preVote() ? wouldVoteFor(request) : tryVote(candidate, request);
+    Vote vote = new Vote(request, state.currentTerm(), voteGranted);
+    state.whenDurable(() -> send(candidate, vote, "a candidate requested its vote"));
+  }
+
+  /** Decides a pre-vote. A server that has a working leader grants none (dissertation, 9.6). */
+  private boolean wouldVoteFor(RequestVote request) {
+    boolean hasLeader = leader != null || (follower != null && follower.isLeaderAlive());
+    return !hasLeader
+        && request.term() > state.currentTerm()
+        && state.isCandidateUpToDate(request.lastLogIndex(), request.lastLogTerm());
+  }
+
+  /**
+   * Votes for a candidate if this server has voted for no other candidate in the term (§5.2) and
+   * the candidate's log is up-to-date (§5.4.1). Returns whether the vote was granted.
+   */
+  private boolean tryVote(String candidate, RequestVote request) {
+    adoptTermIfHigher(request.term());
+    boolean voteGranted =
+        request.term() == state.currentTerm()
+            && (state.votedFor().equals(NO_VOTE) || state.votedFor().equals(candidate))
+            && state.isCandidateUpToDate(request.lastLogIndex(), request.lastLogTerm());
+    if (voteGranted) {
+      state.setTermAndVote(request.term(), candidate);
+      resetElectionTimer();
+    }
+    return voteGranted;
+  }
+
+  void onVote(String voter, Vote vote) {
+    RequestVote request = vote.request();
+    // Even a vote that arrives too late is a sample of the round-trip time. The election timeout
+    // grows with that time, so elections succeed on a slow network too.
+    timing.recordRoundTrip(scheduler.now().minusNanos(request.sentAtNanos()));
+    adoptTermIfHigher(vote.term());
+    boolean isForCurrentRequest =
+        voteRequest != null
+            && request.term() == voteRequest.term()
+            && request.preVote() == voteRequest.preVote();
+    if (vote.voteGranted() && isForCurrentRequest) {
+      countVote(request, voter);
+    }
+  }
+
+  void onAppendEntries(String sender, AppendEntries message) {
+    adoptTermIfHigher(message.term());
+    if (message.term() < state.currentTerm()) {
+      rejectStaleLeader(sender, message);
+      return;
+    }
+    electionsWithoutLeader = 0;
+    resetElectionTimer();
+    if (follower == null) {
+      follower = new Follower(this, sender);
+    }
+    follower.onAppendEntries(message);
+  }
+
+  /** Sends the current term to the leader of an earlier term, which makes it step down (§5.1). */
+  private void rejectStaleLeader(String staleLeader, AppendEntries message) {
+    Appended rejection =
+        new Appended(
+            state.currentTerm(),
+            message.sentAtNanos(),
+            /* replyDelayNanos= */ 0,
+            /* success= */ false,
+            /* matchIndex= */ 0,
+            Proposal.EMPTY,
+            /* allClientsWaiting= */ false);
+    state.whenDurable(() -> send(staleLeader, rejection, "the peer's term is out of date"));
+  }
+
+  void onAppended(String sender, Appended reply) {
+    adoptTermIfHigher(reply.term());
+    if (leader != null && reply.term() == state.currentTerm()) {
+      leader.onAppended(sender, reply);
+    }
+  }
+
+  /** Returns the number of servers that form a majority of the cluster. */
+  int quorumSize() {
+    return cluster.size() / 2 + 1;
+  }
+
+  /** Replaces the pending election timer or send timer with a new timer. */
+  void resetTimer(Duration delay, Runnable task) {
     timer.cancel();
     timer = scheduler.after(delay, task);
   }
 
-  void send(String node, Record body, String reason) {
+  /** Sends a message to a peer, with the reason that the visualizer displays for the message. */
+  void send(String peer, Record message, String reason) {
     bus.because(reason);
-    bus.send(node, body);
+    bus.send(peer, message);
   }
 
-  boolean isMajority(long nodes) {
-    return nodes > cluster.size() / 2;
-  }
-
-  /** Runs an action once all changes are durable, if this node still has the same role then. */
-  void whenDurable(Runnable action) {
-    long before = rolesEnded;
-    state.journal.whenDurable(
+  /**
+   * Runs an action once all changes to the persistent state are durable, unless this server has
+   * given up its current role by then.
+   */
+  void whenDurableInSameRole(Runnable action) {
+    long epoch = roleEpoch;
+    state.whenDurable(
         () -> {
-          if (rolesEnded == before) {
+          if (roleEpoch == epoch) {
             action.run();
           }
         });
   }
 
-  /** The first node campaigns at once: if all have just started, there is no leader to wait for. */
-  void begin() {
-    agreement.restore();
-    await();
-    if (cluster.index() == 0) {
-      campaign();
-    }
+  boolean isLeader() {
+    return leader != null;
   }
 
-  void submitted() {
-    if (state.journal.isFull()) {
-      agreement.refuseUntold();
-    } else if (elections >= HOPELESS_ELECTIONS) {
-      scheduleRefusal();
-    } else if (leader != null) {
-      leader.propose(agreement.tell());
-    } else if (follower != null) {
-      follower.submitted();
-    }
+  /** Returns whether this server is collecting real votes, as opposed to pre-votes or none. */
+  boolean isCandidate() {
+    return voteRequest != null && !voteRequest.preVote();
   }
 
-  /**
-   * Refuses the waiting requests after one heartbeat, unless a leader appears. The wait is
-   * backpressure: clients that were refused at once would spend the offered load here, and not at
-   * the nodes that have a quorum.
-   */
-  private void scheduleRefusal() {
-    if (!refusalScheduled) {
-      refusalScheduled = true;
-      scheduler.after(
-          pace.maxHeartbeat,
-          () -> {
-            refusalScheduled = false;
-            refuseIfLeaderless();
-          });
-    }
-  }
-
-  private void refuseIfLeaderless() {
-    if (elections >= HOPELESS_ELECTIONS) {
-      agreement.refuseUntold();
-    }
-  }
-
-  /** §5.1: a server that sees a later term enters it; a leader steps down. */
-  private void observe(long term) {
-    if (term > state.term) {
-      state.vote(term, "");
-      lookForLeader();
-    }
-  }
-
-  /** Ends the role that this server has, if any. */
-  void lookForLeader() {
-    rolesEnded++;
-    leader = null;
-    follower = null;
-    await();
-  }
-
-  /** §5.2, §9.3: randomized timeouts make split votes rare. */
-  private void await() {
-    asked = null;
-    long least = pace.electionTimeout().toNanos();
-    next(Duration.ofNanos(least + scheduler.random().nextLong(least)), this::campaign);
-  }
-
-  private void campaign() {
-    elections++;
-    refuseIfLeaderless();
-    lookForLeader();
-    ask(state.term + 1, true);
-  }
-
-  private void ask(long term, boolean trial) {
-    if (term < state.term) {
-      return;
-    }
-    supporters.clear();
-    bus.because(trial ? "it hears no leader: could it win an election?" : "an election began");
-    support(requestMissingVotes(term, trial), cluster.self());
-  }
-
-  /** Sends a request to every peer that has not granted it yet, and returns that request. */
-  private RequestVote requestMissingVotes(long term, boolean trial) {
-    long now = scheduler.now().toNanos();
-    long last = state.last();
-    RequestVote ask = new RequestVote(term, now, trial, last, state.term(last));
-    asked = ask;
-    cluster.peers().stream()
-        .filter(peer -> !supporters.contains(peer))
-        .forEach(peer -> bus.send(peer, ask));
-    scheduler.after(pace.maxHeartbeat, () -> retry(ask));
-    return ask;
-  }
-
-  /**
-   * §5.1: retries a request that is still open, since it may be lost or its receiver may not have
-   * started. A node that keeps failing elections is probably partitioned, and saves the messages.
-   */
-  private void retry(RequestVote ask) {
-    if (ask.equals(asked) && elections < HOPELESS_ELECTIONS) {
-      bus.because("votes are still missing");
-      requestMissingVotes(ask.term(), ask.trial());
-    }
-  }
-
-  private void support(RequestVote ask, String node) {
-    supporters.add(node);
-    if (!isMajority(supporters.size())) {
-      return;
-    }
-    if (ask.trial()) {
-      state.vote(ask.term(), cluster.self());
-      await();
-      state.journal.whenDurable(() -> ask(ask.term(), false));
-    } else {
-      asked = null;
-      elections = 0;
-      timer.cancel();
-      leader = new Leader(this);
-      leader.begin();
-    }
-  }
-
-  void requestVote(String src, RequestVote ask) {
-    boolean granted = state.isUpToDate(ask.lastIndex(), ask.lastTerm());
-    if (ask.trial()) {
-      // Thesis, 9.6: grants no pre-vote while there is a leader.
-      boolean isLed = leader != null || (follower != null && follower.hearsLeader());
-      granted &= ask.term() > state.term && !isLed;
-    } else {
-      observe(ask.term());
-      granted &= ask.term() == state.term && Set.of("", src).contains(state.vote);
-      if (granted) {
-        state.vote(ask.term(), src);
-        await();
-      }
-    }
-    Vote vote = new Vote(ask, state.term, granted);
-    state.journal.whenDurable(() -> send(src, vote, "it was asked for its vote"));
-  }
-
-  /** Even a late vote measures the round trip, so elections succeed however long that is. */
-  void vote(String src, Vote vote) {
-    RequestVote ask = vote.asked();
-    pace.measured(scheduler.now().minusNanos(ask.atNanos()));
-    observe(vote.term());
-    boolean counts = asked != null && ask.term() == asked.term() && ask.trial() == asked.trial();
-    if (vote.granted() && counts) {
-      support(ask, src);
-    }
-  }
-
-  void appendEntries(String src, AppendEntries message) {
-    observe(message.term());
-    if (message.term() < state.term) {
-      // §5.1: the sender's term is over.
-      Requests none = new Requests("", 0, List.of());
-      Appended refusal = new Appended(state.term, message.atNanos(), 0, false, 0, none, false);
-      state.journal.whenDurable(() -> send(src, refusal, "the peer's term is over"));
-      return;
-    }
-    elections = 0;
-    await();
-    if (follower == null) {
-      follower = new Follower(this, src);
-    }
-    follower.appendEntries(message);
-  }
-
-  void appended(String src, Appended answer) {
-    observe(answer.term());
-    if (leader != null && answer.term() == state.term) {
-      leader.appended(src, answer);
-    }
+  /** Returns the ID of the leader that this server follows, or null if it is not a follower. */
+  @Nullable String followedLeaderId() {
+    return follower == null ? null : follower.leaderId();
   }
 }

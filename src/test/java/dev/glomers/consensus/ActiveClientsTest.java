@@ -6,17 +6,21 @@ import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
+/**
+ * Tests how a Raft node detects that all of its clients are waiting for replies, in which case it
+ * sends its batch early.
+ */
 class ActiveClientsTest {
   private final TestScheduler scheduler = new TestScheduler();
   private final ActiveClients clients = new ActiveClients(scheduler);
 
   @Test
-  void aNodeThatKnowsNoClientKeepsBatching() {
+  void allWaitingIsFalseBeforeAnyClientHasSentARequest() {
     assertThat(clients.allWaiting()).isFalse();
   }
 
   @Test
-  void aBatchIsCompleteOnceEveryAnsweredClientHasAskedAgain() {
+  void allWaitingIsTrueOnceEveryClientHasARequestInFlight() {
     clients.beginRequest("c1").run();
     clients.beginRequest("c2").run();
     clients.beginRequest("c1");
@@ -26,7 +30,7 @@ class ActiveClientsTest {
   }
 
   @Test
-  void anIdleClientIsNotWaitedFor() {
+  void allWaitingIgnoresAClientThatHasBeenIdleForSeconds() {
     clients.beginRequest("c1").run();
     clients.beginRequest("c2");
     scheduler.advance(Duration.ofSeconds(3));

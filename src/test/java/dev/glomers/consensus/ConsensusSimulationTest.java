@@ -13,17 +13,26 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Agreement on a sum while everything goes wrong; the invariants of Raft are checked all along. */
+/**
+ * Runs a Raft-replicated counter in the simulator under network, process and disk faults. The
+ * counter's checker verifies the reads, and Raft's safety invariants are checked after every event.
+ */
 class ConsensusSimulationTest {
   private static final int SEEDS = 20;
 
-  /** So little that snapshots are made all the time. */
-  private static final String FEW_BYTES = "20";
+  /** A snapshot threshold that is so low that the nodes take snapshots constantly. */
+  private static final String SNAPSHOT_BYTES = "20";
 
-  static NodeFactory nodes(String durability, String interval) {
+  private static NodeFactory nodeFactory(String durability, String interval) {
     return Configs.consensus(
-                Map.of("durability", durability, "interval", interval, "snapshot-bytes", FEW_BYTES))
-            .andThen(Tally::new)
+                Map.of(
+                    "durability",
+                    durability,
+                    "interval",
+                    interval,
+                    "snapshot-bytes",
+                    SNAPSHOT_BYTES))
+            .andThen(RaftCounter::new)
         ::apply;
   }
 
@@ -42,10 +51,11 @@ class ConsensusSimulationTest {
           5 | disk   | 0ms   | 20  | kill,partition,reordering,duplication,slow-disk
           5 | memory | 200ms | 100 | partition,pause
           """)
-  void oneSum(int nodes, String durability, String interval, int latency, String faults) {
-    String[] nemesis = faults == null ? new String[0] : faults.split(",");
-    OfficialTest test = Tests.of("pn-counter", nodes, 20, latency, nemesis);
-    Simulation simulation = Simulation.of(test, nodes(durability, interval));
+  void replicatedCounterStaysCorrectUnderFaults(
+      int nodes, String durability, String interval, int latencyMillis, String faults) {
+    String[] nemesis = faults == null ? new String[0] : faults.split(",", -1);
+    OfficialTest test = Tests.of("pn-counter", nodes, 20, latencyMillis, nemesis);
+    Simulation simulation = Simulation.of(test, nodeFactory(durability, interval));
     List<Run> invalid = Tests.invalid(simulation, SEEDS);
     assertThat(invalid).isEmpty();
   }

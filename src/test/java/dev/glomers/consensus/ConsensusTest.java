@@ -3,6 +3,7 @@ package dev.glomers.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Configs;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.TestReply;
@@ -17,22 +18,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nodes that agree on a sum, on a network and on disks that the test breaks. */
+/**
+ * Tests whole Raft clusters that replicate a counter, while the tests partition the network and
+ * pause or restart nodes.
+ */
 class ConsensusTest {
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  /** Enough for an election after all faults, and two intervals. */
-  private static final Duration HEALED = Duration.ofSeconds(5);
+  /** Enough time, after the last fault has ended, for an election and two batching intervals. */
+  private static final Duration RECOVERY_TIME = Duration.ofSeconds(5);
 
-  private Disks disks = new Disks();
+  private static final int UNAVAILABLE = ErrorCode.TEMPORARILY_UNAVAILABLE.code();
+
+  /** The disks of the cluster that the test started last. */
+  private FakeDisks disks = new FakeDisks();
 
   private record ReadOk(long value) {}
 
-  private TestCluster<Tally> cluster(int nodes, long seed) {
-    return cluster(nodes, seed, 20);
+  private TestCluster<RaftCounter> startCluster(int nodes, long seed) {
+    return startCluster(nodes, seed, 20);
   }
 
-  private TestCluster<Tally> cluster(int nodes, long seed, int snapshotBytes) {
+  private TestCluster<RaftCounter> startCluster(int nodes, long seed, int snapshotBytes) {
     Function<Collaborators, Consensus> consensus =
         Configs.consensus(
             Map.of(
@@ -42,26 +49,28 @@ class ConsensusTest {
                 INTERVAL.toMillis() + "ms",
                 "snapshot-bytes",
                 String.valueOf(snapshotBytes)));
-    Disks own = new Disks();
-    disks = own;
-    TestCluster<Tally> cluster =
+    FakeDisks clusterDisks = new FakeDisks();
+    disks = clusterDisks;
+    TestCluster<RaftCounter> cluster =
         new TestCluster<>(
             nodes,
             seed,
-            given ->
-                new Tally(
+            collaborators ->
+                new RaftCounter(
                     consensus.apply(
                         new Collaborators(
-                            given.bus(), given.scheduler(), () -> own.of(given.scheduler())))));
-    cluster.run(HEALED);
+                            collaborators.bus(),
+                            collaborators.scheduler(),
+                            () -> clusterDisks.newStorage(collaborators.scheduler())))));
+    cluster.run(RECOVERY_TIME);
     return cluster;
   }
 
-  private static TestReply add(TestCluster<Tally> cluster, int node, long delta) {
+  private static TestReply add(TestCluster<RaftCounter> cluster, int node, long delta) {
     return cluster.request(node, "{'type':'add','delta':%d}".formatted(delta));
   }
 
-  private static TestReply read(TestCluster<Tally> cluster, int node) {
+  private static TestReply read(TestCluster<RaftCounter> cluster, int node) {
     return cluster.request(node, "{'type':'read'}");
   }
 
@@ -69,19 +78,21 @@ class ConsensusTest {
     return reply.body(ReadOk.class).value();
   }
 
-  private static void assertAllRead(TestCluster<Tally> cluster, int nodes, long sum) {
+  private static void assertAllRead(TestCluster<RaftCounter> cluster, int nodes, long sum) {
     List<TestReply> reads =
         IntStream.range(0, nodes).mapToObj(node -> read(cluster, node)).toList();
-    cluster.run(HEALED);
+    cluster.run(RECOVERY_TIME);
     assertThat(reads).allSatisfy(read -> assertThat(value(read)).isEqualTo(sum));
   }
 
-  /** Who sends entries. */
-  private static int leader(TestCluster<Tally> cluster) {
-    int before = cluster.sent().size();
+  /**
+   * Runs the cluster for a moment, and returns the index of the last node to send AppendEntries.
+   */
+  private static int findLeader(TestCluster<RaftCounter> cluster) {
+    int sentBefore = cluster.sent().size();
     cluster.run(Duration.ofMillis(600));
     return cluster.sent().stream()
-        .skip(before)
+        .skip(sentBefore)
         .filter(message -> "append_entries".equals(message.type()))
         .map(message -> Integer.parseInt(Objects.requireNonNull(message.src()).substring(1)))
         .reduce((first, last) -> last)
@@ -89,8 +100,8 @@ class ConsensusTest {
   }
 
   @Test
-  void anOperationTakesTwoIntervalsAtMost() {
-    TestCluster<Tally> cluster = cluster(3, 1);
+  void operationCompletesWithinTwoBatchingIntervals() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 1);
     for (int i = 0; i < 50; i++) {
       TestReply reply = add(cluster, i % 3, 1);
       cluster.run(INTERVAL.multipliedBy(2));
@@ -101,31 +112,33 @@ class ConsensusTest {
   }
 
   @Test
-  void anIntervalCostsTwoMessagesForEachOfTheOthers() {
-    TestCluster<Tally> cluster = cluster(5, 1);
-    int before = cluster.sent().size();
+  void batchingIntervalCostsTwoMessagesPerFollower() {
+    TestCluster<RaftCounter> cluster = startCluster(5, 1);
+    int sentBefore = cluster.sent().size();
     for (int i = 0; i < 1000; i++) {
       add(cluster, i % 5, 1);
       cluster.run(Duration.ofMillis(10));
     }
-    assertThat(cluster.sent().size() - before).isLessThanOrEqualTo(51 * 8);
+    // The ten seconds overlap at most 51 intervals, and the cluster has four followers.
+    assertThat(cluster.sent().size() - sentBefore).isLessThanOrEqualTo(51 * 2 * 4);
   }
 
   @Test
-  void whoeverWaitsForItsTurnGetsEntriesAndNoSnapshot() {
-    TestCluster<Tally> cluster = cluster(5, 3, 100);
+  void followerThatIsOnlyOneBatchBehindGetsEntriesRatherThanASnapshot() {
+    TestCluster<RaftCounter> cluster = startCluster(5, 3, 100);
     List<TestReply> adds = new ArrayList<>();
     for (int i = 0; i < 1000; i++) {
       adds.add(add(cluster, i % 5, 1));
       cluster.run(Duration.ofMillis(10));
     }
-    cluster.run(HEALED);
+    cluster.run(RECOVERY_TIME);
+    // An add would have failed if its node had received a snapshot instead of the entry.
     assertThat(adds).allMatch(TestReply::isOk);
   }
 
   @Test
-  void whatIsToldAgainAndAgainRunsOnce() {
-    TestCluster<Tally> cluster = cluster(3, 2);
+  void commandIsAppliedOnceDespiteLostAndDuplicatedMessages() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 2);
     cluster.disturb(Duration.ofMillis(500), 0.2, 0.5);
     List<TestReply> adds = new ArrayList<>();
     for (int i = 0; i < 300; i++) {
@@ -133,139 +146,141 @@ class ConsensusTest {
       cluster.run(Duration.ofMillis(20));
     }
     cluster.calm();
-    cluster.run(HEALED);
+    cluster.run(RECOVERY_TIME);
     assertThat(adds).allMatch(TestReply::arrived);
-    // While there was no leader some were refused; of some that ran their node has a snapshot
-    // alone.
-    long refused = adds.stream().filter(add -> !add.isOk() && add.error() == 11).count();
-    assertThat(refused).isLessThan(100);
-    assertAllRead(cluster, 3, 300 - refused);
+    // Adds that were rejected while there was no leader do not count. All other adds count, even if
+    // they failed with a timeout because their node received a snapshot instead of the result.
+    long rejected = adds.stream().filter(add -> !add.isOk() && add.error() == UNAVAILABLE).count();
+    assertThat(rejected).isLessThan(100);
+    assertAllRead(cluster, 3, 300 - rejected);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
-  void operationsSucceedTwoSecondsAfterALeaderIsLost(int nodes) {
-    int late = 0;
-    int lost = 100;
-    TestCluster<Tally> cluster = cluster(nodes, 3);
-    for (int i = 0; i < lost; i++) {
-      int leader = leader(cluster);
+  void clusterServesRequestsAgainWithinTwoSecondsOfLosingItsLeader(int nodes) {
+    int slowFailovers = 0;
+    int failovers = 100;
+    TestCluster<RaftCounter> cluster = startCluster(nodes, 3);
+    for (int i = 0; i < failovers; i++) {
+      int leader = findLeader(cluster);
       cluster.run(Duration.ofMillis(cluster.random().nextInt(500)));
       cluster.node(leader).pause();
       cluster.run(Duration.ofMillis(1200));
       TestReply reply = read(cluster, (leader + 1) % nodes);
       cluster.run(Duration.ofMillis(800));
-      late += reply.arrived() ? 0 : 1;
+      slowFailovers += reply.arrived() ? 0 : 1;
       cluster.node(leader).resume();
-      cluster.run(HEALED);
+      cluster.run(RECOVERY_TIME);
     }
-    // Now and then votes are split.
-    assertThat(late).isLessThanOrEqualTo(lost / 50);
+    // An occasional split vote makes an election take longer.
+    assertThat(slowFailovers).isLessThanOrEqualTo(failovers / 50);
   }
 
   @Test
-  void whatALostLeaderAcknowledgedIsThere() {
+  void acknowledgedAddsSurviveARestartOfTheLeader() {
     for (int seed = 0; seed < 30; seed++) {
-      TestCluster<Tally> cluster = cluster(3, seed);
+      TestCluster<RaftCounter> cluster = startCluster(3, seed);
       List<TestReply> adds = new ArrayList<>();
       for (int i = 0; i < 30; i++) {
         adds.add(add(cluster, cluster.random().nextInt(3), 1));
         cluster.run(Duration.ofMillis(cluster.random().nextInt(60)));
       }
       long acknowledged = adds.stream().filter(TestReply::arrived).count();
-      cluster.node(leader(cluster)).restart();
-      cluster.run(HEALED);
+      cluster.node(findLeader(cluster)).restart();
+      cluster.run(RECOVERY_TIME);
       TestReply read = read(cluster, 0);
-      cluster.run(HEALED);
+      cluster.run(RECOVERY_TIME);
       assertThat(value(read)).isBetween(acknowledged, 30L);
     }
   }
 
   @Test
-  void aMinorityRefusesForCertainAndTheMajorityGoesOn() {
-    TestCluster<Tally> cluster = cluster(5, 4);
-    int leader = leader(cluster);
-    int second = (leader + 1) % 5;
+  void partitionedMinorityRejectsRequestsWhileTheMajorityServesThem() {
+    TestCluster<RaftCounter> cluster = startCluster(5, 4);
+    int leader = findLeader(cluster);
+    int follower = (leader + 1) % 5;
     for (int node = 0; node < 5; node++) {
-      if (node != leader && node != second) {
+      if (node != leader && node != follower) {
         cluster.cut(leader, node);
-        cluster.cut(second, node);
+        cluster.cut(follower, node);
       }
     }
-    TestReply unknown = add(cluster, leader, 1);
-    cluster.run(HEALED);
-    assertThat(unknown.arrived()).as("it is in a log").isFalse();
-    List<TestReply> refused = List.of(add(cluster, leader, 10), add(cluster, second, 10));
-    assertThat(refused).as("a leader may yet appear").noneMatch(TestReply::arrived);
+    TestReply inDoubt = add(cluster, leader, 1);
+    cluster.run(RECOVERY_TIME);
+    assertThat(inDoubt.arrived()).as("reply to the add in the old leader's log").isFalse();
+    List<TestReply> rejected = List.of(add(cluster, leader, 10), add(cluster, follower, 10));
+    assertThat(rejected)
+        .as("replies while a leader may still appear")
+        .noneMatch(TestReply::arrived);
     cluster.run(Duration.ofMillis(250));
-    assertThat(refused).allSatisfy(reply -> assertThat(reply.error()).isEqualTo(11));
-    TestReply done = add(cluster, (leader + 2) % 5, 100);
+    assertThat(rejected).allSatisfy(reply -> assertThat(reply.error()).isEqualTo(UNAVAILABLE));
+    TestReply majorityAdd = add(cluster, (leader + 2) % 5, 100);
     cluster.run(INTERVAL.multipliedBy(3));
-    assertThat(done.arrived()).isTrue();
+    assertThat(majorityAdd.arrived()).isTrue();
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(RECOVERY_TIME);
     assertAllRead(cluster, 5, 101);
-    assertThat(unknown.arrived()).as("its client has given up").isFalse();
+    assertThat(inDoubt.arrived()).as("late reply to a client that has timed out").isFalse();
   }
 
   @Test
-  void whoWasAwayLongGetsASnapshot() {
-    TestCluster<Tally> cluster = cluster(3, 5);
-    int away = (leader(cluster) + 1) % 3;
-    cluster.cut(away, (away + 1) % 3);
-    cluster.cut(away, (away + 2) % 3);
+  void followerCatchesUpFromASnapshotAfterALongPartition() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 5);
+    int isolated = (findLeader(cluster) + 1) % 3;
+    cluster.cut(isolated, (isolated + 1) % 3);
+    cluster.cut(isolated, (isolated + 2) % 3);
     for (int i = 0; i < 200; i++) {
-      add(cluster, (away + 1) % 3, 1);
+      add(cluster, (isolated + 1) % 3, 1);
       cluster.run(Duration.ofMillis(20));
     }
     cluster.heal();
-    cluster.run(HEALED);
+    cluster.run(RECOVERY_TIME);
     assertThat(cluster.sent()).anyMatch(message -> message.toString().contains("\"snapshot\":[["));
     assertAllRead(cluster, 3, 200);
-    assertThat(cluster.node(away).challenge().ran())
-        .as("a sum in place of many")
+    assertThat(cluster.node(isolated).challenge().appliedDeltas())
+        .as("commands applied from the log rather than from a snapshot")
         .hasSizeLessThan(100);
   }
 
   @Test
-  void whoComesBackUnseatsNobody() {
-    TestCluster<Tally> cluster = cluster(3, 6);
-    int leader = leader(cluster);
-    int away = (leader + 1) % 3;
+  void followerReturningFromAPartitionDoesNotDeposeTheLeader() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 6);
+    int leader = findLeader(cluster);
+    int isolated = (leader + 1) % 3;
     for (int i = 0; i < 10; i++) {
-      cluster.cut(away, (away + 1) % 3);
-      cluster.cut(away, (away + 2) % 3);
-      cluster.run(HEALED);
+      cluster.cut(isolated, (isolated + 1) % 3);
+      cluster.cut(isolated, (isolated + 2) % 3);
+      cluster.run(RECOVERY_TIME);
       cluster.heal();
-      cluster.run(HEALED);
-      assertThat(leader(cluster)).isEqualTo(leader);
+      cluster.run(RECOVERY_TIME);
+      assertThat(findLeader(cluster)).isEqualTo(leader);
     }
   }
 
   @Test
-  void nothingIsLostThoughAllAreKilledAtOnce() {
-    TestCluster<Tally> cluster = cluster(3, 7);
-    for (int life = 1; life <= 10; life++) {
+  void committedAddsSurviveARestartOfAllNodesAtOnce() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 7);
+    for (int round = 1; round <= 10; round++) {
       for (int i = 0; i < 20; i++) {
         add(cluster, i % 3, 1);
         cluster.run(Duration.ofMillis(20));
       }
-      cluster.run(HEALED);
+      cluster.run(RECOVERY_TIME);
       IntStream.range(0, 3).forEach(node -> cluster.node(node).restart());
-      cluster.run(HEALED);
-      assertAllRead(cluster, 3, life * 20L);
+      cluster.run(RECOVERY_TIME);
+      assertAllRead(cluster, 3, round * 20L);
     }
   }
 
   @Test
-  void aJournalDoesNotGrowWithTheNumberOfOperations() {
-    TestCluster<Tally> cluster = cluster(3, 8);
-    int most = 0;
+  void snapshotsKeepTheJournalBoundedAsOperationsAccumulate() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 8);
+    int maxRecords = 0;
     for (int i = 0; i < 1000; i++) {
       add(cluster, i % 3, 1);
       cluster.run(Duration.ofMillis(20));
-      most = Math.max(most, disks.records("n0"));
+      maxRecords = Math.max(maxRecords, disks.recordCount("n0"));
     }
-    assertThat(most).isLessThan(100);
+    assertThat(maxRecords).isLessThan(100);
   }
 }
