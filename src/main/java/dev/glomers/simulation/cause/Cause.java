@@ -1,32 +1,42 @@
 package dev.glomers.simulation.cause;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Why a run failed, for a beginner. All texts are plain, and may quote what a node wrote.
+ * An explanation, for a beginner, of why a run failed. The texts contain no markup, but they may
+ * quote anything that a node wrote.
  *
- * @param kind the anomaly that it explains, or {@code cost} or {@code slowest} for a limit, or
- *     {@code overload}
- * @param what what was seen, in a sentence or two
- * @param remedy what to do; a question if what was seen allows several causes; may be empty
- * @param evidence events or lines that show it, one line each
+ * @param kind the kind of the anomaly that is explained; or {@link #TOO_MANY_MESSAGES}, {@link
+ *     #OVERLOAD}, or {@code slowest} for an exceeded limit on latency
+ * @param what what happened in the run, in a sentence or two
+ * @param remedy the suggested fix, as a question if several mistakes fit; may be empty
+ * @param evidence the events or messages that show what happened, one on each line
  */
-public record Cause(String kind, String what, String remedy, List<String> evidence) {
-  Cause(String kind, String what, String remedy, Letter... evidence) {
+public record Cause(
+    String kind, @JsonProperty("what") String what, String remedy, List<String> evidence) {
+  /** The kind of a cause that says where a run's many messages came from. */
+  static final String TOO_MANY_MESSAGES = "cost";
+
+  /** The kind of a cause that blames timeouts on the machine that ran the test. */
+  static final String OVERLOAD = "overload";
+
+  /** Creates a cause whose evidence is some messages, which are listed in the order of sending. */
+  Cause(String kind, String observation, String remedy, TracedMessage... evidence) {
     this(
         kind,
-        what,
+        observation,
         remedy,
         Stream.of(evidence)
             .distinct()
-            .sorted(Comparator.comparingLong(each -> each.packet.id()))
-            .map(Letter::toString)
+            .sorted(Comparator.comparingLong(TracedMessage::id))
+            .map(TracedMessage::toString)
             .toList());
   }
 
-  Cause shownBy(List<String> lines) {
+  Cause withEvidence(List<String> lines) {
     return new Cause(kind, what, remedy, lines);
   }
 }
