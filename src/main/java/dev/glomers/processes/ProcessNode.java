@@ -13,65 +13,77 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A node that is a process: a new one after each kill. */
-final class ProcessNode extends ServerNode implements Child.Listener {
-  /** The most bytes that may wait for a process that does not read. */
-  private final long mostWaiting = Runtime.getRuntime().maxMemory() / 8;
+/** A node that runs as an operating-system process. Each incarnation is a new process. */
+final class ProcessNode extends ServerNode implements ChildProcess.Listener {
+  /** If more bytes than this wait for stdin, the process counts as not reading it. */
+  private final long maxUnreadBytes = Runtime.getRuntime().maxMemory() / 8;
 
   private final ProcessBuilder command;
-  private final boolean loggingStderr;
-  private final Duration patience;
-  private @Nullable Child child;
+  private final boolean echoStderr;
+  private final Duration initTimeout;
+
+  /** The latest incarnation; null before the first start. */
+  private @Nullable ChildProcess child;
+
+  /** Whether the latest incarnation has replied to {@code init}. */
   private boolean ready;
+
+  /** Whether the node was paused since the timer for {@code init} last started. */
   private boolean pausedDuringInit;
 
   ProcessNode(
-      String id, World world, ProcessBuilder command, boolean loggingStderr, Duration patience) {
+      String id, World world, ProcessBuilder command, boolean echoStderr, Duration initTimeout) {
     super(id, world);
     this.command = command;
-    this.loggingStderr = loggingStderr;
-    this.patience = patience;
+    this.echoStderr = echoStderr;
+    this.initTimeout = initTimeout;
   }
 
   @Override
   protected void begin() {
-    child = new Child(id(), command, loggingStderr, child, world.clock::post, this);
+    child = new ChildProcess(id(), command, echoStderr, child, world.clock::post, this);
     ready = false;
-    expectInit(child);
+    startInitTimer(child);
   }
 
   @Override
-  public void left(Child who, Duration settling) {
+  public void onPossibleExit(ChildProcess incarnation, Duration gracePeriod) {
     world.clock.after(
-        settling.toNanos(),
+        gracePeriod.toNanos(),
         () -> {
-          if (isCurrent(who)) {
-            who.exitStatus()
+          if (isCurrent(incarnation)) {
+            incarnation
+                .exitStatus()
                 .ifPresentOrElse(
                     status ->
-                        violate(
-                            new ProtocolViolation.Exited(id(), status, who.stderr.explainExit())),
-                    () -> silence(new ProtocolViolation.ClosedStdout(id(), lastWords())));
+                        abortRun(
+                            new ProtocolViolation.Exited(
+                                id(), status, incarnation.stderr().explainExit())),
+                    () -> silence(new ProtocolViolation.ClosedStdout(id(), lastStderrLines())));
           }
         });
   }
 
-  private boolean isCurrent(Child one) {
-    return one == child && isAlive();
+  private boolean isCurrent(ChildProcess incarnation) {
+    return incarnation.equals(child) && isAlive();
   }
 
-  private void expectInit(Child of) {
+  /** Ends the run if {@code init} gets no reply in time. A pause restarts the timer. */
+  private void startInitTimer(ChildProcess incarnation) {
     pausedDuringInit = false;
     world.clock.after(
-        patience.toNanos(),
+        initTimeout.toNanos(),
         () -> {
-          if (isCurrent(of) && !ready) {
+          if (isCurrent(incarnation) && !ready) {
             if (pausedDuringInit || isPaused()) {
-              expectInit(of);
+              startInitTimer(incarnation);
             } else {
-              violate(
+              abortRun(
                   new ProtocolViolation.InitTimedOut(
-                      id(), patience.toSeconds(), of.unendedLine(), lastWords()));
+                      id(),
+                      initTimeout.toSeconds(),
+                      incarnation.unterminatedLine(),
+                      lastStderrLines()));
             }
           }
         });
@@ -82,14 +94,14 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     if (failure == null) {
       ready = true;
     } else {
-      // Not thrown here, where the reply's future would catch it
+      // An exception thrown here would be swallowed by the future of the reply.
       world.clock.post(() -> refusedSetUp("init", failure));
     }
   }
 
   @Override
   public void refusedSetUp(String request, Throwable failure) {
-    violate(new ProtocolViolation.SetUpFailed(id(), request, failure, lastWords()));
+    abortRun(new ProtocolViolation.SetUpFailed(id(), request, failure, lastStderrLines()));
   }
 
   @Override
@@ -97,13 +109,13 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     return ready || !isAlive() || isPaused();
   }
 
-  @SuppressWarnings("DoNotCallSuggester") // It is there to end the run
-  private void violate(ProtocolViolation violation) {
+  @SuppressWarnings("DoNotCallSuggester") // Throwing is the purpose of this method.
+  private void abortRun(ProtocolViolation violation) {
     throw new Violation(violation);
   }
 
-  private List<String> lastWords() {
-    return child == null ? List.of() : child.stderr.lastLines();
+  private List<String> lastStderrLines() {
+    return child == null ? List.of() : child.stderr().lastLines();
   }
 
   @Override
@@ -127,11 +139,11 @@ final class ProcessNode extends ServerNode implements Child.Listener {
   @Override
   protected void awaitEnd() {
     if (child != null) {
-      child.await();
+      child.awaitExit();
     }
   }
 
-  /** Clients do not reach a process before it has answered {@code init}, as in Maelstrom. */
+  /** Writes a message to stdin. As in Maelstrom, clients' requests before init_ok are lost. */
   @Override
   public void receive(Packet packet) {
     if (!ready && packet.involvesClient() && !"init".equals(packet.message().type())) {
@@ -139,32 +151,33 @@ final class ProcessNode extends ServerNode implements Child.Listener {
     }
     world.delivered(packet);
     String line = new String(packet.line(), StandardCharsets.UTF_8);
-    String numbered = "{\"id\":" + packet.id() + "," + line.substring(1) + "\n";
-    if (Objects.requireNonNull(child).write(numbered.getBytes(StandardCharsets.UTF_8))
-        > mostWaiting) {
-      violate(new ProtocolViolation.NotReadingStdin(id(), mostWaiting, lastWords()));
+    // Maelstrom adds the field "id" to the envelope of each message.
+    String withId = "{\"id\":" + packet.id() + "," + line.substring(1) + "\n";
+    long unreadBytes = Objects.requireNonNull(child).write(withId.getBytes(StandardCharsets.UTF_8));
+    if (unreadBytes > maxUnreadBytes) {
+      abortRun(new ProtocolViolation.NotReadingStdin(id(), maxUnreadBytes, lastStderrLines()));
     }
   }
 
   @Override
-  public void said(Child who, NodeLine line) {
-    if (!isCurrent(who)) {
+  public void onLine(ChildProcess incarnation, StdoutLine line) {
+    if (!isCurrent(incarnation)) {
       return;
     }
-    LineDefect defect = line.problem();
+    LineDefect defect = line.defect();
     if (defect != null) {
       ProtocolViolation invalid =
-          new ProtocolViolation.InvalidLine(id(), defect, NodeLine.shown(line.text()));
+          new ProtocolViolation.InvalidLine(id(), defect, StdoutLine.abbreviate(line.text()));
       if (defect.kind() == LineDefect.Kind.TOO_LONG) {
         // The limit is ours. The run ends here, because we cannot tell how Maelstrom would go on.
-        violate(invalid);
+        abortRun(invalid);
       }
       silence(invalid);
       return;
     }
-    if (!line.rest().isEmpty()) {
+    if (!line.trailingText().isEmpty()) {
       ProtocolViolation ignored =
-          new ProtocolViolation.TextAfterMessage(id(), NodeLine.shown(line.rest()));
+          new ProtocolViolation.TextAfterMessage(id(), StdoutLine.abbreviate(line.trailingText()));
       world.remarks.add(ignored.kind(), ignored);
     }
     String message =

@@ -17,28 +17,37 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Nodes as processes of one program, on the real clock. For one run. */
+/**
+ * Runs each node of a test as a process of the same program, on the real clock. An instance serves
+ * one run and must be closed afterwards.
+ */
 public final class ProcessPlatform implements Platform, AutoCloseable {
-  private static final Set<String> IMPOSSIBLE =
+  /** These faults need control over a node's clock or disk, which we lack for a process. */
+  private static final Set<String> UNSUPPORTED_FAULTS =
       Set.of("clock", "slow-disk", "failing-sync", "full-disk", "damaged-record");
 
-  /** How long Maelstrom waits for an answer to {@code init}. */
+  /** How long Maelstrom waits for the reply to {@code init}. */
   public static final Duration PATIENCE = Duration.ofSeconds(10);
 
   private final List<String> command;
-  private final boolean loggingStderr;
-  private final Duration patience;
-  private final Path data;
+  private final boolean echoStderr;
+  private final Duration initTimeout;
+  private final Path dataDirectory;
 
-  /** A process may take as long as {@code patience} to answer {@code init}. */
+  /**
+   * Creates a platform for a program and its arguments.
+   *
+   * @param echoStderr whether to copy the nodes' stderr to our own
+   * @param initTimeout how long a process may take to reply to {@code init}
+   */
   public ProcessPlatform(
-      Path program, List<String> arguments, boolean loggingStderr, Duration patience)
+      Path program, List<String> arguments, boolean echoStderr, Duration initTimeout)
       throws IOException {
     this.command =
         Stream.concat(Stream.of(program.toAbsolutePath().toString()), arguments.stream()).toList();
-    this.loggingStderr = loggingStderr;
-    this.patience = patience;
-    this.data = Files.createTempDirectory("glomers-test");
+    this.echoStderr = echoStderr;
+    this.initTimeout = initTimeout;
+    this.dataDirectory = Files.createTempDirectory("glomers-test");
   }
 
   @Override
@@ -51,24 +60,24 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
     ProcessBuilder builder =
         new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
     UserEnvironment.restore(builder);
-    // The directory of our own nodes' journals; each run has a new one.
-    builder.environment().putIfAbsent("GLOMERS_DATA_DIR", data.toString());
-    return new ProcessNode(id, world, builder, loggingStderr, patience);
+    // If the program is one of our own nodes, it keeps its journal in this run's directory.
+    builder.environment().putIfAbsent("GLOMERS_DATA_DIR", dataDirectory.toString());
+    return new ProcessNode(id, world, builder, echoStderr, initTimeout);
   }
 
   @Override
   public List<String> faults() {
-    return Faults.names().stream().filter(name -> !IMPOSSIBLE.contains(name)).toList();
+    return Faults.names().stream().filter(name -> !UNSUPPORTED_FAULTS.contains(name)).toList();
   }
 
-  /** Removes the nodes' journals, and whatever else they keep there. */
+  /** Deletes the run's data directory with everything that the nodes wrote there. */
   @Override
   public void close() {
-    if (!Files.exists(data)) {
+    if (!Files.exists(dataDirectory)) {
       return;
     }
-    try (Stream<Path> files = Files.walk(data)) {
-      // What is in a directory comes after it
+    try (Stream<Path> files = Files.walk(dataDirectory)) {
+      // In reverse order, the contents of a directory are deleted before the directory.
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.deleteIfExists(file);
       }

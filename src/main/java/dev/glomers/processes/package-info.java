@@ -1,23 +1,30 @@
 /**
- * Foreign nodes: any program that speaks Maelstrom's protocol on stdin and stdout, in the
- * simulation's world but on the real clock.
+ * Runs other people's nodes: any program that speaks Maelstrom's protocol on stdin and stdout.
+ * Begin with {@link dev.glomers.processes.ProcessPlatform}.
  *
- * <p>Everything but the nodes is the simulation's, and happens on its single thread. Threads of its
- * own wait for each process. While the world is behind, nobody reads the stdout, so a node that
- * never stops writing fills only its own pipe.
+ * <p>The nodes are real processes and time is real, but the network, the clients, the faults and
+ * the checkers are the simulation's, and run on its single thread. Each process has its own threads
+ * that wait at its pipes. When the simulation falls behind, they stop reading stdout, so a node
+ * that never stops writing blocks only itself.
  *
- * <p>A process is started in the directory for temporary files, and gets {@code init} as its first
- * line. Until it has answered that, for which it has 10 s, clients' messages to it are lost. A node
- * that exits ends the run. No process or descendant of one outlives the run.
+ * <p>The processes are treated as Maelstrom treats them:
  *
- * <p>After a line that is no message, or that goes to nobody or to a client which has given up,
- * Maelstrom hears no more of that node, though it runs on. So it is here, until the node is started
- * again; a run in which no node is heard any more ends.
+ * <ul>
+ *   <li>A process starts in the directory for temporary files and receives {@code init} as its
+ *       first line. It has 10 s to reply, and clients' messages to it are lost until it does.
+ *   <li>A process that exits ends the run. No process, nor any of its descendants, outlives the
+ *       run.
+ *   <li>A node is <i>silenced</i> if it writes a line that is not a message, or writes to an
+ *       unknown destination or to a client that has closed its connection. The process keeps
+ *       running, but none of its messages is delivered until it restarts. The run ends when all
+ *       nodes are silenced.
+ * </ul>
  *
- * <p>It measures what Maelstrom measures. 201 public solutions by 46 authors, in 18 languages, were
- * tested for 10 s each by both, with the same options. They send as many messages, and the verdicts
- * agree, except for 34 solutions that Maelstrom passes and that these checks fault, and say so:
- * they list offsets that nobody has committed, read a value twice, do not read what the same
- * transaction wrote, or differ at the end. Four more have a race, and fail in some runs only.
+ * <p>This tester and Maelstrom were compared on 201 public solutions by 46 authors in 18 languages,
+ * each run for 10 s with the same options. The message counts agree. So do the verdicts, except for
+ * 34 solutions that Maelstrom passes and our stricter checkers reject, saying that Maelstrom does
+ * not look for the anomaly. Those solutions list offsets that nobody committed, return a value
+ * twice, miss a write of the same transaction, or diverge at the end. Four more solutions have a
+ * race and fail only in some runs.
  */
 package dev.glomers.processes;

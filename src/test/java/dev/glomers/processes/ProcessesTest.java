@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.glomers.page.Recording;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
+import dev.glomers.processes.EchoProgram.Behavior;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -27,22 +28,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that keep to Maelstrom's protocol, and programs that break each of its rules. */
 @ResourceLock("child processes")
-@Order(1) // It mostly waits, so others should run meanwhile
+@Order(1) // These tests mostly wait, so they start first and others run meanwhile.
 class ProcessesTest {
   private static final OfficialTest ECHO =
       OfficialTest.of("echo").nodeCount(1).timeLimit(1).rate(20).build();
 
   @TempDir Path directory;
 
-  private static Run run(String habit, OfficialTest test, Trace trace) throws IOException {
+  private static Run run(Behavior behavior, OfficialTest test, Trace trace) throws IOException {
     try (ProcessPlatform platform =
         new ProcessPlatform(
             EchoProgram.program(),
-            EchoProgram.arguments(habit),
+            EchoProgram.arguments(behavior),
             false,
-            switch (habit) {
-              case "never answers" -> Duration.ofSeconds(1);
-              case "writes 65 MiB" -> Duration.ofMinutes(1);
+            switch (behavior) {
+              case IGNORES_INIT -> Duration.ofSeconds(1);
+              case WRITES_65_MIB_LINE -> Duration.ofMinutes(1);
               default -> PATIENCE;
             })) {
       return Simulation.of(test, platform).run(1, trace);
@@ -51,13 +52,13 @@ class ProcessesTest {
     }
   }
 
-  private static Run run(String habit) throws IOException {
-    return run(habit, ECHO, Trace.NONE);
+  private static Run run(Behavior behavior) throws IOException {
+    return run(behavior, ECHO, Trace.NONE);
   }
 
   @Test
-  void aProgramThatSpellsItsMessagesInItsOwnWayIsValid() throws IOException {
-    Run run = run("spaces");
+  void programThatPadsItsJsonWithSpacesIsValid() throws IOException {
+    Run run = run(Behavior.PADS_WITH_SPACES);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.operations()).isBetween(10, 40);
     assertThat(run.availability()).isEqualTo(1);
@@ -65,7 +66,7 @@ class ProcessesTest {
   }
 
   @Test
-  void itIsKilledAndPausedAndCutOffAndStillValid() throws IOException {
+  void correctProgramStaysValidUnderKillsPausesAndNetworkFaults() throws IOException {
     OfficialTest test =
         ECHO.but()
             .nodeCount(2)
@@ -73,95 +74,96 @@ class ProcessesTest {
             .nemesis(List.of("partition", "kill", "pause", "loss"))
             .nemesisInterval(0.2)
             .build();
-    Run run = run("behaves", test, Trace.NONE);
+    Run run = run(Behavior.CORRECT, test, Trace.NONE);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.effects()).containsKeys("kill: killed", "pause: paused", "partition: started");
   }
 
   @Test
-  void itMayPassOnWhatAClientAsks() throws IOException {
-    Run run = run("delegates", ECHO.but().nodeCount(2).build(), Trace.NONE);
+  void programMayForwardAClientRequestUnderTheClientsName() throws IOException {
+    Run run = run(Behavior.FORWARDS_REQUESTS, ECHO.but().nodeCount(2).build(), Trace.NONE);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.availability()).isEqualTo(1);
     assertThat(run.serverMessages()).isZero();
   }
 
   @Test
-  void neitherItNorItsChildrenOutliveTheRun() throws IOException {
-    assertThat(run("stubborn").anomalies()).isEmpty();
+  void neitherAProgramNorItsChildProcessesOutliveTheRun() throws IOException {
+    assertThat(run(Behavior.RESISTS_TERMINATION).anomalies()).isEmpty();
   }
 
   @Test
-  void itMayMakeDirectories() throws IOException {
-    assertThat(run("makes directories").anomalies()).isEmpty();
+  void programMayCreateSubdirectoriesInItsDataDirectory() throws IOException {
+    assertThat(run(Behavior.CREATES_DIRECTORIES).anomalies()).isEmpty();
   }
 
   @Test
-  void noFloodStopsTheTime() throws IOException {
-    Run run = run("floods");
+  void runEndsEvenIfAProgramNeverStopsWriting() throws IOException {
+    Run run = run(Behavior.FLOODS);
     assertThat(run.anomalies()).isEmpty();
     assertThat(run.messages()).isGreaterThan(1000);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"counts far", "answers twice"})
-  void whatMaelstromAcceptsIsValid(String habit) throws IOException {
-    assertThat(run(habit).anomalies()).isEmpty();
+  @ValueSource(strings = {"SENDS_HUGE_MSG_ID", "REPLIES_TWICE"})
+  void odditiesThatMaelstromAcceptsAreNotAnomalies(Behavior behavior) throws IOException {
+    assertThat(run(behavior).anomalies()).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "dies            | ended   | n0 exited by itself with exit status 3; its last line on"
+        "EXITS | ended   | n0 exited by itself with exit status 3; its last line on"
             + " stderr: out of \033[31mmemory",
-        "never answers   | no-init | n0 did not reply to init within 1 s",
-        "refuses         | no-init | n0 did not accept init: not me it has written nothing to"
+        "IGNORES_INIT | no-init | n0 did not reply to init within 1 s",
+        "REFUSES_INIT | no-init | n0 did not accept init: not me it has written nothing to"
             + " stderr",
       })
-  void whatEndsMaelstromsTestEndsThisOne(String habit, String kind, String words)
-      throws IOException {
-    Run run = run(habit);
+  void exitOrFailedInitIsReportedAndWouldFailMaelstrom(
+      Behavior behavior, String kind, String expectedText) throws IOException {
+    Run run = run(behavior);
     assertThat(run.passesMaelstrom()).isFalse();
     assertThat(run.anomalies().get(0).kind()).isEqualTo(kind);
-    assertThat(run.anomalies().get(0).words().replaceAll("\\s+", " ")).contains(words);
+    assertThat(run.anomalies().get(0).words().replaceAll("\\s+", " ")).contains(expectedText);
   }
 
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       value = {
-        "chats           | not-a-message   | the line: Hello, <b>world</b>",
-        "indents         | not-a-message   | (only a part of a JSON object)",
-        "marks its bytes | not-a-message   | it begins with a byte-order mark",
-        "nests deeply    | not-a-message   | the maximum allowed (1000)",
-        "stamps          | not-a-message   | time: no field of a message",
-        "numbers         | not-a-message   | id: not an integer",
-        "pretends        | not-a-message   | wrote a message from x2, which does not exist",
-        "writes to nobody| not-a-message   | wrote to x2, which does not exist",
-        "greets twice    | late-answer     | n0 replied to c0, which had already received its reply to init",
-        "closes stdout   | closed-stdout   | n0 closed its stdout",
-        "adds a field    | malformed-reply | extra: not in the protocol",
-        "writes null     | malformed-reply | msg_id: not an integer",
+        "LOGS_TO_STDOUT | not-a-message   | the line: Hello, <b>world</b>",
+        "PRETTY_PRINTS | not-a-message   | (only a part of a JSON object)",
+        "WRITES_BYTE_ORDER_MARK | not-a-message   | it begins with a byte-order mark",
+        "NESTS_TOO_DEEPLY | not-a-message   | the maximum allowed (1000)",
+        "ADDS_FIELD_TO_ENVELOPE | not-a-message   | time: not a field of a message",
+        "SENDS_NULL_ENVELOPE_ID | not-a-message   | id: not an integer",
+        "USES_UNKNOWN_SOURCE | not-a-message   | wrote a message from x2, which does not exist",
+        "USES_UNKNOWN_DESTINATION | not-a-message   | wrote to x2, which does not exist",
+        "REPLIES_TO_INIT_TWICE | late-answer     | n0 replied to c0, which had already received its reply to init",
+        "CLOSES_STDOUT | closed-stdout   | n0 closed its stdout",
+        "ADDS_FIELD_TO_BODY | malformed-reply | extra: not in the protocol",
+        "SENDS_NULL_MSG_ID | malformed-reply | msg_id: not an integer",
       })
-  void whatBreaksARuleIsShownWithTheRule(String habit, String kind, String words)
-      throws IOException {
-    Run run = run(habit);
+  void protocolViolationIsReportedWithTheRuleThatItBreaks(
+      Behavior behavior, String kind, String expectedText) throws IOException {
+    Run run = run(behavior);
     assertThat(run.anomalies().get(0).kind()).isEqualTo(kind);
-    assertThat(run.anomalies().get(0).words().replaceAll("\\s+", " ")).contains(words);
-    // Of these rules Maelstrom checks only the schemas of replies, but it misses the answer.
+    assertThat(run.anomalies().get(0).words().replaceAll("\\s+", " ")).contains(expectedText);
+    // Maelstrom reports only malformed replies. The other runs fail there for a missing reply.
     assertThat(run.anomalies().get(0).beyondMaelstrom()).isEqualTo(!kind.equals("malformed-reply"));
     assertThat(run.passesMaelstrom()).isFalse();
   }
 
   @Test
   void aLineThatIsTooLongIsReportedWithTheLimit() throws IOException {
-    assertThat(run("writes 65 MiB").anomalies().get(0).words()).contains("limit of 64 MiB");
+    assertThat(run(Behavior.WRITES_65_MIB_LINE).anomalies().get(0).words())
+        .contains("limit of 64 MiB");
   }
 
   @Test
-  void whoIsSilencedBeforeItsFirstAnswerCannotBegin() throws IOException {
-    Run run = run("chats at once");
+  void logLineOnStdoutBeforeInitOkPreventsTheTestFromStarting() throws IOException {
+    Run run = run(Behavior.LOGS_TO_STDOUT_BEFORE_INIT_OK);
     assertThat(run.passesMaelstrom()).isFalse();
     assertThat(run.anomalies())
         .extracting(Anomaly::kind, Anomaly::beyondMaelstrom)
@@ -169,30 +171,30 @@ class ProcessesTest {
   }
 
   @Test
-  void ofSeveralMessagesOnALineTheFirstCounts() throws IOException {
-    Run run = run("writes two at once");
+  void secondMessageOnALineIsIgnoredAndReported() throws IOException {
+    Run run = run(Behavior.WRITES_TWO_MESSAGES_PER_LINE);
     assertThat(run.passesMaelstrom()).isTrue();
     assertThat(run.anomalies()).extracting(Anomaly::kind).containsOnly("ignored-text");
   }
 
   @Test
-  void anErrorNeedsNoText() throws IOException {
-    assertThat(run("omits the text").anomalies())
+  void errorReplyWithoutATextFieldIsNotMalformed() throws IOException {
+    assertThat(run(Behavior.SENDS_ERROR_WITHOUT_TEXT).anomalies())
         .extracting(Anomaly::kind)
         .isNotEmpty()
         .doesNotContain("malformed-reply");
   }
 
   @Test
-  void markupIsTextInTheReport() throws IOException {
+  void htmlInANodesReplyIsEscapedInTheReport() throws IOException {
     Recording recording = new Recording(Parts.find().ofWorkload("echo"), ECHO, 1, "again");
-    Run run = run("injects", ECHO, recording.trace());
+    Run run = run(Behavior.ECHOES_HTML, ECHO, recording.trace());
     assertThat(run.anomalies()).extracting(Anomaly::kind).contains("wrong-echo");
     assertThat(recording.end(run, false).report()).doesNotContain("<script>alert");
   }
 
   @Test
-  void whatCannotBeRunIsSaid() throws IOException {
+  void fileThatIsNotExecutableFailsWithItsPath() throws IOException {
     Path program = Files.createFile(directory.resolve("program"));
     try (ProcessPlatform platform = new ProcessPlatform(program, List.of(), false, PATIENCE)) {
       Simulation simulation = Simulation.of(ECHO, platform);
@@ -204,7 +206,7 @@ class ProcessesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"clock", "slow-disk", "failing-sync", "full-disk", "damaged-record"})
-  void aFaultThatCannotBeDoneToAProcessIsRefused(String fault) throws IOException {
+  void clockAndDiskFaultsAreRejectedForRealProcesses(String fault) throws IOException {
     OfficialTest test = ECHO.but().nemesis(List.of(fault)).build();
     try (ProcessPlatform platform =
         new ProcessPlatform(EchoProgram.program(), List.of(), false, PATIENCE)) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class StderrTest {
+class StderrBufferTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -20,13 +20,14 @@ class StderrTest {
           Traceback;a;b;c;d;e;KeyError: 7                         | 0   | KeyError: 7 | Traceback
           a;b;c;No handler for read                               | 0   | No handler for read | a
           """)
-  void theLineThatSaysWhyComesFirst(String written, int frames, String why, String next) {
-    Stderr stderr = new Stderr();
+  void excerptLeadsWithTheLineThatNamesTheErrorInEachLanguage(
+      String lines, int frames, String headlineEnd, String firstContextLine) {
+    StderrBuffer stderr = new StderrBuffer();
     Collections.nCopies(100, "Received a message").forEach(stderr::add);
-    Stream.of(written.split(";")).forEach(stderr::add);
+    Stream.of(lines.split(";")).forEach(stderr::add);
     Collections.nCopies(frames, "  at some frame").forEach(stderr::add);
     StderrExcerpt excerpt = stderr.explainExit();
-    assertThat(excerpt.headline()).endsWith(why);
-    assertThat(excerpt.context()).hasSizeLessThan(7).startsWith(next);
+    assertThat(excerpt.headline()).endsWith(headlineEnd);
+    assertThat(excerpt.context()).hasSizeLessThan(7).startsWith(firstContextLine);
   }
 }

@@ -5,42 +5,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What is worth keeping of a process's stderr: why it failed, or else the last lines. */
-final class Stderr {
-  /** Go, Rust, Java, .NET and C++; what follows the first of these is its consequence. */
+/**
+ * Keeps the lines of a process's stderr that help to explain a failure: the beginning of the first
+ * panic or, without a panic, the last lines.
+ */
+final class StderrBuffer {
+  /** The first line of a crash in Go, Rust, Java, .NET or C++. Later crashes are consequences. */
   private static final Pattern PANIC =
       Pattern.compile(
           "panic: |fatal error: |thread .* panicked at |Exception in thread |Unhandled"
               + " exception|terminate called");
 
-  /** Node.js, Python and Ruby; a program may also log such a line and go on. */
+  /** An error in Node.js, Python or Ruby. A program may also log such a line and keep running. */
   private static final Pattern ERROR =
       Pattern.compile("[\\w.]*(Error|Exception)( \\[\\w+])?(: |$)|\\S+:\\d+:in .*Error\\)$");
 
-  /** The frames of Go's and Rust's own libraries come before those of the program. */
-  private static final Pattern RUNTIME =
+  /** Stack frames of Go's and Rust's runtimes, which would crowd out the program's own frames. */
+  private static final Pattern RUNTIME_FRAME =
       Pattern.compile(
           "(\\s.*/src/)?(internal|runtime|reflect|encoding)[./]|goroutine \\d|stack backtrace|"
               + " *\\d+: (__rust|rust_|core::|std::)| *at /rustc/");
 
-  private static final int SHOWN = 6;
-  private static final int KEPT = 40;
+  private static final int MAX_SHOWN_LINES = 6;
+  private static final int MAX_KEPT_LINES = 40;
 
   private final List<String> lines = new ArrayList<>();
   private boolean panicked;
 
   synchronized void add(String line) {
-    String text = NodeLine.shown(line);
+    String text = StdoutLine.abbreviate(line);
     if (!panicked && PANIC.matcher(text).lookingAt()) {
       panicked = true;
       lines.clear();
     }
     if (text.isBlank()
-        || (panicked && (lines.size() > SHOWN || RUNTIME.matcher(text).lookingAt()))) {
+        || (panicked
+            && (lines.size() > MAX_SHOWN_LINES || RUNTIME_FRAME.matcher(text).lookingAt()))) {
       return;
     }
     lines.add(text);
-    if (lines.size() > KEPT) {
+    if (lines.size() > MAX_KEPT_LINES) {
       lines.remove(0);
     }
   }
@@ -60,16 +64,17 @@ final class Stderr {
     for (int i = last; i >= 0; i--) {
       if (ERROR.matcher(lines.get(i)).lookingAt()) {
         // Python prints the stack trace before the error, the other languages after it.
-        List<String> trace = i == last ? slice(i - SHOWN, i) : slice(i + 1, i + SHOWN);
+        List<String> trace =
+            i == last ? slice(i - MAX_SHOWN_LINES, i) : slice(i + 1, i + MAX_SHOWN_LINES);
         return new StderrExcerpt(lines.get(i), true, trace);
       }
     }
-    return new StderrExcerpt(lines.get(last), false, slice(last - SHOWN / 2, last));
+    return new StderrExcerpt(lines.get(last), false, slice(last - MAX_SHOWN_LINES / 2, last));
   }
 
   /** Returns the beginning of the panic if there was one, and otherwise the last few lines. */
   synchronized List<String> lastLines() {
-    return slice(panicked ? 0 : lines.size() - SHOWN, lines.size());
+    return slice(panicked ? 0 : lines.size() - MAX_SHOWN_LINES, lines.size());
   }
 
   private List<String> slice(int from, int to) {

@@ -1,0 +1,296 @@
+package dev.glomers.processes;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operating-system process together with the threads that serve its stdin, stdout and stderr.
+ * Only those threads ever block on the process, so a stuck process cannot block the simulation.
+ */
+final class ChildProcess {
+  private static final int BYTES_PER_PERMIT = 128 << 10;
+
+  /**
+   * A marker in {@link #stdinQueue} that closes the process's stdin. Real lines are never empty.
+   */
+  private static final byte[] END_OF_INPUT = {};
+
+  /** How long a process's last lines may take to arrive after it has exited. */
+  private static final Duration GRACE_AFTER_EXIT = Duration.ofMillis(100);
+
+  /** How long a process may take to exit once it has closed its stdout. */
+  private static final Duration GRACE_AFTER_STDOUT_CLOSED = Duration.ofSeconds(1);
+
+  /** Guards the two flags below, so that no process starts after the shutdown hook has run. */
+  private static final Object START_LOCK = new Object();
+
+  private static boolean shutdownHookAdded;
+  private static boolean shuttingDown;
+
+  private final String nodeId;
+  private final boolean echoStderr;
+  private final Executor simulationThread;
+  private final Listener listener;
+  private final CompletableFuture<Process> process = new CompletableFuture<>();
+  private final BlockingQueue<byte[]> stdinQueue = new LinkedBlockingQueue<>();
+  private final AtomicLong unwrittenBytes = new AtomicLong();
+
+  /** The bytes that the process has written to stdout since its last newline. */
+  private final ByteArrayOutputStream currentStdoutLine = new ByteArrayOutputStream();
+
+  private final StderrBuffer stderr = new StderrBuffer();
+
+  /** Completes when the latest signal has been sent. Signals are chained to keep their order. */
+  private CompletableFuture<?> lastSignal = process;
+
+  /**
+   * Provides backpressure: each line that waits for the simulation's thread holds one permit, and
+   * one more for every {@link #BYTES_PER_PERMIT} of its length.
+   */
+  private final Semaphore backlogPermits = new Semaphore(1000);
+
+  /** Receives the events of a process, on the simulation's thread. */
+  interface Listener {
+    /** Reports a line that the process wrote to stdout. */
+    void onLine(ChildProcess child, StdoutLine line);
+
+    /**
+     * Reports that the process has exited or has closed its stdout. After the grace period, {@link
+     * ChildProcess#exitStatus} tells which.
+     */
+    void onPossibleExit(ChildProcess child, Duration gracePeriod);
+  }
+
+  /**
+   * Starts a process in the background, once the node's previous process has exited. If the start
+   * fails, the exception is thrown on the simulation's thread.
+   */
+  ChildProcess(
+      String nodeId,
+      ProcessBuilder command,
+      boolean echoStderr,
+      @Nullable ChildProcess predecessor,
+      Executor simulationThread,
+      Listener listener) {
+    this.nodeId = nodeId;
+    this.echoStderr = echoStderr;
+    this.simulationThread = simulationThread;
+    this.listener = listener;
+    daemonThread(nodeId + " stdin", () -> startAndFeed(command, predecessor)).start();
+  }
+
+  private void startAndFeed(ProcessBuilder command, @Nullable ChildProcess predecessor) {
+    if (predecessor != null) {
+      predecessor.awaitExit();
+    }
+    try {
+      Process started = start(command);
+      daemonThread(
+              nodeId + " stderr",
+              () ->
+                  readLines(
+                      started.getErrorStream(), new ByteArrayOutputStream(), this::onStderrLine))
+          .start();
+      daemonThread(nodeId + " stdout", () -> readStdout(started.getInputStream())).start();
+      reportExitOf(started);
+      process.complete(started);
+      feedStdin(started.getOutputStream());
+    } catch (IOException e) {
+      process.cancel(false);
+      simulationThread.execute(
+          () -> {
+            throw new UncheckedIOException(e);
+          });
+    }
+  }
+
+  @SuppressWarnings("FutureReturnValueIgnored") // Posting a task cannot fail.
+  private void reportExitOf(Process started) {
+    started
+        .onExit()
+        .thenRun(
+            () -> simulationThread.execute(() -> listener.onPossibleExit(this, GRACE_AFTER_EXIT)));
+  }
+
+  private static Process start(ProcessBuilder command) throws IOException {
+    synchronized (START_LOCK) {
+      if (shuttingDown) {
+        throw new IOException("cannot start a node, because glomers is shutting down");
+      }
+      if (!shutdownHookAdded) {
+        shutdownHookAdded = true;
+        Runtime.getRuntime().addShutdownHook(new Thread(ChildProcess::killAll));
+      }
+      return command.start();
+    }
+  }
+
+  private static void killAll() {
+    synchronized (START_LOCK) {
+      shuttingDown = true;
+      ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
+  private static Thread daemonThread(String name, Runnable body) {
+    Thread thread = new Thread(body, name);
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  private void readStdout(InputStream stdout) {
+    readLines(
+        stdout,
+        currentStdoutLine,
+        line -> {
+          StdoutLine parsed =
+              currentStdoutLine.size() > StdoutLine.MAX_BYTES
+                  ? StdoutLine.tooLong(line)
+                  : StdoutLine.parse(line);
+          int permits = 1 + line.length() / BYTES_PER_PERMIT;
+          backlogPermits.acquireUninterruptibly(permits);
+          simulationThread.execute(
+              () -> {
+                backlogPermits.release(permits);
+                listener.onLine(this, parsed);
+              });
+        });
+    simulationThread.execute(() -> listener.onPossibleExit(this, GRACE_AFTER_STDOUT_CLOSED));
+  }
+
+  /** Passes on each line, without its newline and truncated if too long, until the pipe closes. */
+  private static void readLines(
+      InputStream pipe, ByteArrayOutputStream line, Consumer<String> lines) {
+    byte[] block = new byte[8192];
+    try (pipe) {
+      for (int count = pipe.read(block); count >= 0; count = pipe.read(block)) {
+        int start = 0;
+        for (int i = 0; i < count; i++) {
+          if (block[i] == '\n') {
+            append(line, block, start, i);
+            lines.accept(line.toString(StandardCharsets.UTF_8));
+            line.reset();
+            start = i + 1;
+          }
+        }
+        append(line, block, start, count);
+      }
+      if (line.size() > 0) {
+        lines.accept(line.toString(StandardCharsets.UTF_8));
+      }
+    } catch (IOException e) {
+      // A broken pipe means the same as the end of the stream.
+    }
+  }
+
+  /** Keeps at most one byte beyond the limit, which shows that the line is too long. */
+  private static void append(ByteArrayOutputStream line, byte[] block, int from, int to) {
+    line.write(block, from, Math.min(to - from, StdoutLine.MAX_BYTES + 1 - line.size()));
+  }
+
+  private void onStderrLine(String line) {
+    if (echoStderr) {
+      System.err.println(nodeId + ": " + line);
+    }
+    stderr.add(line);
+  }
+
+  StderrBuffer stderr() {
+    return stderr;
+  }
+
+  /** Returns the beginning of what the process has written to stdout since its last newline. */
+  String unterminatedLine() {
+    return StdoutLine.abbreviate(currentStdoutLine.toString(StandardCharsets.UTF_8));
+  }
+
+  /** Queues a line, which includes its newline, and returns how many bytes wait for stdin. */
+  long write(byte[] line) {
+    stdinQueue.add(line);
+    return unwrittenBytes.addAndGet(line.length);
+  }
+
+  private void feedStdin(OutputStream pipe) {
+    try (OutputStream out = new BufferedOutputStream(pipe)) {
+      for (byte[] line = stdinQueue.take(); line.length > 0; line = stdinQueue.take()) {
+        out.write(line);
+        if (stdinQueue.isEmpty()) {
+          out.flush();
+        }
+        unwrittenBytes.addAndGet(-line.length);
+      }
+    } catch (IOException e) {
+      // The process has ended or closed its stdin, so nothing reads the line.
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Sends a signal, such as {@code STOP}, to the process and its descendants. */
+  void signal(String name) {
+    afterEarlierSignals(
+        started -> {
+          StringBuilder kill = new StringBuilder("kill -" + name);
+          withDescendants(started).forEach(handle -> kill.append(' ').append(handle.pid()));
+          try {
+            new ProcessBuilder("/bin/sh", "-c", kill.toString()).start().waitFor();
+          } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
+          }
+        });
+  }
+
+  void kill() {
+    stdinQueue.add(END_OF_INPUT);
+    // Process.destroyForcibly would block on closing the pipes; the handles' method does not.
+    afterEarlierSignals(
+        started -> withDescendants(started).toList().forEach(ProcessHandle::destroyForcibly));
+  }
+
+  private void afterEarlierSignals(Consumer<Process> signal) {
+    lastSignal =
+        lastSignal.handleAsync(
+            (previous, failure) -> {
+              signal.accept(process.join());
+              return null;
+            },
+            task -> daemonThread(nodeId + " signal", task).start());
+  }
+
+  private static Stream<ProcessHandle> withDescendants(Process process) {
+    return Stream.concat(process.descendants(), Stream.of(process.toHandle()));
+  }
+
+  /** Waits until the process has exited or has failed to start, but at most 5 s. */
+  void awaitExit() {
+    process
+        .thenCompose(Process::onExit)
+        .orTimeout(5, TimeUnit.SECONDS)
+        .handle((exited, failure) -> exited)
+        .join();
+  }
+
+  /** Returns the exit status, or nothing if the process has not exited. */
+  Optional<Integer> exitStatus() {
+    return Optional.ofNullable(process.getNow(null))
+        .filter(started -> !started.isAlive())
+        .map(Process::exitValue);
+  }
+}
