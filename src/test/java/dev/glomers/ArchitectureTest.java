@@ -34,17 +34,23 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.random.RandomGeneratorFactory;
 
-/** The boundaries of the design: arrows point down only, and a challenge is plain Java. */
+/**
+ * Enforces the two rules of the design: dependencies between packages point one way, and the
+ * solutions are deterministic code that uses no thread, clock, randomness or I/O of its own.
+ */
 @AnalyzeClasses(packages = "dev.glomers", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String ROOT = "dev.glomers.";
 
-  private static final String[] PLAIN = {
+  /** The packages of the solutions, which must run unchanged in the simulator and the browser. */
+  private static final String[] SOLUTION_PACKAGES = {
     "dev.glomers.challenge..", "dev.glomers.gossip..", "dev.glomers.consensus.."
   };
 
-  /** Members of the JDK that let the world in; the rest of their classes is harmless. */
-  private static final Set<String> WORLD =
+  /**
+   * Members of the JDK that do I/O or are nondeterministic, in classes that are otherwise allowed.
+   */
+  private static final Set<String> FORBIDDEN_JDK_MEMBERS =
       Set.of(
           "java.lang.Math.random",
           "java.lang.System.console",
@@ -61,8 +67,11 @@ class ArchitectureTest {
           "java.util.random.RandomGenerator.getDefault",
           "java.util.random.RandomGenerator.of");
 
-  /** All packages, each with those that it uses. None uses one that stands above it. */
-  private static final String PACKAGES =
+  /**
+   * The allowed dependencies: each package, a colon, and the packages that it may use. A package
+   * may use only packages that are listed below it, which rules out cycles.
+   */
+  private static final String ALLOWED_DEPENDENCIES =
       """
       cli: cli.sweep cli.test limits maelstrom node page part processes report runtime simulation
           simulation.cause simulation.fault simulation.network simulation.search simulation.workload
@@ -111,35 +120,37 @@ class ArchitectureTest {
       """;
 
   @ArchTest
-  static void arrowsPointDownOnly(JavaClasses classes) {
+  static void packagesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
     Map<String, Set<String>> used = new TreeMap<>();
-    for (JavaClass each : classes) {
-      Set<String> others = used.computeIfAbsent(place(each), any -> new TreeSet<>());
-      each.getDirectDependenciesFromSelf().stream()
+    for (JavaClass type : classes) {
+      Set<String> dependencies = used.computeIfAbsent(packageOf(type), unused -> new TreeSet<>());
+      type.getDirectDependenciesFromSelf().stream()
           .map(dependency -> dependency.getTargetClass().getBaseComponentType())
           .filter(target -> target.getPackageName().startsWith(ROOT))
-          .map(ArchitectureTest::place)
-          .filter(place -> !place.equals(place(each)))
-          .forEach(others::add);
+          .map(ArchitectureTest::packageOf)
+          .filter(name -> !name.equals(packageOf(type)))
+          .forEach(dependencies::add);
     }
     Set<String> above = new HashSet<>();
-    for (String line : PACKAGES.replaceAll("\n +", " ").lines().toList()) {
-      String place = line.substring(0, line.indexOf(':'));
-      List<String> below = List.of(line.substring(place.length() + 1).strip().split(" "));
-      above.add(place);
-      assertThat(below).as("below " + place).doesNotContainAnyElementsOf(above);
-      assertThat(used.remove(place)).as("used by " + place).isSubsetOf(below);
+    for (String line : ALLOWED_DEPENDENCIES.replaceAll("\n +", " ").lines().toList()) {
+      String name = line.substring(0, line.indexOf(':'));
+      List<String> below = List.of(line.substring(name.length() + 1).strip().split(" "));
+      above.add(name);
+      assertThat(below)
+          .as("dependencies of %s, which must be listed below it", name)
+          .doesNotContainAnyElementsOf(above);
+      assertThat(used.remove(name)).as("packages that %s uses", name).isSubsetOf(below);
     }
-    assertThat(used).as("packages without a line").isEmpty();
+    assertThat(used).as("packages that are missing from ALLOWED_DEPENDENCIES").isEmpty();
   }
 
-  private static String place(JavaClass each) {
-    return each.getPackageName().substring(ROOT.length());
+  private static String packageOf(JavaClass type) {
+    return type.getPackageName().substring(ROOT.length());
   }
 
-  /** The browser has neither picocli nor much reflection. */
+  /** Code outside the command line is also compiled for the browser, where picocli cannot run. */
   @ArchTest
-  static final ArchRule onlyTheCommandLineKnowsPicocli =
+  static final ArchRule onlyTheCommandLineDependsOnPicocli =
       noClasses()
           .that()
           .resideOutsideOfPackage("dev.glomers.cli..")
@@ -148,19 +159,19 @@ class ArchitectureTest {
           .resideInAPackage("picocli..");
 
   /**
-   * Three circles are as they should be: a workload and its checker share messages, Raft's roles
-   * take turns, and JSON is read as records that may have JSON in them.
+   * Three kinds of cycles are intended: a workload and its checker share message types, Raft's
+   * roles hand over to each other, and the JSON binding reads records that may contain raw JSON.
    */
   @ArchTest
-  static final ArchRule noOtherClassesFormACircle =
+  static final ArchRule classesFormNoUnintendedDependencyCycles =
       slices()
           .assignedFrom(
               new SliceAssignment() {
                 @Override
-                public SliceIdentifier getIdentifierOf(JavaClass each) {
-                  return each.getName().matches(".*[.](workload|consensus)[.].*")
+                public SliceIdentifier getIdentifierOf(JavaClass type) {
+                  return type.getName().matches(".*[.](workload|consensus)[.].*")
                       ? SliceIdentifier.ignore()
-                      : SliceIdentifier.of(each.getName().replaceAll("\\$.*", ""));
+                      : SliceIdentifier.of(type.getName().replaceAll("\\$.*", ""));
                 }
 
                 @Override
@@ -173,13 +184,13 @@ class ArchitectureTest {
           .ignoreDependency(nameMatching(".*[.]Binding.*"), nameMatching(".*[.]Json"));
 
   @ArchTest
-  static final ArchRule challengesKnowNothingOfEachOther =
+  static final ArchRule challengesDoNotDependOnEachOther =
       slices()
           .assignedFrom(
               new SliceAssignment() {
                 @Override
-                public SliceIdentifier getIdentifierOf(JavaClass each) {
-                  String challenge = challenge(each);
+                public SliceIdentifier getIdentifierOf(JavaClass type) {
+                  String challenge = challengeOf(type);
                   return challenge.isEmpty()
                       ? SliceIdentifier.ignore()
                       : SliceIdentifier.of(challenge);
@@ -194,32 +205,35 @@ class ArchitectureTest {
           .notDependOnEachOther();
 
   @ArchTest
-  static final ArchRule whatChallengesShareKnowsNoneOfThem =
+  static final ArchRule sharedChallengeCodeDependsOnNoParticularChallenge =
       noClasses()
           .that()
           .resideInAPackage("dev.glomers.challenge")
-          .and(describe("are shared", each -> challenge(each).isEmpty()))
+          .and(describe("are shared", type -> challengeOf(type).isEmpty()))
           .should()
-          .dependOnClassesThat(describe("are a challenge's", each -> !challenge(each).isEmpty()));
+          .dependOnClassesThat(
+              describe("belong to one challenge", type -> !challengeOf(type).isEmpty()));
 
-  /** The file or the package of the challenge that a class belongs to; empty if it is shared. */
-  private static String challenge(JavaClass each) {
-    String place = each.getPackageName();
-    if (!place.equals("dev.glomers.challenge")) {
-      return place.startsWith("dev.glomers.challenge.") ? place.split("\\.")[3] : "";
+  /**
+   * Returns the name of the challenge that a class belongs to, or an empty text for shared code.
+   */
+  private static String challengeOf(JavaClass type) {
+    String name = type.getPackageName();
+    if (!name.equals("dev.glomers.challenge")) {
+      return name.startsWith("dev.glomers.challenge.") ? name.split("\\.")[3] : "";
     }
-    JavaClass file = each;
-    while (file.getEnclosingClass().isPresent()) {
-      file = file.getEnclosingClass().get();
+    JavaClass topLevel = type;
+    while (topLevel.getEnclosingClass().isPresent()) {
+      topLevel = topLevel.getEnclosingClass().get();
     }
-    return file.isAssignableTo(Challenge.class) ? file.getSimpleName() : "";
+    return topLevel.isAssignableTo(Challenge.class) ? topLevel.getSimpleName() : "";
   }
 
   @ArchTest
-  static final ArchRule challengesKnowNoThreadNorLock =
+  static final ArchRule solutionsUseNoThreadsOrLocks =
       noClasses()
           .that()
-          .resideInAnyPackage(PLAIN)
+          .resideInAnyPackage(SOLUTION_PACKAGES)
           .should()
           .dependOnClassesThat()
           .belongToAnyOf(Thread.class, ThreadLocal.class, Timer.class)
@@ -235,16 +249,18 @@ class ArchitectureTest {
           .orShould()
           .dependOnClassesThat()
           .resideInAPackage("java.util.concurrent.locks..")
-          // CompletableFuture's *Async methods run on the common pool
+          // The *Async methods of CompletableFuture run on the common pool.
           .orShould()
           .accessTargetWhere(
-              describe("run elsewhere", access -> access.getTarget().getName().endsWith("Async")));
+              describe(
+                  "run on another thread",
+                  access -> access.getTarget().getName().endsWith("Async")));
 
   @ArchTest
-  static final ArchRule challengesTakeTimeAndChanceFromTheScheduler =
+  static final ArchRule solutionsGetTimeAndRandomnessOnlyFromTheScheduler =
       noClasses()
           .that()
-          .resideInAnyPackage(PLAIN)
+          .resideInAnyPackage(SOLUTION_PACKAGES)
           .should()
           .dependOnClassesThat()
           .areAssignableTo(Random.class)
@@ -252,24 +268,25 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .belongToAnyOf(SplittableRandom.class, RandomGeneratorFactory.class, Clock.class)
           .orShould()
-          .accessTargetWhere(describe("reach for the world", ArchitectureTest::reachesForTheWorld));
+          .accessTargetWhere(
+              describe("do I/O or are nondeterministic", ArchitectureTest::isForbiddenAccess));
 
   @ArchTest
-  static final ArchRule challengesKnowNoFramework =
+  static final ArchRule solutionsUseNoFrameworkOrFileApi =
       noClasses()
           .that()
-          .resideInAnyPackage(PLAIN)
+          .resideInAnyPackage(SOLUTION_PACKAGES)
           .should()
-          // Of SmallRye a challenge may use what describes its properties
+          // A solution may use SmallRye's annotations to declare its properties.
           .dependOnClassesThat(
               resideInAnyPackage(
                       "io.quarkus..", "io.smallrye..", "picocli..", "java.io..", "java.nio..")
                   .and(resideOutsideOfPackage("io.smallrye.config")));
 
-  private static boolean reachesForTheWorld(JavaAccess<?> access) {
+  private static boolean isForbiddenAccess(JavaAccess<?> access) {
     String owner = access.getTargetOwner().getName();
     String member = access.getTarget().getName();
-    return WORLD.contains(owner + "." + member)
+    return FORBIDDEN_JDK_MEMBERS.contains(owner + "." + member)
         || (owner.startsWith("java.time.") && member.equals("now"));
   }
 }
