@@ -6,14 +6,18 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
+/** The version of this program, which the build writes to the resource {@code version.txt}. */
 public final class BuildVersion {
   private BuildVersion() {}
 
-  /** Such as {@code 1.0 (5f86509-changed)}: with the commit, and whether files differed from it. */
+  /**
+   * Returns the version number and the Git commit, such as {@code 1.0 (5f86509-changed)}. The
+   * suffix {@code -changed} means that the sources had uncommitted changes.
+   */
   public static String text() {
     try (InputStream in = BuildVersion.class.getResourceAsStream("version.txt")) {
-      byte[] text = Objects.requireNonNull(in, "not built").readAllBytes();
-      return new String(text, StandardCharsets.UTF_8).strip();
+      Objects.requireNonNull(in, "the resource version.txt is missing; build with Maven");
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -11,48 +11,84 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.BiPredicate;
 
-/** The measurements of a test, as far as there are any, or bounds for them. */
+/**
+ * A set of performance figures, such as messages per operation and median latency. The values are
+ * either the measurements of a run, or upper bounds on those measurements. There are two kinds of
+ * bounds: a <em>limit</em> is set by the official challenge, and a <em>goal</em> is a stricter
+ * target that this project sets for its own solution.
+ *
+ * @param values the value of each figure; a figure that was not measured, or has no bound, is
+ *     absent
+ */
 public record Figures(Map<Figure, Double> values) {
-  /** Nothing was measured, or nothing is bounded. */
+  /** The empty set: no measurements, or no bounds. */
   public static final Figures NONE = new Figures(Map.of());
 
+  private static final double NANOS_PER_MILLI = 1e6;
+  private static final MathContext THREE_DIGITS = new MathContext(3);
+
+  /** A quantity that is measured in a run. {@link #toString} returns its heading in tables. */
   public enum Figure {
-    /** Messages between nodes and to services for each client operation. */
+    /** The number of messages between nodes, and to and from services, per client operation. */
     MSGS_PER_OP("msgs/op"),
-    /** Of the stable latency for broadcast and g-set, and of the operations' latency otherwise. */
+    /**
+     * The median latency in milliseconds. For broadcast and g-set this is Maelstrom's stable
+     * latency, the time until a value appears in every read. For other workloads it is the time
+     * that a client waits for a reply.
+     */
     LATENCY_MEDIAN("median ms"),
+    /** The maximum, in milliseconds, of the latency that {@link #LATENCY_MEDIAN} describes. */
     LATENCY_MAX("max ms"),
-    /** How long an acknowledged message of the log, or add to the counter, stayed unseen. */
+    /**
+     * The longest time, in milliseconds, for which an acknowledged write (a send to the Kafka-style
+     * log, or an add to the counter) stayed invisible to readers.
+     */
     WORST_LAG("lag ms"),
-    /** All messages, including the clients', for each client operation. */
+    /** The number of all messages per client operation, including client requests and replies. */
     ALL_MSGS_PER_OP("all msgs/op"),
-    /** The share of operations that succeeded. */
+    /** The fraction of the client operations that succeeded, from 0 to 1. */
     AVAILABILITY("available");
 
-    private final String words;
+    private final String heading;
 
-    Figure(String words) {
-      this.words = words;
+    Figure(String heading) {
+      this.heading = heading;
     }
 
     @Override
     public String toString() {
-      return words;
+      return heading;
     }
   }
 
-  /** A figure in words; empty if there is none. */
+  /** Returns the value of a figure, or empty if this set has no value for the figure. */
+  public Optional<Double> find(Figure figure) {
+    return Optional.ofNullable(values.get(figure));
+  }
+
+  /** Formats the value of a figure for display. Returns "" if this set has no value for it. */
   public String text(Figure figure) {
     return find(figure)
         .map(value -> figure == Figure.AVAILABILITY ? "%.4f".formatted(value) : text(value))
         .orElse("");
   }
 
-  public Optional<Double> find(Figure figure) {
-    return Optional.ofNullable(values.get(figure));
+  /**
+   * Formats a number for display, without trailing zeros. A number below 100 is rounded to three
+   * significant digits, and a larger number to an integer.
+   */
+  public static String text(double value) {
+    BigDecimal rounded =
+        Math.abs(value) < 100
+            ? BigDecimal.valueOf(value).round(THREE_DIGITS)
+            : BigDecimal.valueOf(Math.rint(value));
+    return rounded.stripTrailingZeros().toPlainString();
   }
 
-  /** The worse of the two values of each figure. */
+  /**
+   * Combines two sets of measurements by keeping the worse value of each figure: the lower
+   * availability, and the higher value of every other figure.
+   */
   public Figures worst(Figures other) {
     Map<Figure, Double> worst = new EnumMap<>(Figure.class);
     worst.putAll(values);
@@ -62,82 +98,118 @@ public record Figures(Map<Figure, Double> values) {
     return new Figures(worst);
   }
 
-  /** The figures that are not below their limit, in words. */
+  /**
+   * Describes each measurement that reaches or exceeds its limit, such as {@code 31 msgs/op, limit
+   * 30}. The official challenges require a value strictly below the limit.
+   */
   public List<String> overLimit(Figures limit) {
-    return compare(limit, "limit", (figure, bound) -> figure >= bound);
+    return describeViolations(limit, "limit", (measured, bound) -> measured >= bound);
   }
 
-  /** For a changed test: says which official limits it would exceed; empty if there are none. */
+  /**
+   * Describes each measurement that exceeds its goal, such as {@code 1.4 msgs/op, goal 1.3}. A
+   * value equal to the goal meets the goal.
+   */
+  public List<String> overGoal(Figures goal) {
+    return describeViolations(goal, "goal", (measured, bound) -> measured > bound);
+  }
+
+  /**
+   * Returns a remark for a test whose options differ from the official ones. The official limits
+   * cannot fail such a test, so the remark only lists the limits that these measurements exceed.
+   * Returns empty if they exceed no limit.
+   */
   public Optional<String> overUnappliedLimit(Figures limit) {
-    List<String> over = overLimit(limit);
-    return over.isEmpty()
+    List<String> violations = overLimit(limit);
+    return violations.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "limits apply only to the unchanged official test, but this test would exceed them: "
-                + String.join("; ", over));
+                + String.join("; ", violations));
   }
 
-  /** The figures that exceed their goal, in words. */
-  public List<String> overGoal(Figures goal) {
-    return compare(goal, "goal", (figure, bound) -> figure > bound);
-  }
-
-  /** Replaced by {@link #find}, as are the five that follow. */
-  @Deprecated
-  public OptionalDouble msgsPerOp() {
-    return number(Figure.MSGS_PER_OP);
-  }
-
-  @Deprecated
-  public OptionalDouble allMsgsPerOp() {
-    return number(Figure.ALL_MSGS_PER_OP);
-  }
-
-  @Deprecated
-  public OptionalDouble availability() {
-    return number(Figure.AVAILABILITY);
-  }
-
-  @Deprecated
-  public Optional<Duration> latencyMedian() {
-    return time(Figure.LATENCY_MEDIAN);
-  }
-
-  @Deprecated
-  public Optional<Duration> latencyMax() {
-    return time(Figure.LATENCY_MAX);
-  }
-
-  @Deprecated
-  public Optional<Duration> worstLag() {
-    return time(Figure.WORST_LAG);
-  }
-
-  private OptionalDouble number(Figure figure) {
-    return find(figure).stream().mapToDouble(value -> value).findFirst();
-  }
-
-  private Optional<Duration> time(Figure figure) {
-    return find(figure).map(millis -> Duration.ofNanos(Math.round(millis * 1e6)));
-  }
-
-  private List<String> compare(Figures bounds, String what, BiPredicate<Double, Double> over) {
-    List<String> words = new ArrayList<>();
+  private List<String> describeViolations(
+      Figures bounds, String boundName, BiPredicate<Double, Double> violates) {
+    List<String> descriptions = new ArrayList<>();
     bounds.values.forEach(
         (figure, bound) -> {
-          if (find(figure).filter(value -> over.test(value, bound)).isPresent()) {
-            words.add("%s %s, %s %s".formatted(text(figure), figure, what, text(bound)));
+          Double measured = values.get(figure);
+          if (measured != null && violates.test(measured, bound)) {
+            descriptions.add(
+                "%s %s, %s %s".formatted(text(figure), figure, boundName, text(bound)));
           }
         });
-    return words;
+    return descriptions;
   }
 
-  /** A number with at least three significant digits. */
-  public static String text(double value) {
-    MathContext digits = Math.abs(value) < 100 ? new MathContext(3) : MathContext.UNLIMITED;
-    return BigDecimal.valueOf(Math.abs(value) < 100 ? value : Math.rint(value))
-        .round(digits)
-        .stripTrailingZeros()
-        .toPlainString();
+  /**
+   * Returns the number of messages between servers per client operation, if this set has that
+   * figure.
+   *
+   * @deprecated Call {@link #find} with {@link Figure#MSGS_PER_OP}.
+   */
+  @Deprecated
+  public OptionalDouble msgsPerOp() {
+    return findNumber(Figure.MSGS_PER_OP);
+  }
+
+  /**
+   * Returns the number of all messages per client operation, if this set has that figure.
+   *
+   * @deprecated Call {@link #find} with {@link Figure#ALL_MSGS_PER_OP}.
+   */
+  @Deprecated
+  public OptionalDouble allMsgsPerOp() {
+    return findNumber(Figure.ALL_MSGS_PER_OP);
+  }
+
+  /**
+   * Returns the fraction of the client operations that succeeded, if this set has that figure.
+   *
+   * @deprecated Call {@link #find} with {@link Figure#AVAILABILITY}.
+   */
+  @Deprecated
+  public OptionalDouble availability() {
+    return findNumber(Figure.AVAILABILITY);
+  }
+
+  /**
+   * Returns the median latency, if this set has that figure.
+   *
+   * @deprecated Call {@link #find} with {@link Figure#LATENCY_MEDIAN}.
+   */
+  @Deprecated
+  public Optional<Duration> latencyMedian() {
+    return findDuration(Figure.LATENCY_MEDIAN);
+  }
+
+  /**
+   * Returns the maximum latency, if this set has that figure.
+   *
+   * @deprecated Call {@link #find} with {@link Figure#LATENCY_MAX}.
+   */
+  @Deprecated
+  public Optional<Duration> latencyMax() {
+    return findDuration(Figure.LATENCY_MAX);
+  }
+
+  /**
+   * Returns the longest time for which an acknowledged write stayed invisible, if this set has that
+   * figure.
+   *
+   * @deprecated Call {@link #find} with {@link Figure#WORST_LAG}.
+   */
+  @Deprecated
+  public Optional<Duration> worstLag() {
+    return findDuration(Figure.WORST_LAG);
+  }
+
+  private OptionalDouble findNumber(Figure figure) {
+    Double value = values.get(figure);
+    return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
+  }
+
+  private Optional<Duration> findDuration(Figure figure) {
+    return find(figure).map(millis -> Duration.ofNanos(Math.round(millis * NANOS_PER_MILLI)));
   }
 }

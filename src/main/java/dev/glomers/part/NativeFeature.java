@@ -4,31 +4,39 @@ import org.graalvm.nativeimage.hosted.Feature;
 import org.graalvm.nativeimage.hosted.RuntimeClassInitialization;
 import org.graalvm.nativeimage.hosted.RuntimeReflection;
 
-/** Tells the build of a native executable what it cannot find out, so that no challenge has to. */
+/**
+ * Configures GraalVM's build of the native executable with the facts that its static analysis
+ * cannot discover. Because all classes are registered here, a challenge needs no GraalVM
+ * annotations.
+ */
 public final class NativeFeature implements Feature {
   @Override
   public void afterRegistration(AfterRegistrationAccess access) {
-    // The progress bar starts a thread, and loads libraries for its terminal
+    // The progress bar library starts a thread, and JLine loads native libraries for the terminal.
+    // Neither may happen at build time.
     RuntimeClassInitialization.initializeAtRunTime("me.tongfei", "org.jline");
   }
 
-  /** Messages, challenges and settings are taken apart and created by reflection. */
+  /**
+   * Registers every class of the project for reflection, because messages, challenges and
+   * configuration objects are inspected and instantiated reflectively.
+   */
   @Override
   public void beforeAnalysis(BeforeAnalysisAccess access) {
-    for (String name : ClassIndex.names()) {
+    for (String name : ClassIndex.classNames()) {
       Class<?> type = access.findClassByName(name);
       if (type != null && type != NativeFeature.class) {
-        register(type);
+        registerForReflection(type);
       }
-      // What SmallRye Config generates for a mapping
-      Class<?> mapped = access.findClassByName(name + "$$CMImpl");
-      if (mapped != null) {
-        register(mapped);
+      // SmallRye Config generates a class with this suffix for each @ConfigMapping interface.
+      Class<?> mappingImplementation = access.findClassByName(name + "$$CMImpl");
+      if (mappingImplementation != null) {
+        registerForReflection(mappingImplementation);
       }
     }
   }
 
-  private static void register(Class<?> type) {
+  private static void registerForReflection(Class<?> type) {
     RuntimeReflection.register(type);
     RuntimeReflection.register(type.getDeclaredConstructors());
     RuntimeReflection.register(type.getDeclaredMethods());

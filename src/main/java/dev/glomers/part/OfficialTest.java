@@ -9,33 +9,51 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A test, such as an official command: a workload and its {@linkplain TestOption options}, with the
- * names and units of {@code maelstrom test}.
+ * The specification of a test: a workload and the values of its {@linkplain TestOption options},
+ * with the names and units of the command {@code maelstrom test}. Despite its name, this record
+ * describes any test. The official tests are those that a part's file prescribes.
  *
- * @param values of the options that have one
+ * <pre>{@code
+ * OfficialTest test = OfficialTest.of("broadcast").nodeCount(25).rate(100).build();
+ * OfficialTest partitioned = test.but().nemesis(List.of("partition")).build();
+ * }</pre>
+ *
+ * @param workload the name of the Maelstrom workload, such as {@code broadcast}, which determines
+ *     the clients' requests and the checker
+ * @param values the value of each option; an unset option without a default is absent
  */
 public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
-  /** An {@link IllegalArgumentException} names an option that is out of range. */
+  private static final int SLOW_CONSTANT_LATENCY_MILLIS = 1000;
+  private static final int SLOW_RANDOM_LATENCY_MILLIS = 500;
+
+  /**
+   * Creates a test and validates its options.
+   *
+   * @throws IllegalArgumentException if an option has an invalid value; the message names the
+   *     option
+   */
   public OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     this.workload = workload;
     this.values = Map.copyOf(values);
-    TestOption.ALL.forEach(this::requireFit);
+    TestOption.ALL.forEach(this::requireInRange);
     if (find(TestOption.FAULTS).isPresent() != find(TestOption.OPERATIONS).isPresent()) {
       throw new IllegalArgumentException(
-          "glomers.part.faults and glomers.part.operations go together");
+          "glomers.part.faults and glomers.part.operations must be given together");
     }
     if (requestedClients() < 1 || requestedClients() > Integer.MAX_VALUE) {
-      throw TestOption.CONCURRENCY.wrong(
+      throw TestOption.CONCURRENCY.invalidValue(
           "out of range", concurrency() + " (allowed: 1 to " + Integer.MAX_VALUE + " clients)");
     }
     if (!(share() >= 0 && share() <= 1)) {
-      throw TestOption.AVAILABILITY.wrong(
+      throw TestOption.AVAILABILITY.invalidValue(
           "out of range", get(TestOption.AVAILABILITY) + " (allowed: 0 to 1, or total)");
     }
   }
 
   /**
-   * @deprecated Use the builder, which has defaults.
+   * Creates a test from a value for each of Maelstrom's options.
+   *
+   * @deprecated Use the builder from {@link #of}, which has defaults.
    */
   @Deprecated
   public OfficialTest(
@@ -74,47 +92,55 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
             .values);
   }
 
-  private <T> void requireFit(TestOption<T> option) {
-    if (!find(option).stream().allMatch(option.fits())) {
-      throw option.wrong("out of range", TestOption.text(get(option)));
+  private <T> void requireInRange(TestOption<T> option) {
+    if (!find(option).stream().allMatch(option.validator())) {
+      throw option.invalidValue("out of range", TestOption.format(get(option)));
     }
   }
 
-  /** A builder with Maelstrom's defaults. */
+  /** Returns a builder for a test of this workload, with every option at its default. */
   public static Builder of(String workload) {
-    Map<TestOption<?>, Object> standard = new HashMap<>();
+    Map<TestOption<?>, Object> defaults = new HashMap<>();
     for (TestOption<?> option : TestOption.ALL) {
-      if (option.standard() != null) {
-        standard.put(option, option.standard());
+      if (option.defaultValue() != null) {
+        defaults.put(option, option.defaultValue());
       }
     }
-    return new Builder(workload, standard);
+    return new Builder(workload, defaults);
   }
 
-  /** This test, with the values of a former one for options of ours that this one does not set. */
-  public OfficialTest after(OfficialTest former) {
-    Map<TestOption<?>, Object> all = new HashMap<>(values);
-    for (TestOption<?> option : TestOption.ours()) {
-      Object value = former.values.get(option);
-      if (value != null && Objects.equals(values.get(option), option.standard())) {
-        all.put(option, value);
+  /**
+   * Returns a copy of this test that inherits options from a previous test. Only the options that
+   * Maelstrom lacks, such as {@code --heal}, are inherited, and only where this test leaves them at
+   * their defaults.
+   */
+  public OfficialTest after(OfficialTest previous) {
+    Map<TestOption<?>, Object> merged = new HashMap<>(values);
+    for (TestOption<?> option : TestOption.nonMaelstromOptions()) {
+      Object value = previous.values.get(option);
+      if (value != null && Objects.equals(values.get(option), option.defaultValue())) {
+        merged.put(option, value);
       }
     }
-    return new OfficialTest(workload, all);
+    return new OfficialTest(workload, merged);
   }
 
-  /** A builder with this test's options. */
+  /** Returns a builder that starts with this test's options, for making a modified copy. */
   public Builder but() {
     return new Builder(workload, new HashMap<>(values));
   }
 
-  /** An option's value, if it has one. */
-  @SuppressWarnings("unchecked") // The builder gives an option only values of its type
+  /** Returns the value of an option, or empty if the option is unset and has no default. */
+  @SuppressWarnings("unchecked") // The builder maps a TestOption<T> only to a value of type T.
   public <T> Optional<T> find(TestOption<T> option) {
     return Optional.ofNullable((T) values.get(option));
   }
 
-  /** The value of an option that always has one. */
+  /**
+   * Returns the value of an option that is set or has a default.
+   *
+   * @throws java.util.NoSuchElementException if the option has no value
+   */
   public <T> T get(TestOption<T> option) {
     return find(option).orElseThrow();
   }
@@ -123,38 +149,49 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     return get(TestOption.NODE_COUNT);
   }
 
+  /**
+   * Returns the number of clients as written: {@code 6} in total, or {@code 2n} for two per node.
+   */
   public String concurrency() {
     return get(TestOption.CONCURRENCY);
   }
 
+  /** Returns the number of operations per second that all clients together attempt. */
   public double rate() {
     return get(TestOption.RATE);
   }
 
+  /** Returns the duration, in seconds, of the main phase, in which the faults occur. */
   public int timeLimit() {
     return get(TestOption.TIME_LIMIT);
   }
 
+  /** Returns the mean one-way delay of a message between servers, in milliseconds. */
   public int latency() {
     return get(TestOption.LATENCY);
   }
 
+  /** Returns the name of the probability distribution of message delays. */
   public String latencyDist() {
     return get(TestOption.LATENCY_DIST);
   }
 
+  /** Returns the shape of the neighbor graph that the broadcast workload suggests to the nodes. */
   public String topology() {
     return get(TestOption.TOPOLOGY);
   }
 
+  /** Returns the kinds of faults to inject, such as {@code partition}. */
   public List<String> nemesis() {
     return get(TestOption.NEMESIS);
   }
 
+  /** Returns the mean number of seconds for which a fault stays on, and then stays off. */
   public double nemesisInterval() {
     return get(TestOption.NEMESIS_INTERVAL);
   }
 
+  /** Returns the required availability as written; {@link #share} returns it as a number. */
   public Optional<String> availability() {
     return find(TestOption.AVAILABILITY);
   }
@@ -163,6 +200,7 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     return get(TestOption.CONSISTENCY_MODELS);
   }
 
+  /** Returns the number of keys that the clients use at any one time. */
   public int keyCount() {
     return get(TestOption.KEY_COUNT);
   }
@@ -175,66 +213,87 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     return get(TestOption.MAX_WRITES_PER_KEY);
   }
 
-  /** Whether two round trips may well take longer than clients wait. */
+  /**
+   * Returns whether the network is so slow that two round trips between nodes may exceed the
+   * clients' timeout. Even a correct node may then reply too late. The threshold is lower for
+   * random latencies, because single delays exceed the mean.
+   */
   public boolean isSlow() {
-    return latency() >= (latencyDist().equals("constant") ? 1000 : 500);
+    boolean isConstant = latencyDist().equals("constant");
+    return latency() >= (isConstant ? SLOW_CONSTANT_LATENCY_MILLIS : SLOW_RANDOM_LATENCY_MILLIS);
   }
 
+  /** Returns the total number of concurrent clients. */
   public int clients() {
     return (int) requestedClients();
   }
 
-  /** The number of clients as a double, which cannot overflow before it is checked. */
+  /**
+   * Computes the number of clients as a double, so that it cannot overflow before its range check.
+   */
   private double requestedClients() {
     String text = concurrency();
-    boolean forEachNode = text.endsWith("n");
-    String number = forEachNode ? text.substring(0, text.length() - 1) : text;
+    boolean isPerNode = text.endsWith("n");
+    String number = isPerNode ? text.substring(0, text.length() - 1) : text;
     try {
-      long count = number.isEmpty() && forEachNode ? 1 : Long.parseLong(number);
-      return count * (forEachNode ? (double) nodeCount() : 1);
+      long count = number.isEmpty() && isPerNode ? 1 : Long.parseLong(number);
+      return count * (isPerNode ? (double) nodeCount() : 1);
     } catch (NumberFormatException e) {
-      throw TestOption.CONCURRENCY.wrong("neither a number nor one followed by n", text);
+      throw TestOption.CONCURRENCY.invalidValue(
+          "expected a number of clients such as 6, or a number per node such as 2n", text);
     }
   }
 
-  /** The share of the operations that must succeed. */
+  /**
+   * Returns the required availability: the fraction of operations that must succeed, from 0 to 1.
+   */
   public double share() {
     String share = availability().orElse("0");
     try {
       return share.equals("total") ? 1 : Double.parseDouble(share);
     } catch (NumberFormatException e) {
-      throw TestOption.AVAILABILITY.wrong("neither a number nor total", share);
+      throw TestOption.AVAILABILITY.invalidValue("neither a number nor total", share);
     }
   }
 
-  /** The flags for {@code maelstrom test}: what it knows, without its defaults. */
+  /**
+   * Returns the command-line arguments with which {@code maelstrom test} runs this test. Options at
+   * their defaults are omitted, and so are the options that Maelstrom lacks.
+   */
   public List<String> flags() {
-    Map<String, String> standard = of(workload).build().options();
-    // Official commands always have these two
-    standard.keySet().removeAll(List.of("--node-count", "--time-limit"));
-    Map<String, String> own = options();
-    own.entrySet().removeAll(standard.entrySet());
-    TestOption.ours().forEach(option -> own.remove("--" + option.name()));
+    Map<String, String> defaults = of(workload).build().options();
+    // The official commands always spell out these two options, even at their defaults.
+    defaults.keySet().removeAll(List.of("--node-count", "--time-limit"));
+    Map<String, String> explicit = options();
+    explicit.entrySet().removeAll(defaults.entrySet());
+    TestOption.nonMaelstromOptions().forEach(option -> explicit.remove("--" + option.name()));
     List<String> flags = new ArrayList<>(List.of("-w", workload));
-    own.forEach((name, value) -> flags.addAll(List.of(name, value)));
+    explicit.forEach((name, value) -> flags.addAll(List.of(name, value)));
     return flags;
   }
 
-  /** Whether every option that Maelstrom does not have is at its default. */
+  /** Returns whether every option that Maelstrom lacks is at its default. */
   public boolean usesOnlyMaelstromOptions() {
-    return TestOption.ours().stream()
-        .allMatch(option -> Objects.equals(values.get(option), option.standard()));
+    return TestOption.nonMaelstromOptions().stream()
+        .allMatch(option -> Objects.equals(values.get(option), option.defaultValue()));
   }
 
-  /** The options that have a value, with its text. */
+  /**
+   * Returns every option that has a value, in command-line form: for example, {@code --rate} maps
+   * to {@code 100}. A flag that is switched on maps to the empty string.
+   */
   public Map<String, String> options() {
     Map<String, String> options = new LinkedHashMap<>();
     for (TestOption<?> option : TestOption.ALL) {
-      find(option).ifPresent(value -> options.put("--" + option.name(), TestOption.text(value)));
+      find(option).ifPresent(value -> options.put("--" + option.name(), TestOption.format(value)));
     }
     return options;
   }
 
+  /**
+   * Builds an {@link OfficialTest}. Each setter takes its value in the unit of the accessor with
+   * the same name. Ranges are checked by {@link #build}.
+   */
   public static final class Builder {
     private final String workload;
     private final Map<TestOption<?>, Object> values;
@@ -249,9 +308,13 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       return this;
     }
 
-    /** Sets an option to what a text means; an exception names an option for which it is none. */
+    /**
+     * Parses a value as it is written on the command line, and sets the option to that value.
+     *
+     * @throws IllegalArgumentException if the text is malformed; the message names the option
+     */
     public <T> Builder read(TestOption<T> option, String text) {
-      return with(option, option.read(text));
+      return with(option, option.parse(text));
     }
 
     public Builder nodeCount(int value) {
@@ -283,7 +346,7 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     }
 
     public Builder nemesis(List<String> value) {
-      return read(TestOption.NEMESIS, TestOption.text(value));
+      return read(TestOption.NEMESIS, TestOption.format(value));
     }
 
     public Builder nemesisInterval(double value) {

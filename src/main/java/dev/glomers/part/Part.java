@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -28,132 +29,179 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * A part of the challenge. Its configuration is what its nodes read: the shared file, the part's
- * own file, environment variables and system properties; later ones override earlier ones.
+ * One stage of a Gossip Glomers challenge, such as 3d, with its configuration: the solution to run,
+ * the solution's settings, and the official test with its limits.
  *
- * @param name such as {@code 3d-broadcast}
+ * <p>The configuration is the same that a node process of the part reads. It has four layers, and
+ * each layer overrides those before it: the file shared by all parts, the part's own file,
+ * environment variables, and system properties.
+ *
+ * @param name the full name of the part, such as {@code 3d-broadcast}
+ * @param sources the configuration files and any overrides added by {@link #with}; environment
+ *     variables and system properties apply without being listed here
  */
 public record Part(String name, List<ConfigSource> sources) {
-  /** The name of the challenge that solves the part. */
+  private static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
+  private static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
+
+  /** The priority of the properties given to {@link #with}, above that of every other source. */
+  private static final int OVERRIDE_ORDINAL = 1000;
+
+  /**
+   * The difference in priority between consecutive files. The gap leaves an ordinal just below each
+   * file for the translations of that file's deprecated properties.
+   */
+  private static final int FILE_ORDINAL_STEP = 2;
+
+  /** Returns the name of the solution that the part's nodes run, such as {@code broadcast}. */
   public String challenge() {
-    return builder().build().getOptionalValue("glomers.challenge", String.class).orElse("none");
+    return configBuilder()
+        .build()
+        .getOptionalValue("glomers.challenge", String.class)
+        .orElse("none");
   }
 
-  /** The official commands, usually one. A {@link ConfigValidationException} names a misfit. */
+  /**
+   * Returns the official Maelstrom tests of this part. There is one test, unless properties under
+   * {@code glomers.part.again} describe a second test as a variation of the first.
+   *
+   * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   */
   public List<OfficialTest> tests() {
-    SmallRyeConfig config = mapped(builder());
+    SmallRyeConfig config = buildValidated(configBuilder());
     String workload = config.getConfigMapping(PartConfig.class).workload();
     try {
-      OfficialTest first = changed(OfficialTest.of(workload), ".", config);
-      OfficialTest again = changed(first.but(), ".again.", config);
-      return again.equals(first) ? List.of(first) : List.of(first, again);
+      OfficialTest first = readOptions(OfficialTest.of(workload), FIRST_TEST_PREFIX, config);
+      OfficialTest second = readOptions(first.but(), SECOND_TEST_PREFIX, config);
+      return second.equals(first) ? List.of(first) : List.of(first, second);
     } catch (IllegalArgumentException e) {
       throw new ConfigValidationException(new Problem[] {new Problem(e.getMessage())});
     }
   }
 
-  private static OfficialTest changed(
+  /** Sets each test option that the configuration has under the prefix, and builds the test. */
+  private static OfficialTest readOptions(
       OfficialTest.Builder test, String prefix, SmallRyeConfig config) {
     for (TestOption<?> option : TestOption.ALL) {
-      String property = PartConfig.PREFIX + prefix + option.name();
-      // As a list, which may also be written with indices
+      // Reading every option as a list also accepts the indexed form, such as nemesis[0]=kill.
       config
-          .getOptionalValues(property, String.class)
-          .ifPresent(words -> test.read(option, String.join(",", words)));
+          .getOptionalValues(prefix + option.name(), String.class)
+          .ifPresent(elements -> test.read(option, String.join(",", elements)));
     }
     return test.build();
   }
 
+  /** Returns the kinds of faults that the part's solution tolerates, such as {@code partition}. */
   public List<String> withstands() {
     return config(PartConfig.class).withstands().stream().map(String::strip).toList();
   }
 
+  /** Returns the consistency models that the solution guarantees beyond the official test's. */
   public List<String> keeps() {
     return config(PartConfig.class).keeps().orElse(List.of()).stream().map(String::strip).toList();
   }
 
+  /** Returns the performance limits that the official challenge sets for this part. */
   public Figures limit() {
-    return figures(config(PartConfig.class).limit());
+    return toFigures(config(PartConfig.class).limit());
   }
 
+  /** Returns the performance goals that this project sets for its own solution of the part. */
   public Figures goal() {
-    return figures(config(PartConfig.class).goal());
+    return toFigures(config(PartConfig.class).goal());
   }
 
-  private static Figures figures(PartConfig.Bounds bounds) {
+  private static Figures toFigures(PartConfig.Bounds bounds) {
     Map<Figure, Double> figures = new EnumMap<>(Figure.class);
     bounds.msgsPerOp().ifPresent(bound -> figures.put(Figure.MSGS_PER_OP, bound));
-    bounds.latencyMedian().ifPresent(t -> figures.put(Figure.LATENCY_MEDIAN, t.toNanos() / 1e6));
-    bounds.latencyMax().ifPresent(t -> figures.put(Figure.LATENCY_MAX, t.toNanos() / 1e6));
-    bounds.worstLag().ifPresent(t -> figures.put(Figure.WORST_LAG, t.toNanos() / 1e6));
+    bounds.latencyMedian().ifPresent(bound -> figures.put(Figure.LATENCY_MEDIAN, toMillis(bound)));
+    bounds.latencyMax().ifPresent(bound -> figures.put(Figure.LATENCY_MAX, toMillis(bound)));
+    bounds.worstLag().ifPresent(bound -> figures.put(Figure.WORST_LAG, toMillis(bound)));
     return new Figures(figures);
   }
 
-  /** The part's configuration. A {@link ConfigValidationException} names what does not fit. */
+  private static double toMillis(Duration duration) {
+    return duration.toNanos() / 1e6;
+  }
+
+  /**
+   * Returns the part's settings as an instance of a {@link ConfigMapping} interface.
+   *
+   * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   */
   public <C> C config(Class<C> mapping) {
-    return mapped(builder().withMapping(mapping)).getConfigMapping(mapping);
+    return buildValidated(configBuilder().withMapping(mapping)).getConfigMapping(mapping);
   }
 
-  /** The same part, with properties that override all others. */
+  /** Returns a copy of this part in which the given properties override all other sources. */
   public Part with(Map<String, String> properties) {
-    List<ConfigSource> all = new ArrayList<>(sources);
-    all.add(new MapBackedConfigSource("the address", properties, 1000) {});
-    return new Part(name, all);
+    List<ConfigSource> extended = new ArrayList<>(sources);
+    extended.add(new MapBackedConfigSource("the address", properties, OVERRIDE_ORDINAL) {});
+    return new Part(name, extended);
   }
 
-  /** All properties with their texts, in which expressions still stand; empty if there is none. */
+  /**
+   * Returns the value of every {@code glomers.*} property, without expanding expressions such as
+   * <code>${glomers.durability}</code>. A property that has no value maps to the empty string.
+   */
   public Map<String, String> written() {
-    SmallRyeConfig config = mapped(builder());
-    Map<String, String> all = new TreeMap<>();
-    for (String name : properties()) {
-      all.put(name, Objects.requireNonNullElse(config.getConfigValue(name).getRawValue(), ""));
+    SmallRyeConfig config = buildValidated(configBuilder());
+    Map<String, String> rawValues = new TreeMap<>();
+    for (String property : propertyNames()) {
+      String rawValue = config.getConfigValue(property).getRawValue();
+      rawValues.put(property, Objects.requireNonNullElse(rawValue, ""));
     }
-    return all;
+    return rawValues;
   }
 
-  /** The properties of this project that the environment or the command line sets, by name. */
+  /**
+   * Returns the {@code glomers.*} properties that are set outside the files: by an environment
+   * variable, a system property or {@link #with}. They are needed to reproduce a run elsewhere.
+   */
   public Map<String, String> overridden() {
-    SmallRyeConfig config = mapped(builder());
-    Map<String, String> set = new TreeMap<>();
-    for (String name : properties()) {
-      ConfigValue value = config.getConfigValue(name);
-      // What a variable sets by a former name ranks just below the variables.
-      if (value.getValue() != null
-          && value.getConfigSourceOrdinal() >= EnvConfigSource.ORDINAL - 1) {
-        set.put(name, value.getValue());
+    // The translation of a deprecated environment variable ranks one below the environment.
+    int minOrdinal = EnvConfigSource.ORDINAL - 1;
+    SmallRyeConfig config = buildValidated(configBuilder());
+    Map<String, String> overrides = new TreeMap<>();
+    for (String property : propertyNames()) {
+      ConfigValue value = config.getConfigValue(property);
+      if (value.getValue() != null && value.getConfigSourceOrdinal() >= minOrdinal) {
+        overrides.put(property, value.getValue());
       }
     }
-    return set;
+    return overrides;
   }
 
-  /** The names of all properties of this project. */
-  static List<String> properties() {
-    return Stream.concat(
-            testProperties(),
-            ClassIndex.annotatedBy(ConfigMapping.class).stream()
-                .map(ConfigClass::configClass)
-                .flatMap(mapping -> ConfigMappings.getProperties(mapping).keySet().stream()))
-        .toList();
+  /** Returns the names of all {@code glomers.*} properties, except the deprecated ones. */
+  static List<String> propertyNames() {
+    Stream<String> mappedNames =
+        ClassIndex.annotatedBy(ConfigMapping.class).stream()
+            .map(ConfigClass::configClass)
+            .flatMap(mapping -> ConfigMappings.getProperties(mapping).keySet().stream());
+    return Stream.concat(testOptionPropertyNames(), mappedNames).toList();
   }
 
-  /** The options of the first and the second official test. */
-  private static Stream<String> testProperties() {
+  /** Returns the names of the properties that set the options of the first and the second test. */
+  private static Stream<String> testOptionPropertyNames() {
     return TestOption.ALL.stream()
         .flatMap(option -> Stream.of(option.name(), option.name() + "[*]"))
-        .flatMap(name -> Stream.of("." + name, ".again." + name))
-        .map(name -> PartConfig.PREFIX + name);
+        .flatMap(suffix -> Stream.of(FIRST_TEST_PREFIX + suffix, SECOND_TEST_PREFIX + suffix));
   }
 
-  /** Adds all mappings, so that unknown properties are refused, as by a node. */
-  private static SmallRyeConfig mapped(SmallRyeConfigBuilder builder) {
+  /**
+   * Builds the configuration with every {@link ConfigMapping} of the project, so that a misspelled
+   * property is rejected here just as it is when a node process starts.
+   */
+  private static SmallRyeConfig buildValidated(SmallRyeConfigBuilder builder) {
     ClassIndex.annotatedBy(ConfigMapping.class).forEach(builder::withMapping);
-    testProperties().forEach(builder::withMappingIgnore);
+    testOptionPropertyNames().forEach(builder::withMappingIgnore);
     return builder.build();
   }
 
-  private SmallRyeConfigBuilder builder() {
-    return FormerProperties.addTo(new SmallRyeConfigBuilder())
-        // Not the thread's class loader: the threads of a sweep have another.
+  private SmallRyeConfigBuilder configBuilder() {
+    return LegacyProperties.addTo(new SmallRyeConfigBuilder())
+        // The default is the thread's context class loader, which is a different loader on the
+        // worker threads that simulate many seeds in parallel.
         .forClassLoader(Part.class.getClassLoader())
         .addDefaultInterceptors()
         .addSystemSources()
@@ -161,27 +209,33 @@ public record Part(String name, List<ConfigSource> sources) {
         .withSources(sources);
   }
 
-  /** The files as sources: later files override earlier ones, the system's sources all files. */
-  static List<ConfigSource> sources(List<Path> files) {
+  /**
+   * Reads properties files into a mutable list of configuration sources. A later file overrides an
+   * earlier file, and environment variables and system properties override all files.
+   */
+  static List<ConfigSource> readSources(List<Path> files) {
     int ordinal = PropertiesConfigSource.DEFAULT_ORDINAL;
     List<ConfigSource> sources = new ArrayList<>();
     for (Path file : files) {
-      ordinal += 2; // Leaves a rank for the file's former names
-      // Not a PropertiesConfigSource: to make its name would take 5 % of a node's start
-      sources.add(new MapBackedConfigSource(file.toString(), read(file), ordinal) {});
+      ordinal += FILE_ORDINAL_STEP;
+      // PropertiesConfigSource is avoided, because its constructor spends 5 % of a node's startup
+      // time on formatting the name of the source.
+      sources.add(new MapBackedConfigSource(file.toString(), readProperties(file), ordinal) {});
     }
     return sources;
   }
 
-  private static Map<String, String> read(Path file) {
+  private static Map<String, String> readProperties(Path file) {
     Properties properties = new Properties();
     try (Reader text = TextFiles.open(file)) {
       properties.load(text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (IllegalArgumentException e) {
-      String words = file + ": a backslash before u begins an escape; write two backslashes";
-      throw new ConfigValidationException(new Problem[] {new Problem(words)});
+      String message =
+          file
+              + ": a backslash followed by u starts a Unicode escape; write two backslashes instead";
+      throw new ConfigValidationException(new Problem[] {new Problem(message)});
     }
     Map<String, String> values = new HashMap<>();
     for (String name : properties.stringPropertyNames()) {

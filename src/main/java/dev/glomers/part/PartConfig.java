@@ -8,37 +8,53 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * What a part's file says of the part, besides its test's {@linkplain TestOption options}. A second
- * official command is the same test with the options after {@code glomers.part.again}.
+ * The properties under {@code glomers.part}, which say how a part is tested and judged.
+ *
+ * <p>The {@linkplain TestOption options of the official test}, such as {@code glomers.part.rate},
+ * have the same prefix but are read separately. If a part has a second official test, the options
+ * in which that test differs from the first have the prefix {@code glomers.part.again}.
  */
 @ConfigMapping(prefix = PartConfig.PREFIX)
 interface PartConfig {
   String PREFIX = "glomers.part";
 
-  /** What the clients do, such as {@code broadcast}. */
+  /** The name of the Maelstrom workload that tests the part, such as {@code broadcast}. */
   String workload();
 
-  /** The faults that the part's solution tolerates; a swarm draws from them. */
+  /**
+   * The kinds of faults that the part's solution tolerates. Swarm testing injects a random subset
+   * of these faults in each run.
+   */
   @WithDefault(
       "partition,one-way,loss,duplication,reordering,latency,clock,pause,slow-services,service-loss")
   List<String> withstands();
 
-  /** Stronger models than the official one that the solution keeps; simulations check them. */
+  /**
+   * The consistency models that the solution guarantees although the official test requires only a
+   * weaker model. The simulator checks these models in addition to the official one.
+   */
   Optional<List<String>> keeps();
 
-  /** The challenge's limits; a run that exceeds one has failed. */
+  /** The performance limits of the official challenge. A run that reaches a limit fails. */
   Bounds limit();
 
-  /** The goals that this solution sets itself. */
+  /**
+   * The performance goals that this project sets for its own solution, beyond the official limits.
+   */
   Bounds goal();
 
+  /** Upper bounds on the measurements of a run. An absent value means that there is no bound. */
   interface Bounds {
+    /** The bound on the number of messages between servers per client operation. */
     OptionalDouble msgsPerOp();
 
+    /** The bound on the {@linkplain Figures.Figure#LATENCY_MEDIAN median latency}. */
     Optional<Duration> latencyMedian();
 
+    /** The bound on the {@linkplain Figures.Figure#LATENCY_MAX maximum latency}. */
     Optional<Duration> latencyMax();
 
+    /** The bound on the time for which an acknowledged write may stay invisible to readers. */
     Optional<Duration> worstLag();
   }
 }

@@ -6,20 +6,22 @@ import java.util.List;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * Makes Quarkus read the chosen part's files, as {@link Part} does. A node refuses unknown
- * properties, so it is told to ignore the part's description.
+ * Adds the configuration files of the selected part to Quarkus's configuration, so that a node
+ * process sees the same settings as {@link Part} does. Quarkus finds this class as a service.
  */
 public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomizer {
-  // Static, because Quarkus creates the instances.
+  /** The sources to add. The field is static because Quarkus instantiates this class itself. */
   private static volatile List<ConfigSource> sources = List.of();
 
-  static void use(List<ConfigSource> chosen) {
-    sources = chosen;
+  /** Sets the sources to add. Must be called before Quarkus starts. */
+  static void setSources(List<ConfigSource> newSources) {
+    sources = newSources;
   }
 
   @Override
   public void configBuilder(SmallRyeConfigBuilder builder) {
+    // A node rejects unknown properties, and it has no mapping for those that describe the test.
     builder.withMappingIgnore(PartConfig.PREFIX + ".**");
-    FormerProperties.addTo(builder).withSources(sources);
+    LegacyProperties.addTo(builder).withSources(sources);
   }
 }

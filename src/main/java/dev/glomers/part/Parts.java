@@ -14,130 +14,177 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of the challenge: each {@code application-<part>.properties} in {@code config/}, and in
- * the folder of one's own parts, if there is one. A part of one's own replaces ours of that name.
+ * The catalog of all {@linkplain Part parts}. Each file {@code application-<part>.properties} in
+ * the installation's {@code config/} defines a built-in part. A user may supply a second directory
+ * with further parts; a user's part replaces the built-in part of the same name.
+ *
+ * <pre>{@code
+ * Part part = Parts.find().get("3d-broadcast");
+ * OfficialTest test = part.tests().get(0);
+ * }</pre>
  */
 public final class Parts {
-  private static final String PREFIX = "application-";
-  private static final String SUFFIX = ".properties";
+  private static final String FILE_PREFIX = "application-";
+  private static final String FILE_SUFFIX = ".properties";
 
-  /** The option that names the folder of one's own parts, and the variable that it overrides. */
+  /** The command-line option that names the directory with the user's parts. */
   public static final String OPTION = "--parts";
 
+  /** The environment variable that names the user's directory if {@link #OPTION} is not given. */
   public static final String VARIABLE = "GLOMERS_PARTS";
 
-  // Static, because it is known before Quarkus creates the commands.
-  private static volatile @Nullable Path chosen;
+  /**
+   * The directory with the user's parts for this process, or null if there is none. The field is
+   * static because the directory is needed before Quarkus creates any command object.
+   */
+  private static volatile @Nullable Path processUserDirectory;
 
   private final Installation installation;
-  private final @Nullable Path own;
+  private final @Nullable Path userDirectory;
 
-  Parts(Installation installation, @Nullable Path own) {
+  Parts(Installation installation, @Nullable Path userDirectory) {
     this.installation = installation;
-    this.own = own;
+    this.userDirectory = userDirectory;
   }
 
-  /** Chooses the folder of one's own parts for this process, or none. */
-  public static void choose(@Nullable String option) {
-    String folder = option == null ? System.getenv().getOrDefault(VARIABLE, "") : option;
-    Path path = folder.isEmpty() ? null : Path.of(folder).toAbsolutePath();
-    if (path != null && (!Files.isDirectory(path) || names(path).isEmpty())) {
+  /**
+   * Sets the directory with the user's parts for all later calls of {@link #find}.
+   *
+   * @param optionValue the value of {@link #OPTION}, or null to use the variable {@link #VARIABLE};
+   *     if the resulting value is empty, only the built-in parts exist
+   * @throws IllegalArgumentException if the directory does not exist or contains no part
+   */
+  public static void choose(@Nullable String optionValue) {
+    String value = optionValue == null ? System.getenv().getOrDefault(VARIABLE, "") : optionValue;
+    Path directory = value.isEmpty() ? null : Path.of(value).toAbsolutePath();
+    if (directory != null && (!Files.isDirectory(directory) || namesIn(directory).isEmpty())) {
       throw new IllegalArgumentException(
-          "%s: %s is no folder with a file %s<part>%s"
-              .formatted(option == null ? VARIABLE : OPTION, path, PREFIX, SUFFIX));
+          "%s: %s must be a directory that contains a file named %s<part>%s"
+              .formatted(
+                  optionValue == null ? VARIABLE : OPTION, directory, FILE_PREFIX, FILE_SUFFIX));
     }
-    chosen = path;
+    processUserDirectory = directory;
   }
 
+  /** Returns the catalog of this installation's built-in parts and of the user's parts, if any. */
   public static Parts find() {
-    return new Parts(Installation.find(), chosen);
+    return new Parts(Installation.find(), processUserDirectory);
   }
 
+  /** Returns the full names of all parts, in alphabetical order. */
   public List<String> names() {
-    return folders().stream()
-        .flatMap(folder -> names(folder).stream())
+    return directories().stream()
+        .flatMap(directory -> namesIn(directory).stream())
         .distinct()
         .sorted()
         .toList();
   }
 
-  private static List<String> names(Path folder) {
-    try (Stream<Path> files = Files.list(folder)) {
+  private static List<String> namesIn(Path directory) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .map(file -> file.getFileName().toString())
-          .filter(file -> file.startsWith(PREFIX) && file.endsWith(SUFFIX))
-          .map(file -> file.substring(PREFIX.length(), file.length() - SUFFIX.length()))
+          .filter(file -> file.startsWith(FILE_PREFIX) && file.endsWith(FILE_SUFFIX))
+          .map(file -> file.substring(FILE_PREFIX.length(), file.length() - FILE_SUFFIX.length()))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** The part with this full name ({@code 3d-broadcast}) or number ({@code 3d}), if it has one. */
-  public Optional<String> named(String name) {
-    // Nodes are started by full names, and to search a directory takes time.
-    return Files.isRegularFile(file(name))
-        ? Optional.of(name)
-        : names().stream()
-            .filter(part -> part.matches("\\d.*") && part.startsWith(name + "-"))
-            .findFirst();
-  }
-
-  /** The program that runs a node of the part, for Maelstrom's {@code --bin}. */
-  public Path launcher(String part) {
-    if (own != null) {
-      return installation.script("node", OPTION, own.toString(), part);
+  /**
+   * Returns the full name of a part, given either that full name ({@code 3d-broadcast}) or the
+   * part's number ({@code 3d}). Returns empty if there is no such part.
+   */
+  public Optional<String> named(String nameOrNumber) {
+    // The launchers of nodes pass full names. Trying that case first spares a node's startup the
+    // listing of the directories.
+    if (Files.isRegularFile(fileOf(nameOrNumber))) {
+      return Optional.of(nameOrNumber);
     }
-    Path built = installation.home().resolve("nodes").resolve(part);
-    return Files.exists(built) ? built : installation.script("node", part);
+    return names().stream()
+        .filter(name -> name.matches("\\d.*") && name.startsWith(nameOrNumber + "-"))
+        .findFirst();
   }
 
-  /** All parts for {@code all}, or the one with this full name or number. */
+  /**
+   * Returns all parts for the argument {@code all}, and otherwise the part with this full name or
+   * number. The list is empty if there is no such part.
+   */
   public List<Part> matching(String name) {
     return name.equals("all")
         ? names().stream().map(this::get).toList()
         : named(name).map(this::get).stream().toList();
   }
 
+  /** Reads the part with this full name, such as {@code 3d-broadcast}. */
   public Part get(String name) {
-    List<Path> files = shared();
-    files.add(file(name));
-    return new Part(name, Part.sources(files));
+    List<Path> files = sharedFiles();
+    files.add(fileOf(name));
+    return new Part(name, Part.readSources(files));
   }
 
-  /** A workload that is no part, with Maelstrom's defaults and without limits. */
+  /**
+   * Returns an ad hoc part for testing a workload that the user named directly. The part has no
+   * file of its own, so its test has Maelstrom's default options and no performance limits.
+   */
   public Part ofWorkload(String workload) {
     Map<String, String> properties = Map.of(PartConfig.PREFIX + ".workload", workload);
-    List<ConfigSource> sources = Part.sources(shared());
+    List<ConfigSource> sources = Part.readSources(sharedFiles());
     sources.add(new PropertiesConfigSource(properties, workload, 0));
     return new Part(workload, sources);
   }
 
-  /** Makes Quarkus read the shared configuration and the part's own; call it before the start. */
-  public void select(String part) {
-    use(get(part).sources());
+  /**
+   * Returns an executable that runs one node of the part, for Maelstrom's option {@code --bin}. If
+   * the build made no launcher for the part, or the user supplied a directory of parts, this method
+   * writes a temporary script.
+   */
+  public Path launcher(String partName) {
+    if (userDirectory != null) {
+      return installation.createLauncherScript("node", OPTION, userDirectory.toString(), partName);
+    }
+    Path prebuilt = installation.home().resolve("nodes").resolve(partName);
+    return Files.exists(prebuilt) ? prebuilt : installation.createLauncherScript("node", partName);
   }
 
+  /**
+   * Makes Quarkus read the shared configuration files and the part's own file, for a process that
+   * runs a node of that part. Must be called before Quarkus starts.
+   */
+  public void select(String partName) {
+    configureQuarkus(get(partName).sources());
+  }
+
+  /**
+   * Makes Quarkus read only the shared configuration files, for a process that runs a command other
+   * than {@code node}. Must be called before Quarkus starts.
+   */
   public void share() {
-    use(Part.sources(shared()));
+    configureQuarkus(Part.readSources(sharedFiles()));
   }
 
-  private void use(List<ConfigSource> sources) {
-    Variables.check(System.getenv().keySet(), System.err);
-    // Quarkus looks for .env and config/ here, and the working directory may be anybody's. The JDK
-    // itself has read this property already.
+  private void configureQuarkus(List<ConfigSource> sources) {
+    EnvironmentVariables.check(System.getenv().keySet(), System.err);
+    // Quarkus reads .env and config/ from the directory in user.dir, but the working directory may
+    // belong to an unrelated project. Changing the property does not affect relative paths, because
+    // the JDK has already cached the original value.
     System.setProperty("user.dir", installation.config().toString());
-    PartConfigCustomizer.use(sources);
+    PartConfigCustomizer.setSources(sources);
   }
 
-  private List<Path> folders() {
-    return own == null ? List.of(installation.config()) : List.of(installation.config(), own);
+  /** Returns the directories that contain parts: the built-in one, then the user's, if any. */
+  private List<Path> directories() {
+    return userDirectory == null
+        ? List.of(installation.config())
+        : List.of(installation.config(), userDirectory);
   }
 
-  private List<Path> shared() {
+  /** Returns a new list of the existing files whose settings apply to all parts. */
+  private List<Path> sharedFiles() {
     List<Path> files = new ArrayList<>();
-    for (Path folder : folders()) {
-      Path file = folder.resolve(Installation.SHARED);
+    for (Path directory : directories()) {
+      Path file = directory.resolve(Installation.SHARED_FILE);
       if (Files.exists(file)) {
         files.add(file);
       }
@@ -145,9 +192,14 @@ public final class Parts {
     return files;
   }
 
-  private Path file(String part) {
-    String name = PREFIX + part + SUFFIX;
-    return (own != null && Files.exists(own.resolve(name)) ? own : installation.config())
-        .resolve(name);
+  /**
+   * Returns the user's file for a part if it exists, and otherwise the path of the built-in file.
+   */
+  private Path fileOf(String partName) {
+    String fileName = FILE_PREFIX + partName + FILE_SUFFIX;
+    if (userDirectory != null && Files.exists(userDirectory.resolve(fileName))) {
+      return userDirectory.resolve(fileName);
+    }
+    return installation.config().resolve(fileName);
   }
 }

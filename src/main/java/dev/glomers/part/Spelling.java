@@ -4,33 +4,43 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the name that a mistyped word stands for. */
+/** Suggests the intended name for a mistyped one, for "did you mean" hints in error messages. */
 public final class Spelling {
-  private static final int MOST_SLIPS = 2;
+  private static final int MAX_EDIT_DISTANCE = 2;
 
   private Spelling() {}
 
-  /** The first of the names that differ least from a word, in any case, if it differs little. */
-  public static Optional<String> nearest(String word, Collection<String> names) {
-    for (int slips = 0; slips <= MOST_SLIPS; slips++) {
-      for (String name : names) {
-        if (within(word.toLowerCase(Locale.ROOT), name.toLowerCase(Locale.ROOT), slips)) {
-          return Optional.of(name);
+  /**
+   * Returns the candidate with the smallest edit distance from the input, ignoring case. The first
+   * candidate wins a tie. Returns empty if every candidate is more than two edits away.
+   */
+  public static Optional<String> nearest(String input, Collection<String> candidates) {
+    String lowerCaseInput = input.toLowerCase(Locale.ROOT);
+    for (int distance = 0; distance <= MAX_EDIT_DISTANCE; distance++) {
+      for (String candidate : candidates) {
+        if (isWithinEditDistance(lowerCaseInput, candidate.toLowerCase(Locale.ROOT), distance)) {
+          return Optional.of(candidate);
         }
       }
     }
     return Optional.empty();
   }
 
-  /** Whether so many letters, added, left out or replaced, make one word the other. */
-  private static boolean within(String a, String b, int slips) {
-    if (slips < 0 || a.isEmpty() || b.isEmpty()) {
-      return a.length() + b.length() <= slips;
+  /**
+   * Returns whether at most {@code maxEdits} insertions, deletions or substitutions of single
+   * characters turn one string into the other (the Levenshtein distance).
+   */
+  private static boolean isWithinEditDistance(String a, String b, int maxEdits) {
+    if (maxEdits < 0 || a.isEmpty() || b.isEmpty()) {
+      return a.length() + b.length() <= maxEdits;
     }
-    return a.charAt(0) == b.charAt(0)
-        ? within(a.substring(1), b.substring(1), slips)
-        : within(a.substring(1), b.substring(1), slips - 1)
-            || within(a.substring(1), b, slips - 1)
-            || within(a, b.substring(1), slips - 1);
+    String restOfA = a.substring(1);
+    String restOfB = b.substring(1);
+    if (a.charAt(0) == b.charAt(0)) {
+      return isWithinEditDistance(restOfA, restOfB, maxEdits);
+    }
+    return isWithinEditDistance(restOfA, restOfB, maxEdits - 1)
+        || isWithinEditDistance(restOfA, b, maxEdits - 1)
+        || isWithinEditDistance(a, restOfB, maxEdits - 1);
   }
 }

@@ -11,137 +11,275 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An option of a test. Once it is declared here, parts' files (as {@code glomers.part.<name>}), the
- * command line, saved failures and the address of a watched run have it, as a name and a text.
+ * A parameter of a test, such as the number of nodes. Declaring an option in this class makes it
+ * available everywhere, as a name with a textual value: in a part's file (as {@code
+ * glomers.part.<name>}), on the command line (as {@code --<name>}), in saved failures, and in the
+ * URL of a run in the visualizer.
  *
- * @param label its value in a usage message; empty if it needs none
- * @param form reads a value; throws an {@link IllegalArgumentException} if the text is none
- * @param standard the value of a test that does not set the option; null for none
- * @param fits whether a test can have a value
+ * @param <T> the type of the option's value
+ * @param name the name without a prefix, such as {@code node-count}
+ * @param label the placeholder for the value in the help text, such as {@code <ms>}; empty if the
+ *     option is a flag, which takes no value
+ * @param form the parser of a value; throws {@link IllegalArgumentException} for malformed text
+ * @param defaultValue the value in a test that does not set the option, or null if there is none
+ * @param validator accepts the parsed values that are in the option's range
+ * @param description the help text, shown by {@code --help} and in the visualizer's settings
  */
 public record TestOption<T>(
     String name,
     String label,
     Function<String, T> form,
-    @Nullable T standard,
-    Predicate<T> fits,
+    @Nullable T defaultValue,
+    Predicate<T> validator,
     String description) {
-  /** The highest rate of events, in Hz. Above it a run would never finish a simulated second. */
+  /**
+   * The highest allowed rate of operations or fault changes, per second. At a higher rate the
+   * simulator would practically never finish one simulated second.
+   */
   private static final int MAX_RATE = 1_000_000;
 
-  /** The longest time between two events, a day. It keeps times in nanoseconds from overflowing. */
+  /**
+   * The longest allowed interval between two operations or fault changes, and the longest recovery
+   * period: one day. The bound keeps timestamps in nanoseconds from overflowing.
+   */
   private static final int MAX_SECONDS = 86_400;
 
-  /** The highest key count. Further keys would be drawn too rarely to make a difference. */
+  /**
+   * The highest allowed number of active keys. Clients choose keys from a skewed distribution, so
+   * further keys would be used too rarely to make a difference.
+   */
   private static final int MAX_KEYS = 60;
 
   private static final AllowedRange<Integer> POSITIVE = between(1, Integer.MAX_VALUE);
   private static final AllowedRange<Double> RATES =
-      new AllowedRange<>("0, or 1/" + MAX_SECONDS + " to " + MAX_RATE, hz -> hz == 0 || isRate(hz));
+      new AllowedRange<>(
+          "0, or 1/" + MAX_SECONDS + " to " + MAX_RATE, hz -> hz == 0 || isAllowedRate(hz));
   private static final AllowedRange<Double> INTERVALS =
-      new AllowedRange<>("1/" + MAX_RATE + " to " + MAX_SECONDS, seconds -> isRate(1 / seconds));
+      new AllowedRange<>(
+          "1/" + MAX_RATE + " to " + MAX_SECONDS, seconds -> isAllowedRate(1 / seconds));
 
-  private static final String NONE = "none";
-  private static final Function<String, Integer> WHOLE = Integer::valueOf;
-  private static final Function<String, Double> NUMBER = Double::valueOf;
-  private static final Function<String, String> WORD = text -> text;
-  private static final Function<String, List<String>> WORDS = new ListOf<>(WORD);
+  /** The textual form of an empty list. */
+  private static final String EMPTY_LIST = "none";
+
+  private static final Function<String, Integer> INTEGER = Integer::valueOf;
+  private static final Function<String, Double> DECIMAL = Double::valueOf;
+  private static final Function<String, String> STRING = String::valueOf;
+  private static final Function<String, List<String>> STRING_LIST = new ListOf<>(STRING);
+
   private static final List<TestOption<?>> DECLARED = new ArrayList<>();
 
-  /** All options, in the order in which they are written. */
+  /** All options in the order of their declaration, which is also their order in any output. */
   public static final List<TestOption<?>> ALL = Collections.unmodifiableList(DECLARED);
 
-  // Maelstrom's options, with its defaults
+  // The options of "maelstrom test", with Maelstrom's defaults.
+
   public static final TestOption<Integer> NODE_COUNT =
-      about("How many nodes.").option("node-count", "<n>", WHOLE, 5, POSITIVE);
+      declare("node-count", "<n>", INTEGER, 5, POSITIVE, "The number of nodes in the cluster.");
+
   public static final TestOption<String> CONCURRENCY =
-      about("How many clients; 2n means two for each node.")
-          .option("concurrency", "<n>", WORD, "1n");
+      declare(
+          "concurrency",
+          "<n>",
+          STRING,
+          "1n",
+          "The number of concurrent clients: 6 means six in total, and 2n means two per node.");
+
   public static final TestOption<Integer> TIME_LIMIT =
-      about("Seconds until the faults end.").option("time-limit", "<s>", WHOLE, 60, POSITIVE);
+      declare(
+          "time-limit",
+          "<s>",
+          INTEGER,
+          60,
+          POSITIVE,
+          "The duration in seconds of the main phase, in which clients send requests and faults occur.");
+
   public static final TestOption<Double> RATE =
-      about("Operations a second.").option("rate", "<hz>", NUMBER, 5.0, RATES);
+      declare(
+          "rate",
+          "<hz>",
+          DECIMAL,
+          5.0,
+          RATES,
+          "The number of operations per second that all clients together attempt.");
+
   public static final TestOption<Integer> LATENCY =
-      about("Mean latency between servers.")
-          .option("latency", "<ms>", WHOLE, 0, between(0, Integer.MAX_VALUE));
+      declare(
+          "latency",
+          "<ms>",
+          INTEGER,
+          0,
+          between(0, Integer.MAX_VALUE),
+          "The mean one-way delay of a message between servers, in milliseconds.");
+
   public static final TestOption<String> LATENCY_DIST =
-      about("constant, uniform or exponential.").option("latency-dist", "<kind>", WORD, "constant");
+      declare(
+          "latency-dist",
+          "<kind>",
+          STRING,
+          "constant",
+          "The distribution of message delays: constant, uniform or exponential.");
+
   public static final TestOption<String> TOPOLOGY =
-      about("grid, line, total, tree, tree2, tree3 or tree4.")
-          .option("topology", "<shape>", WORD, "grid");
+      declare(
+          "topology",
+          "<shape>",
+          STRING,
+          "grid",
+          "The neighbor graph that the broadcast workload suggests to the nodes: grid, line, total,"
+              + " tree, tree2, tree3 or tree4.");
+
   public static final TestOption<List<String>> NEMESIS =
-      about(
-              "Faults, joined by commas, instead of the part's own: ${COMPLETION-CANDIDATES}."
-                  + " Maelstrom 0.2.4 has partition, its development version also kill and pause.")
-          .option("nemesis", "<fault>", WORDS, List.of());
+      declare(
+          "nemesis",
+          "<fault>",
+          STRING_LIST,
+          List.of(),
+          "The kinds of faults to inject instead of those in the official test, separated by commas:"
+              + " ${COMPLETION-CANDIDATES}. Maelstrom 0.2.4 supports only partition; its development"
+              + " version also supports kill and pause.");
+
   public static final TestOption<Double> NEMESIS_INTERVAL =
-      about("Mean seconds between two changes of a fault.")
-          .option("nemesis-interval", "<s>", NUMBER, 10.0, INTERVALS);
+      declare(
+          "nemesis-interval",
+          "<s>",
+          DECIMAL,
+          10.0,
+          INTERVALS,
+          "The mean number of seconds for which each kind of fault stays on, and then stays off.");
+
   public static final TestOption<String> AVAILABILITY =
-      about("The share of the operations that must succeed, or total.")
-          .option("availability", "<share>", WORD, null);
+      declare(
+          "availability",
+          "<share>",
+          STRING,
+          null,
+          "The fraction of the operations that must succeed: a number from 0 to 1, or total for all"
+              + " of them.");
+
   public static final TestOption<List<String>> CONSISTENCY_MODELS =
-      about("What transactions must satisfy, such as read-committed.")
-          .option("consistency-models", "<model>", WORDS, List.of());
+      declare(
+          "consistency-models",
+          "<model>",
+          STRING_LIST,
+          List.of(),
+          "The consistency models that transactions must satisfy, separated by commas, such as"
+              + " read-committed.");
+
   public static final TestOption<Integer> KEY_COUNT =
-      about("For kafka and transactions: how many keys are in use at a time.")
-          .option("key-count", "<n>", WHOLE, 10, between(1, MAX_KEYS));
+      declare(
+          "key-count",
+          "<n>",
+          INTEGER,
+          10,
+          between(1, MAX_KEYS),
+          "The number of keys that clients use at any one time, in the kafka and transaction"
+              + " workloads.");
+
   public static final TestOption<Integer> MAX_TXN_LENGTH =
-      about("The most operations in a transaction.")
-          .option("max-txn-length", "<n>", WHOLE, 4, POSITIVE);
+      declare(
+          "max-txn-length",
+          "<n>",
+          INTEGER,
+          4,
+          POSITIVE,
+          "The maximum number of reads and writes in one transaction.");
+
   public static final TestOption<Integer> MAX_WRITES_PER_KEY =
-      about("After how many writes a new key replaces a key.")
-          .option("max-writes-per-key", "<n>", WHOLE, 16, POSITIVE);
+      declare(
+          "max-writes-per-key",
+          "<n>",
+          INTEGER,
+          16,
+          POSITIVE,
+          "The number of writes to a key after which clients replace that key with a new key.");
 
-  // Our own
+  // The options that Maelstrom lacks. VICTIMS must stay first, because nonMaelstromOptions()
+  // returns all options from there on.
+
   public static final TestOption<String> VICTIMS =
-      about(
-              "Which nodes may be killed in a run, repeatedly: one, a minority or all (default:"
-                  + " all).")
-          .option("victims", "<nodes>", new OneOf(List.of("one", "minority", "all")), "all");
-  public static final TestOption<String> HEAL =
-      about(
-              "For which nodes the faults end (default: all): all nodes; core, a majority, while"
-                  + " the others stay cut off, dead or paused; none, and then only what must never"
-                  + " happen is an anomaly.")
-          .option("heal", "<nodes>", new OneOf(List.of("all", "core", "none")), "all");
-  public static final TestOption<Double> RECOVERY =
-      about("Seconds from the end of all faults to the final operations (default: 10).")
-          .option("recovery", "<s>", NUMBER, 10.0, between(0, MAX_SECONDS));
-  public static final TestOption<Boolean> NO_WRAP_AROUND =
-      about("Use a seq-kv without Maelstrom's bug with clients that lag far behind.")
-          .option("no-wrap-around", "", text -> !text.equals("false"), null);
-  public static final TestOption<List<String>> FAULTS =
-      about(
-              "Of the faults that the seed draws, only these, such as kill 0, the first kill; or"
-                  + " none. simulate writes this when it shrinks a failure.")
-          .option("faults", "<fault n>", WORDS, null);
-  public static final TestOption<List<Integer>> OPERATIONS =
-      about("Of the operations that the seed draws until the time limit, these, from 0; or none.")
-          .option("operations", "<n>", new ListOf<>(WHOLE), null);
+      declare(
+          "victims",
+          "<nodes>",
+          new OneOf(List.of("one", "minority", "all")),
+          "all",
+          "The nodes that the kill fault may crash, each any number of times: one (a single node),"
+              + " minority (fewer than half of the nodes) or all (default: all).");
 
+  public static final TestOption<String> HEAL =
+      declare(
+          "heal",
+          "<nodes>",
+          new OneOf(List.of("all", "core", "none")),
+          "all",
+          "The nodes whose faults end at the time limit (default: all). With all, every node must"
+              + " recover. With core, a majority must recover while the other nodes stay partitioned,"
+              + " crashed or paused. With none, the faults never end and only safety is checked.");
+
+  public static final TestOption<Double> RECOVERY =
+      declare(
+          "recovery",
+          "<s>",
+          DECIMAL,
+          10.0,
+          between(0, MAX_SECONDS),
+          "The number of seconds that the nodes get to converge, between the end of the faults and"
+              + " the clients' final operations (default: 10).");
+
+  public static final TestOption<Boolean> NO_WRAP_AROUND =
+      declare(
+          "no-wrap-around",
+          "",
+          text -> !text.equals("false"),
+          null,
+          "Turn off the imitation of a bug in Maelstrom's seq-kv service, which serves the wrong"
+              + " version to a client that lags more than 32 versions behind.");
+
+  public static final TestOption<List<String>> FAULTS =
+      declare(
+          "faults",
+          "<fault n>",
+          STRING_LIST,
+          null,
+          "Inject only these of the faults that the seed generates, or none. A fault is given by its"
+              + " kind and index: 'kill 0' is the first kill. Requires --operations. The simulate"
+              + " command sets both options when it shrinks a failure.");
+
+  public static final TestOption<List<Integer>> OPERATIONS =
+      declare(
+          "operations",
+          "<n>",
+          new ListOf<>(INTEGER),
+          null,
+          "Run only these of the client operations that the seed generates before the time limit, or"
+              + " none. An operation is given by its index, starting at 0. Requires --faults.");
+
+  /**
+   * A parser that accepts one of a fixed set of keywords, in any case.
+   *
+   * @param words the accepted keywords, in lower case
+   */
   public record OneOf(List<String> words) implements Function<String, String> {
     @Override
     public String apply(String text) {
-      String word = text.toLowerCase(Locale.ROOT);
-      if (!words.contains(word)) {
-        throw new IllegalArgumentException("none of " + String.join(", ", words));
+      String keyword = text.toLowerCase(Locale.ROOT);
+      if (!words.contains(keyword)) {
+        throw new IllegalArgumentException("expected one of " + String.join(", ", words));
       }
-      return word;
+      return keyword;
     }
   }
 
-  /** Values joined by commas, or {@code none}. */
-  public record ListOf<T>(Function<String, T> element) implements Function<String, List<T>> {
+  /** A parser of comma-separated values. The text {@code none} stands for the empty list. */
+  public record ListOf<T>(Function<String, T> elementParser) implements Function<String, List<T>> {
     @Override
     public List<T> apply(String text) {
-      return text.equals(NONE)
+      return text.equals(EMPTY_LIST)
           ? List.of()
-          : Stream.of(text.split(",")).map(String::strip).map(element).toList();
+          : Stream.of(text.split(",")).map(String::strip).map(elementParser).toList();
     }
   }
 
-  /** The numbers that an option accepts, with their description for error messages. */
+  /** A validator for a numeric option, with a description of the range for error messages. */
   private record AllowedRange<T>(String description, Predicate<T> contains)
       implements Predicate<T> {
     @Override
@@ -155,39 +293,47 @@ public record TestOption<T>(
         min + " to " + max, value -> value.doubleValue() >= min && value.doubleValue() <= max);
   }
 
-  /** What an option is for; makes the options. */
-  private record About(String description) {
-    <T> TestOption<T> option(
-        String name, String label, Function<String, T> form, @Nullable T standard) {
-      return option(name, label, form, standard, any -> true);
-    }
-
-    <T> TestOption<T> option(
-        String name,
-        String label,
-        Function<String, T> form,
-        @Nullable T standard,
-        Predicate<T> fits) {
-      TestOption<T> option = new TestOption<>(name, label, form, standard, fits, description);
-      DECLARED.add(option);
-      return option;
-    }
-  }
-
-  private static About about(String description) {
-    return new About(description);
-  }
-
-  /** Whether things can happen so often a second. */
-  private static boolean isRate(double hz) {
+  private static boolean isAllowedRate(double hz) {
     return hz >= 1.0 / MAX_SECONDS && hz <= MAX_RATE;
   }
 
-  /** The options that Maelstrom does not have. */
-  static List<TestOption<?>> ours() {
+  /**
+   * Creates an option that accepts every value that its parser returns, and adds it to {@link
+   * #ALL}.
+   */
+  private static <T> TestOption<T> declare(
+      String name,
+      String placeholder,
+      Function<String, T> parser,
+      @Nullable T defaultValue,
+      String description) {
+    return declare(name, placeholder, parser, defaultValue, unused -> true, description);
+  }
+
+  /** Creates an option and adds it to {@link #ALL}. */
+  private static <T> TestOption<T> declare(
+      String name,
+      String placeholder,
+      Function<String, T> parser,
+      @Nullable T defaultValue,
+      Predicate<T> validator,
+      String description) {
+    TestOption<T> option =
+        new TestOption<>(name, placeholder, parser, defaultValue, validator, description);
+    DECLARED.add(option);
+    return option;
+  }
+
+  /** Returns the options that this project adds to those of {@code maelstrom test}. */
+  static List<TestOption<?>> nonMaelstromOptions() {
     return ALL.subList(ALL.indexOf(VICTIMS), ALL.size());
   }
 
+  /**
+   * Returns the option with this name, which is given without leading dashes.
+   *
+   * @throws IllegalArgumentException if there is no such option
+   */
   public static TestOption<?> named(String name) {
     return ALL.stream()
         .filter(option -> option.name.equals(name))
@@ -195,32 +341,44 @@ public record TestOption<T>(
         .orElseThrow(() -> new IllegalArgumentException("--" + name + ": no such option"));
   }
 
-  T read(String text) {
+  /**
+   * Parses a value of this option, without checking its range.
+   *
+   * @throws IllegalArgumentException if the text is malformed; the message names this option
+   */
+  T parse(String text) {
     try {
       return form.apply(text.strip());
     } catch (NumberFormatException e) {
-      throw wrong(form == WHOLE ? "not a 32-bit integer" : "not a number", text);
+      throw invalidValue(form == INTEGER ? "not a 32-bit integer" : "not a number", text);
     } catch (IllegalArgumentException e) {
-      throw wrong(String.valueOf(e.getMessage()), text);
+      throw invalidValue(String.valueOf(e.getMessage()), text);
     }
   }
 
-  static String text(Object value) {
+  /**
+   * Formats an option's value as the text that {@link #parse} accepts. A whole number has no
+   * decimal point, and a flag that is switched on becomes the empty string.
+   */
+  static String format(Object value) {
     if (value instanceof List<?> list) {
       return list.isEmpty()
-          ? NONE
-          : list.stream().map(TestOption::text).collect(Collectors.joining(","));
+          ? EMPTY_LIST
+          : list.stream().map(TestOption::format).collect(Collectors.joining(","));
     } else if (value instanceof Double number && number == (double) number.longValue()) {
       return Long.toString(number.longValue());
     }
     return value.equals(true) ? "" : value.toString();
   }
 
-  /** An error about a value of this option. It names the option's range, if there is one. */
-  IllegalArgumentException wrong(String why, String value) {
+  /**
+   * Creates the exception for an invalid value of this option. The message includes the allowed
+   * range, if the option has a range.
+   */
+  IllegalArgumentException invalidValue(String problem, String value) {
     String allowed =
-        fits instanceof AllowedRange<T> range ? " (allowed: " + range.description + ")" : "";
+        validator instanceof AllowedRange<T> range ? " (allowed: " + range.description + ")" : "";
     return new IllegalArgumentException(
-        "glomers.part." + name + ": " + why + ": " + value + allowed);
+        "glomers.part." + name + ": " + problem + ": " + value + allowed);
   }
 }

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class OfficialTestTest {
   @Test
-  @SuppressWarnings("deprecation")
-  void madeFromAllOptionsIsThatOfTheBuilder() {
+  @SuppressWarnings("deprecation") // The deprecated constructor is the subject of this test.
+  void deprecatedConstructorCreatesTheSameTestAsTheBuilder() {
     assertThat(
             new OfficialTest(
                 "echo",
@@ -36,11 +36,11 @@ class OfficialTestTest {
   }
 
   @Test
-  void afterAnotherItHasThatOnesOptionsWhichMaelstromLacks() {
-    OfficialTest former = OfficialTest.of("echo").rate(7).with(TestOption.HEAL, "core").build();
-    assertThat(OfficialTest.of("echo").build().after(former))
+  void unsetNonMaelstromOptionsAreInheritedFromThePreviousTest() {
+    OfficialTest previous = OfficialTest.of("echo").rate(7).with(TestOption.HEAL, "core").build();
+    assertThat(OfficialTest.of("echo").build().after(previous))
         .isEqualTo(OfficialTest.of("echo").with(TestOption.HEAL, "core").build());
-    OfficialTest own = OfficialTest.of("echo").with(TestOption.HEAL, "none").build();
-    assertThat(own.after(former)).isEqualTo(own);
+    OfficialTest explicit = OfficialTest.of("echo").with(TestOption.HEAL, "none").build();
+    assertThat(explicit.after(previous)).isEqualTo(explicit);
   }
 }

@@ -21,7 +21,7 @@ class PartTest {
   @TempDir Path config;
 
   @Test
-  void theFlagsAreTheOfficialCommands() {
+  void flagsOfAPartsTestMatchTheOfficialMaelstromCommandLine() {
     Part part = Parts.find().get("2-unique-ids");
     assertThat(part.tests())
         .singleElement()
@@ -35,7 +35,7 @@ class PartTest {
   }
 
   @Test
-  void aPartMayHaveASecondCommand() throws IOException {
+  void propertiesWithThePrefixAgainDefineASecondTestBasedOnTheFirst() throws IOException {
     Part part =
         part(
             """
@@ -53,7 +53,7 @@ class PartTest {
   }
 
   @Test
-  void boundsHaveUnits() throws IOException {
+  void durationsInLimitsAndGoalsAreConvertedToMilliseconds() throws IOException {
     Part part =
         part(
             """
@@ -72,7 +72,7 @@ class PartTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"node-count=many", "time-limit=0", "limit.msgs-per-opp=30", "agian.rate=1"})
-  void whatDoesNotFitIsNamed(String property) throws IOException {
+  void invalidOrMisspelledPropertyIsRejectedWithItsName(String property) throws IOException {
     Part part = part("glomers.part.workload=broadcast\nglomers.part." + property);
     assertThatThrownBy(part::tests)
         .isInstanceOf(ConfigValidationException.class)
@@ -80,13 +80,13 @@ class PartTest {
   }
 
   @Test
-  void whatAFileDoesNotSetIsAsInMaelstrom() throws IOException {
+  void testOptionsMissingFromThePartFileHaveMaelstromsDefaults() throws IOException {
     assertThat(part("glomers.part.workload=echo").tests())
         .containsExactly(OfficialTest.of("echo").build());
   }
 
   @Test
-  void everyOptionCanStandInAFile() throws IOException {
+  void testOptionsWrittenToAPartFileAreReadBackUnchanged() throws IOException {
     StringBuilder file = new StringBuilder("glomers.part.workload=echo\n");
     OfficialTest test =
         OfficialTest.of("echo")
@@ -101,7 +101,7 @@ class PartTest {
                 file.append("glomers.part.%s=%s\n".formatted(name.substring(2), value)));
     assertThat(part(file.toString()).tests()).containsExactly(test);
     assertThat(test.flags())
-        .as("without those that Maelstrom does not have")
+        .as("the flags for Maelstrom omit --faults and --operations, which Maelstrom lacks")
         .containsExactly("-w echo --node-count 3 --time-limit 60 --nemesis kill,loss".split(" "));
   }
 
@@ -114,7 +114,8 @@ class PartTest {
     "UTF-16BE, false",
     "ISO-8859-1, false"
   })
-  void aFileIsReadAsPeopleSaveIt(Charset charset, boolean marked) throws IOException {
+  void partFileIsReadInCommonEncodingsWithCrlfAndTrailingWhitespace(
+      Charset charset, boolean hasByteOrderMark) throws IOException {
     String text =
         """
         glomers.challenge=broadcast
@@ -125,8 +126,9 @@ class PartTest {
         glomers.part.withstands=loss, pause
         """;
     Path file = config.resolve("part.properties");
-    Files.writeString(file, (marked ? "\ufeff" : "") + text.replace("\n", " \t\r\n"), charset);
-    Part part = new Part("a part", Part.sources(List.of(file)));
+    Files.writeString(
+        file, (hasByteOrderMark ? "\ufeff" : "") + text.replace("\n", " \t\r\n"), charset);
+    Part part = new Part("a part", Part.readSources(List.of(file)));
     assertThat(part.challenge()).isEqualTo("broadcast");
     assertThat(part.withstands()).containsExactly("loss", "pause");
     assertThat(part.tests())
@@ -138,20 +140,21 @@ class PartTest {
   }
 
   @Test
-  void aFileWithABadEscapeIsNamed() {
+  void malformedUnicodeEscapeIsReportedWithTheFileName() {
     assertThatThrownBy(() -> part("glomers.data-dir=C:\\users"))
         .hasMessageContaining("part.properties: a backslash");
   }
 
   @Test
-  void aListMayHaveIndices() throws IOException {
+  void listOptionAcceptsIndexedPropertySyntax() throws IOException {
     Part part = part("glomers.part.workload=echo\nglomers.part.nemesis[0]=kill");
     assertThat(part.tests().get(0).nemesis()).containsExactly("kill");
   }
 
+  /** Creates a part from a temporary configuration file with these properties. */
   private Part part(String properties) throws IOException {
-    String all = "glomers.challenge=none\n" + properties;
-    Path file = Files.writeString(config.resolve("part.properties"), all);
-    return new Part("a part", Part.sources(List.of(file)));
+    String text = "glomers.challenge=none\n" + properties;
+    Path file = Files.writeString(config.resolve("part.properties"), text);
+    return new Part("a part", Part.readSources(List.of(file)));
   }
 }

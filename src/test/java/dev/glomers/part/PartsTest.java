@@ -13,40 +13,46 @@ class PartsTest {
   private final Parts parts = Parts.find();
 
   @Test
-  void aPartIsNamedInFullOrByItsNumber() {
+  void partIsFoundByItsFullNameOrItsNumber() {
     assertThat(parts.named("3d-broadcast")).hasValue("3d-broadcast");
     assertThat(parts.named("3d")).hasValue("3d-broadcast");
     assertThat(parts.named("pn-counter")).hasValue("pn-counter");
   }
 
   @Test
-  void nothingElseNamesAPart() {
+  void incompleteNamesAndRelativePathsMatchNoPart() {
     for (String name : new String[] {"", "3", "d", "3d-", "3d-broad", "../3d-broadcast", "pn"}) {
       assertThat(parts.named(name)).as(name).isEmpty();
     }
   }
 
   @Test
-  void partsOfOnesOwnJoinOursOrReplaceThem(@TempDir Path own) throws IOException {
-    Files.writeString(own.resolve("application.properties"), "glomers.challenge=shared");
-    Files.writeString(own.resolve("application-7-mine.properties"), "");
-    Files.writeString(own.resolve("application-1-echo.properties"), "glomers.challenge=mine");
-    Parts all = new Parts(Installation.find(), own);
-    assertThat(all.names()).containsAll(parts.names()).contains("7-mine").doesNotHaveDuplicates();
-    assertThat(all.get("7-mine").challenge()).isEqualTo("shared");
-    assertThat(all.get("1-echo").challenge()).isEqualTo("mine");
-    assertThat(all.get("3a-broadcast").challenge()).isEqualTo("broadcast");
+  void userPartsAreAddedToBuiltInPartsAndReplaceThoseOfTheSameName(@TempDir Path userDirectory)
+      throws IOException {
+    Files.writeString(userDirectory.resolve("application.properties"), "glomers.challenge=shared");
+    Files.writeString(userDirectory.resolve("application-7-mine.properties"), "");
+    Files.writeString(
+        userDirectory.resolve("application-1-echo.properties"), "glomers.challenge=mine");
+    Parts combined = new Parts(Installation.find(), userDirectory);
+    assertThat(combined.names())
+        .containsAll(parts.names())
+        .contains("7-mine")
+        .doesNotHaveDuplicates();
+    assertThat(combined.get("7-mine").challenge()).isEqualTo("shared");
+    assertThat(combined.get("1-echo").challenge()).isEqualTo("mine");
+    assertThat(combined.get("3a-broadcast").challenge()).isEqualTo("broadcast");
   }
 
   @Test
-  void aFolderWithoutPartsIsRefused(@TempDir Path own) throws IOException {
-    Files.writeString(own.resolve("mine.properties"), "");
-    assertThatThrownBy(() -> Parts.choose(own.toString()))
-        .hasMessageContainingAll("--parts", own.toString(), "application-<part>.properties");
+  void userDirectoryWithoutAnyPartFileIsRejected(@TempDir Path userDirectory) throws IOException {
+    Files.writeString(userDirectory.resolve("mine.properties"), "");
+    assertThatThrownBy(() -> Parts.choose(userDirectory.toString()))
+        .hasMessageContainingAll(
+            "--parts", userDirectory.toString(), "application-<part>.properties");
   }
 
   @Test
-  void everyPartHasAChallenge() {
+  void everyBuiltInPartNamesTheChallengeThatItRuns() {
     assertThat(parts.matching("all"))
         .isNotEmpty()
         .extracting(Part::challenge)

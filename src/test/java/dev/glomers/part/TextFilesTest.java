@@ -11,21 +11,22 @@ import org.junit.jupiter.api.Test;
 
 class TextFilesTest {
   @Test
-  void aLineBeyondTheLimitIsRefusedWithItsNumberAndTheLimit() throws IOException {
-    // An empty line, a line of the greatest length, and a line of one character
+  void overlongLineIsRejectedWithItsLineNumberAndTheLimit() throws IOException {
+    // The text has three lines: an empty line, a line of the maximum length, and one character.
     byte[] text = new byte[TextFiles.MAX_LINE_LENGTH + 3];
     Arrays.fill(text, (byte) 'x');
     text[0] = '\n';
     text[text.length - 2] = '\n';
-    assertThat(read(text)).isEqualTo(text.length);
+    assertThat(countCharacters(text)).isEqualTo(text.length);
 
+    // Removing the second line break makes line 2 longer than the maximum.
     text[text.length - 2] = 'x';
     assertThatIOException()
-        .isThrownBy(() -> read(text))
+        .isThrownBy(() -> countCharacters(text))
         .withMessageContainingAll("line 2", "67108864");
   }
 
-  private static long read(byte[] text) throws IOException {
+  private static long countCharacters(byte[] text) throws IOException {
     return TextFiles.open(new ByteArrayInputStream(text)).transferTo(Writer.nullWriter());
   }
 }

@@ -15,33 +15,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class VariablesTest {
+class EnvironmentVariablesTest {
   @ParameterizedTest
   @ValueSource(strings = {"bb1b943", "18dad6b"})
-  void everyReleasedPropertyIsKnown(String release) throws IOException {
+  void everyPropertyOfAnEarlierReleaseIsAcceptedWithoutAWarning(String release) throws IOException {
     List<String> released =
         Files.readAllLines(Path.of("src/test/resources/released", release, "properties.txt"));
-    assertThat(Stream.concat(Part.properties().stream(), FormerProperties.names().stream()))
+    assertThat(Stream.concat(Part.propertyNames().stream(), LegacyProperties.names().stream()))
         .containsAll(released);
-    assertThat(warnings(released)).isEmpty();
+    assertThat(checkAndCaptureWarnings(released)).isEmpty();
   }
 
   @Test
-  void aVariableOfOnesOwnGetsAWarning() {
-    assertThat(warnings(List.of("PATH", "GLOMERS_HOME")))
-        .isEqualTo("glomers: GLOMERS_HOME is no property, and is ignored\n");
+  void glomersVariableThatResemblesNoPropertyCausesOnlyAWarning() {
+    assertThat(checkAndCaptureWarnings(List.of("PATH", "GLOMERS_HOME")))
+        .isEqualTo("glomers: GLOMERS_HOME matches no property and is ignored\n");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"GLOMERS_DURABILTY", "GLOMERS_DURABILIYT", "glomers_durabillity"})
-  void aSlipIsRefused(String name) {
-    assertThatThrownBy(() -> warnings(List.of(name)))
+  void misspelledVariableIsRejectedWithASuggestion(String name) {
+    assertThatThrownBy(() -> checkAndCaptureWarnings(List.of(name)))
         .hasMessage(name + ": no such property; did you mean GLOMERS_DURABILITY?");
   }
 
-  private static String warnings(List<String> variables) {
+  private static String checkAndCaptureWarnings(List<String> variables) {
     ByteArrayOutputStream warnings = new ByteArrayOutputStream();
-    Variables.check(variables, new PrintStream(warnings, true, UTF_8));
+    EnvironmentVariables.check(variables, new PrintStream(warnings, true, UTF_8));
     return warnings.toString(UTF_8);
   }
 }

@@ -19,10 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class FormerPropertiesTest {
+class LegacyPropertiesTest {
   @TempDir Path directory;
 
-  static List<Path> profiles() throws IOException {
+  /** Returns the configuration file of every part of every earlier release. */
+  static List<Path> releasedPartFiles() throws IOException {
     try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
       return files
           .filter(file -> file.getFileName().toString().matches("application-.*\\.properties"))
@@ -32,20 +33,25 @@ class FormerPropertiesTest {
   }
 
   @ParameterizedTest
-  @MethodSource("profiles")
-  void aReleasedProfileRuns(Path profile) {
-    Part part = new Part("old", Part.sources(List.of(profile)));
+  @MethodSource("releasedPartFiles")
+  void partFileOfAnEarlierReleaseStillSimulatesWithoutAnomalies(Path file) {
+    Part part = new Part("old", Part.readSources(List.of(file)));
     OfficialTest test = part.tests().get(0).but().timeLimit(2).rate(20).build();
     assertThat(Simulation.of(part, test).run(1).anomalies()).isEmpty();
   }
 
   @ParameterizedTest
-  @MethodSource("profiles")
-  void aReleasedPartKeepsItsName(Path profile) {
-    String name = profile.getFileName().toString().replaceAll("^application-|\\.properties$", "");
+  @MethodSource("releasedPartFiles")
+  void everyPartOfAnEarlierReleaseStillExistsUnderItsName(Path file) {
+    String name = file.getFileName().toString().replaceAll("^application-|\\.properties$", "");
     assertThat(Parts.find().names()).contains(name);
   }
 
+  /**
+   * In each row, the first column is a challenge followed by the properties in its file. The second
+   * column is the expected gossip configuration: topology, durability, acknowledgment mode,
+   * interval in milliseconds, and store delay in milliseconds.
+   */
   @ParameterizedTest
   @CsvSource(
       textBlock =
@@ -65,39 +71,50 @@ class FormerPropertiesTest {
           txn,                                                   STAR MEMORY RECEIVED 200 0
           txn txn.flush-interval=50ms,                           STAR MEMORY RECEIVED 50 0
           """)
-  void aFileMeansWhatItMeant(String file, String gossip) throws IOException {
-    assertThat(gossip(part(file, Map.of()))).isEqualTo(gossip);
+  void deprecatedPropertiesTranslateToEquivalentGossipSettings(String settings, String expected)
+      throws IOException {
+    assertThat(describeGossipConfig(part(settings, Map.of()))).isEqualTo(expected);
   }
 
   @Test
-  void aFormerVariableOverridesAFileAndIsSavedByTodaysName() throws IOException {
+  void deprecatedEnvironmentVariableOverridesTheFileAndIsListedUnderItsCurrentName()
+      throws IOException {
     Part part = part("txn gossip.interval=1s", Map.of("GLOMERS_TXN_FLUSH_INTERVAL", "7ms"));
     assertThat(part.overridden()).isEqualTo(Map.of("glomers.gossip.interval", "7ms"));
   }
 
   @Test
-  void aVariableOverridesAFormerFile() throws IOException {
+  void environmentVariableOverridesADeprecatedPropertyInAFile() throws IOException {
     Part part = part("kafka kafka.log=lin-kv", Map.of("GLOMERS_DURABILITY", "disk"));
-    assertThat(gossip(part)).contains("DISK");
+    assertThat(describeGossipConfig(part)).contains("DISK");
   }
 
   @ParameterizedTest
-  @CsvSource({"kafka.log=paper, kafka.log: no such value: paper", "kafka.lgo=memory, kafka.lgo"})
-  void aSlipIsNamed(String property, String words) {
-    assertThatThrownBy(() -> gossip(part("kafka " + property, Map.of())))
-        .hasMessageContaining(words);
+  @CsvSource({
+    "kafka.log=paper, 'kafka.log: no such value: paper (allowed: memory, replicated, lin-kv)'",
+    "kafka.lgo=memory, kafka.lgo"
+  })
+  void invalidValueOrMisspelledNameOfADeprecatedPropertyIsReported(
+      String property, String message) {
+    assertThatThrownBy(() -> describeGossipConfig(part("kafka " + property, Map.of())))
+        .hasMessageContaining(message);
   }
 
-  /** The words of a file are a challenge, and then properties without their prefix. */
-  private Part part(String words, Map<String, String> variables) throws IOException {
-    String text = (" part.workload=g-counter challenge=" + words).replace(" ", "\nglomers.");
+  /**
+   * Creates a part from a temporary configuration file and the given environment variables.
+   *
+   * @param settings the name of a challenge, followed by the file's properties as {@code
+   *     name=value} without the prefix {@code glomers.}, all separated by spaces
+   */
+  private Part part(String settings, Map<String, String> variables) throws IOException {
+    String text = (" part.workload=g-counter challenge=" + settings).replace(" ", "\nglomers.");
     Path file = Files.writeString(directory.resolve("part.properties"), text);
-    List<ConfigSource> sources = Part.sources(List.of(file));
+    List<ConfigSource> sources = Part.readSources(List.of(file));
     sources.add(new EnvConfigSource(variables, EnvConfigSource.ORDINAL));
     return new Part("old", sources);
   }
 
-  private static String gossip(Part part) {
+  private static String describeGossipConfig(Part part) {
     GossipConfig config = part.config(GossipConfig.class);
     return "%s %s %s %d %d"
         .formatted(
