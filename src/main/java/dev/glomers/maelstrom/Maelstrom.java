@@ -10,42 +10,60 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An installed Maelstrom. Its results go to {@code store/} in the working directory. */
+/**
+ * An installation of Maelstrom on this machine. Maelstrom writes the results of its tests to {@code
+ * store/} in the working directory.
+ *
+ * @param script the absolute path of Maelstrom's start script
+ */
 public record Maelstrom(Path script) {
-  private static final String NAME = "maelstrom";
+  private static final String SCRIPT_NAME = "maelstrom";
 
   /**
-   * Finds the script, or its directory, where the user says, where the variable {@code MAELSTROM}
-   * says, or on the path.
+   * Locates Maelstrom. The search uses the explicit location if there is one, otherwise the
+   * environment variable {@code MAELSTROM} if it is set, and otherwise the {@code PATH}. A location
+   * may be the start script or its directory.
+   *
+   * @return empty if the search finds no executable script
    */
-  public static Optional<Maelstrom> find(Optional<Path> given, Map<String, String> environment) {
-    Optional<Path> variable = Optional.ofNullable(environment.get("MAELSTROM")).map(Path::of);
-    Optional<Path> named = given.or(() -> variable);
-    return (named.isPresent() ? named.stream() : path(environment))
-        .map(place -> Files.isDirectory(place) ? place.resolve(NAME) : place)
+  public static Optional<Maelstrom> find(
+      Optional<Path> explicitLocation, Map<String, String> environment) {
+    Optional<Path> fromVariable = Optional.ofNullable(environment.get("MAELSTROM")).map(Path::of);
+    Optional<Path> configured = explicitLocation.or(() -> fromVariable);
+    Stream<Path> candidates =
+        configured.isPresent() ? configured.stream() : candidatesOnPath(environment);
+    return candidates
+        .map(location -> Files.isDirectory(location) ? location.resolve(SCRIPT_NAME) : location)
         .filter(script -> Files.isRegularFile(script) && Files.isExecutable(script))
         .findFirst()
         .map(script -> new Maelstrom(script.toAbsolutePath()));
   }
 
-  private static Stream<Path> path(Map<String, String> environment) {
+  private static Stream<Path> candidatesOnPath(Map<String, String> environment) {
     return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
         .filter(directory -> !directory.isEmpty())
-        .map(directory -> Path.of(directory, NAME));
+        .map(directory -> Path.of(directory, SCRIPT_NAME));
   }
 
+  /**
+   * Starts {@code maelstrom test} with these arguments, and returns without waiting for the test.
+   */
   public MaelstromRun test(List<String> flags) throws IOException {
-    return new MaelstromRun(command("test", flags));
+    return new MaelstromRun(processBuilder("test", flags));
   }
 
-  /** Runs {@code maelstrom serve}, the web page of all results, until it is interrupted. */
+  /**
+   * Runs {@code maelstrom serve}, Maelstrom's web server for browsing stored results. Blocks until
+   * that server exits, and returns its exit status.
+   */
   public int serve(List<String> flags) throws IOException, InterruptedException {
-    MaelstromRun.killAtExit();
-    return command("serve", flags).inheritIO().start().waitFor();
+    MaelstromRun.killChildrenAtExit();
+    return processBuilder("serve", flags).inheritIO().start().waitFor();
   }
 
-  private ProcessBuilder command(String name, List<String> flags) {
-    List<String> words = Stream.concat(Stream.of(script.toString(), name), flags.stream()).toList();
-    return UserEnvironment.restore(new ProcessBuilder(words));
+  private ProcessBuilder processBuilder(String subcommand, List<String> flags) {
+    List<String> commandLine =
+        Stream.concat(Stream.of(script.toString(), subcommand), flags.stream()).toList();
+    return UserEnvironment.restore(new ProcessBuilder(commandLine));
   }
 }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Keyword;
@@ -20,47 +21,60 @@ import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
 /**
- * Maelstrom's {@code results.edn}.
+ * The verdict and the measurements of a finished Maelstrom test, read from its {@code results.edn}.
  *
- * @param store the directory with everything that Maelstrom keeps of the test
- * @param partitions the number of partitions that isolated a node
+ * @param store the directory in which Maelstrom saved the logs and results of the test
+ * @param partitions the number of injected partitions that separated at least one node from another
+ * @param edn the parsed file: a map with the overall verdict and the report of each checker
  */
-public record MaelstromResults(Path store, int partitions, Object results) {
+public record MaelstromResults(Path store, int partitions, Object edn) {
+  static final String FILE_NAME = "results.edn";
+
+  /** The keys under which Maelstrom's checkers explain a failure, in the order of preference. */
+  private static final List<String> REASON_KEYS =
+      List.of("bad-error-types", "anomaly-types", "lost", "errors", "ok-fraction");
+
+  private static final double MILLIS_PER_SECOND = 1000;
+
   static MaelstromResults read(Path store, int partitions) throws IOException {
-    try (Reader file = Files.newBufferedReader(store.resolve("results.edn"))) {
-      Parseable edn = Parsers.newParseable(file);
+    try (Reader file = Files.newBufferedReader(store.resolve(FILE_NAME))) {
+      Parseable input = Parsers.newParseable(file);
       Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
-      return new MaelstromResults(store, partitions, parser.nextValue(edn));
+      return new MaelstromResults(store, partitions, parser.nextValue(input));
     }
   }
 
+  /** Returns whether all of Maelstrom's checkers passed the test. */
   public boolean valid() {
-    return valid(results);
+    return isValid(edn);
   }
 
-  /** Whether Maelstrom could not tell if the test is valid. */
+  /** Returns whether Maelstrom's checkers could not decide if the test passed or failed. */
   public boolean unknown() {
-    return newKeyword("unknown").equals(get(results, "valid?"));
+    return newKeyword("unknown").equals(lookUp(edn, "valid?"));
   }
 
-  /** The checkers that complained, each with the reason that it names. */
+  /**
+   * Describes each checker that did not pass the test, by the checker's name and, if its report has
+   * one, the reason.
+   */
   public List<String> complaints() {
-    List<String> complaints = new ArrayList<>();
-    if (results instanceof Map<?, ?> checkers) {
-      checkers.forEach(
-          (name, found) -> {
-            if (name instanceof Keyword checker && found instanceof Map && !valid(found)) {
-              complaints.add(checker.getName() + reason(found));
+    List<String> descriptions = new ArrayList<>();
+    if (edn instanceof Map<?, ?> reports) {
+      reports.forEach(
+          (key, report) -> {
+            if (key instanceof Keyword checker && report instanceof Map && !isValid(report)) {
+              descriptions.add(checker.getName() + reasonSuffix(report));
             }
           });
     }
-    return complaints;
+    return descriptions;
   }
 
-  private static String reason(Object found) {
-    for (String key :
-        List.of("bad-error-types", "anomaly-types", "lost", "errors", "ok-fraction")) {
-      Object reason = get(found, key);
+  /** Returns the reason from a failed checker's report in parentheses, or "" if there is none. */
+  private static String reasonSuffix(Object report) {
+    for (String key : REASON_KEYS) {
+      Object reason = lookUp(report, key);
       if (reason != null) {
         return " (" + key + " " + reason + ")";
       }
@@ -68,56 +82,79 @@ public record MaelstromResults(Path store, int partitions, Object results) {
     return "";
   }
 
+  /** Returns the performance figures that Maelstrom measured, with all times in milliseconds. */
   public Figures figures() {
     Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-    put(figures, Figure.MSGS_PER_OP, 1, "net", "servers", "msgs-per-op");
-    put(figures, Figure.ALL_MSGS_PER_OP, 1, "net", "all", "msgs-per-op");
-    put(figures, Figure.LATENCY_MEDIAN, 1, "workload", "stable-latencies", 0.5);
-    put(figures, Figure.LATENCY_MAX, 1, "workload", "stable-latencies", 1L);
-    put(figures, Figure.WORST_LAG, 1000, "workload", "worst-realtime-lag", "lag");
-    put(figures, Figure.AVAILABILITY, 1, "availability", "ok-fraction");
+    for (Figure figure : Figure.values()) {
+      measurement(figure).ifPresent(value -> figures.put(figure, value));
+    }
     return new Figures(figures);
   }
 
-  private void put(Map<Figure, Double> figures, Figure figure, double factor, Object... path) {
-    if (get(results, path) instanceof Number number) {
-      figures.put(figure, number.doubleValue() * factor);
-    }
+  private Optional<Double> measurement(Figure figure) {
+    // The keys of stable-latencies are quantiles. EDN reads the maximum's key, 1, as a Long.
+    return switch (figure) {
+      case MSGS_PER_OP -> number("net", "servers", "msgs-per-op");
+      case ALL_MSGS_PER_OP -> number("net", "all", "msgs-per-op");
+      case LATENCY_MEDIAN -> number("workload", "stable-latencies", 0.5);
+      case LATENCY_MAX -> number("workload", "stable-latencies", 1L);
+      case WORST_LAG ->
+          number("workload", "worst-realtime-lag", "lag")
+              .map(seconds -> seconds * MILLIS_PER_SECOND);
+      case AVAILABILITY -> number("availability", "ok-fraction");
+    };
   }
 
+  /**
+   * Returns the number of partitions and the number of messages that they dropped, under the same
+   * keys that the simulator uses to count the effects of faults.
+   */
   public Map<String, Long> effects() {
     Map<String, Long> effects = new TreeMap<>();
     effects.put("partition: started", (long) partitions);
-    if (dropped() > 0) {
-      effects.put("partition: dropped", dropped());
+    if (droppedMessages() > 0) {
+      effects.put("partition: dropped", droppedMessages());
     }
     return effects;
   }
 
-  private long dropped() {
-    return count("send-count") - count("recv-count");
-  }
-
-  /** Whether partitions lost a message or, if the nodes never send any, isolated a node. */
+  /**
+   * Returns whether the partitions really disturbed the nodes, which by chance they may not. A
+   * partition has an effect if it drops a message. If the nodes send each other no messages at all,
+   * it is enough that a partition separated some nodes.
+   */
   public boolean cut() {
-    return count("send-count") > 0 ? dropped() > 0 : partitions > 0;
+    return serverMessageCount("send-count") > 0 ? droppedMessages() > 0 : partitions > 0;
   }
 
-  private long count(String key) {
-    return get(results, "net", "servers", key) instanceof Number number ? number.longValue() : 0;
+  private long droppedMessages() {
+    return serverMessageCount("send-count") - serverMessageCount("recv-count");
   }
 
-  private static boolean valid(@Nullable Object found) {
-    return Boolean.TRUE.equals(get(found, "valid?"));
+  private long serverMessageCount(String key) {
+    return lookUp(edn, "net", "servers", key) instanceof Number count ? count.longValue() : 0;
   }
 
-  /** Follows a path of keys; a string stands for a keyword. */
-  private static @Nullable Object get(@Nullable Object from, Object... path) {
-    Object at = from;
+  private Optional<Double> number(Object... path) {
+    return lookUp(edn, path) instanceof Number value
+        ? Optional.of(value.doubleValue())
+        : Optional.empty();
+  }
+
+  private static boolean isValid(@Nullable Object report) {
+    return Boolean.TRUE.equals(lookUp(report, "valid?"));
+  }
+
+  /**
+   * Returns the value at a path of keys in nested EDN maps, or null if there is no such value. A
+   * string in the path stands for the EDN keyword with that name.
+   */
+  private static @Nullable Object lookUp(@Nullable Object root, Object... path) {
+    Object value = root;
     for (Object key : path) {
-      Object edn = key instanceof String name ? newKeyword(name) : key;
-      at = at instanceof Map<?, ?> map ? map.get(edn) : null;
+      Object ednKey = key instanceof String name ? newKeyword(name) : key;
+      value = value instanceof Map<?, ?> map ? map.get(ednKey) : null;
     }
-    return at;
+    return value;
   }
 }

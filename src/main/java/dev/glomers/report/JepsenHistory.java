@@ -19,33 +19,38 @@ import us.bpsm.edn.printer.Printer;
 import us.bpsm.edn.printer.Printers;
 
 /**
- * Writes a run's operations in the form of Jepsen's history, in EDN, one event a line, for Elle,
- * Knossos and Jepsen's checkers. The history has no events of the nemesis, and no operations that
- * Maelstrom's clients do not carry out.
+ * Exports the client operations of a run as a Jepsen history, so that Elle, Knossos and Jepsen's
+ * other checkers can analyze the run. The format is EDN, with one invocation or completion per
+ * line. The export omits the faults, and also the extra operations that only this project's clients
+ * perform and Maelstrom's clients do not.
  *
  * @see <a href="https://github.com/jepsen-io/history">jepsen.history</a>
  */
 public final class JepsenHistory {
   private final Printer printer;
-  private int index;
+  private int nextIndex;
 
   private JepsenHistory(Appendable out) {
     this.printer = Printers.newPrinter(out);
   }
 
-  /** Writes a history. */
+  /** Writes the invocations and completions of a history, in the order in which they happened. */
   public static void write(History history, Appendable out) {
-    new JepsenHistory(out).write(history);
+    new JepsenHistory(out).writeHistory(history);
   }
 
-  /** An invocation or a completion. */
+  /**
+   * The invocation or the completion of an operation.
+   *
+   * @param position the index of this event among all invocations and completions of the run
+   */
   private record Event(int position, Operation operation) {
-    boolean begins() {
+    boolean isInvocation() {
       return position == operation.invocation();
     }
   }
 
-  private void write(History history) {
+  private void writeHistory(History history) {
     List<Event> events = new ArrayList<>();
     for (Operation operation : history.operations()) {
       if (operation.isOfMaelstrom()) {
@@ -56,45 +61,55 @@ public final class JepsenHistory {
       }
     }
     events.sort(Comparator.comparingInt(Event::position));
-    events.forEach(this::write);
+    events.forEach(this::writeEvent);
   }
 
-  private void write(Event event) {
+  private void writeEvent(Event event) {
     Operation operation = event.operation();
     JepsenForm form = (JepsenForm) operation.request();
-    Object result = event.begins() ? null : operation.result();
+    Object result = event.isInvocation() ? null : operation.result();
     Map<Keyword, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put(newKeyword("index"), index++);
+    fields.put(newKeyword("index"), nextIndex++);
     fields.put(
         newKeyword("time"),
-        event.begins() ? operation.invokedAtNanos() : operation.completedAtNanos());
-    fields.put(newKeyword("type"), keyword(event.begins() ? "invoke" : operation.outcome()));
+        event.isInvocation() ? operation.invokedAtNanos() : operation.completedAtNanos());
+    fields.put(
+        newKeyword("type"), toKeyword(event.isInvocation() ? "invoke" : operation.outcome()));
     fields.put(newKeyword("process"), operation.process());
-    fields.put(newKeyword("f"), keyword(operation.name()));
+    fields.put(newKeyword("f"), toKeyword(operation.name()));
     fields.put(newKeyword("value"), result == null ? form.invoked() : form.completed(result));
     form.attributes(operation.isFinal())
         .forEach((name, value) -> fields.put(newKeyword(name), value));
-    Object error = event.begins() || operation.isCrash() ? null : error(operation);
+    Object error = event.isInvocation() || operation.isCrash() ? null : errorValue(operation);
     if (error != null) {
       fields.put(newKeyword("error"), error);
     }
     printer.printValue(fields).append('\n');
   }
 
-  private static @Nullable Object error(Operation operation) {
+  /**
+   * Returns the value of the field {@code :error}: {@code :net-timeout} for a timeout, the error's
+   * name and text for an error reply, a string for any other failure, and null if there is no
+   * failure.
+   */
+  private static @Nullable Object errorValue(Operation operation) {
     Throwable failure = operation.failure();
     if (failure instanceof RpcException rpc) {
-      return rpc.is(ErrorCode.TIMEOUT)
-          ? newKeyword("net-timeout")
-          : List.of(
-              ErrorCode.of(rpc.code()).map(JepsenHistory::keyword).orElse(newKeyword("unknown")),
-              String.valueOf(rpc.getMessage()));
+      if (rpc.is(ErrorCode.TIMEOUT)) {
+        return newKeyword("net-timeout");
+      }
+      Keyword errorName =
+          ErrorCode.of(rpc.code()).map(JepsenHistory::toKeyword).orElse(newKeyword("unknown"));
+      return List.of(errorName, String.valueOf(rpc.getMessage()));
     }
     return failure == null ? null : "indeterminate: " + failure.getMessage();
   }
 
-  /** Such as {@code :net-timeout}. */
-  private static Keyword keyword(Object name) {
+  /**
+   * Converts a name or an enum constant to an EDN keyword: {@code TXN_CONFLICT} becomes {@code
+   * :txn-conflict}.
+   */
+  private static Keyword toKeyword(Object name) {
     return newKeyword(name.toString().toLowerCase(Locale.ROOT).replace('_', '-'));
   }
 }

@@ -25,11 +25,12 @@ class SizeLimitsTest {
     "6c-txn, max-txn-length, 400",
     "6c-txn, max-writes-per-key, 1600"
   })
-  void oneMoreThanTheWarningLimitNamesTheOption(String part, String option, int limit) {
-    Part named = Parts.find().get(part);
-    assertThat(SizeLimits.warning(named, test(named, option, limit))).isEmpty();
-    assertThat(SizeLimits.warning(named, test(named, option, limit + 1)).orElseThrow())
-        .contains("--" + option, part);
+  void warningStartsJustAboveTheWarningLimitAndNamesTheOption(
+      String partName, String option, int limit) {
+    Part part = Parts.find().get(partName);
+    assertThat(SizeLimits.warning(part, officialTestWith(part, option, limit))).isEmpty();
+    assertThat(SizeLimits.warning(part, officialTestWith(part, option, limit + 1)).orElseThrow())
+        .contains("--" + option, partName);
   }
 
   @ParameterizedTest
@@ -42,18 +43,20 @@ class SizeLimitsTest {
     "6c-txn, concurrency, 10000000, 10000000",
     "6c-txn, max-txn-length, 50000, 1000000000",
   })
-  void oneMoreThanTheHardLimitIsRefused(String name, String option, int largest, String limit) {
-    Part part = Parts.find().get(name);
-    assertThatCode(() -> SizeLimits.requireFeasible(part, test(part, option, largest)))
+  void sizeAtTheHardLimitIsAcceptedAndOneMoreIsRejected(
+      String partName, String option, int maxValue, String limitInMessage) {
+    Part part = Parts.find().get(partName);
+    assertThatCode(() -> SizeLimits.requireFeasible(part, officialTestWith(part, option, maxValue)))
         .doesNotThrowAnyException();
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> SizeLimits.requireFeasible(part, test(part, option, largest + 1)))
+        .isThrownBy(
+            () -> SizeLimits.requireFeasible(part, officialTestWith(part, option, maxValue + 1)))
         .withMessageContaining("--" + option)
-        .withMessageEndingWith(" " + limit);
+        .withMessageEndingWith(" " + limitInMessage);
   }
 
   @Test
-  void idleNodesCountTowardsALimitToo() {
+  void extremelyLongTestIsRejectedEvenWithoutClientOperations() {
     OfficialTest test = OfficialTest.of("echo").rate(0).timeLimit(Integer.MAX_VALUE).build();
     assertThatIllegalArgumentException()
         .isThrownBy(() -> SizeLimits.requireFeasible(test))
@@ -62,13 +65,16 @@ class SizeLimitsTest {
 
   @ParameterizedTest
   @CsvSource({"3b-broadcast, max-txn-length", "6c-txn, max-writes-per-key"})
-  void anOptionThatCostsNothingIsNotRefused(String name, String option) {
-    Part part = Parts.find().get(name);
-    assertThatCode(() -> SizeLimits.requireFeasible(part, test(part, option, Integer.MAX_VALUE)))
+  void optionThatDoesNotAffectTheCostOfARunHasNoHardLimit(String partName, String option) {
+    Part part = Parts.find().get(partName);
+    assertThatCode(
+            () ->
+                SizeLimits.requireFeasible(part, officialTestWith(part, option, Integer.MAX_VALUE)))
         .doesNotThrowAnyException();
   }
 
-  private static OfficialTest test(Part part, String option, int value) {
+  /** Returns the part's official test with one option changed. */
+  private static OfficialTest officialTestWith(Part part, String option, int value) {
     return part.tests().get(0).but().read(TestOption.named(option), "" + value).build();
   }
 }

@@ -15,9 +15,9 @@ class MaelstromResultsTest {
   @TempDir Path store;
 
   @Test
-  void figuresAreReadInTheirUnits() throws IOException {
+  void figuresAreReadFromResultsFileWithTimesInMilliseconds() throws IOException {
     Figures figures =
-        results(
+        readResults(
                 """
                 {:availability {:valid? true, :ok-fraction 0.9995}
                  :net {:all {:msgs-per-op 3.5} :servers {:send-count 10 :recv-count 7 :msgs-per-op 0.98}}
@@ -39,9 +39,9 @@ class MaelstromResultsTest {
   }
 
   @Test
-  void aCheckerThatIsNotContentIsNamed() throws IOException {
+  void failedCheckerIsReportedWithItsNameAndReason() throws IOException {
     MaelstromResults results =
-        results(
+        readResults(
             """
             {:stats {:valid? true} :net {:valid? true}
              :workload {:valid? false :anomaly-types (:G1a :internal)}
@@ -53,31 +53,31 @@ class MaelstromResultsTest {
   }
 
   @Test
-  void notKnowingIsNeitherValidNorInvalid() throws IOException {
-    MaelstromResults results = results("{:valid? :unknown}");
+  void undecidedVerdictIsReportedAsUnknownAndNotAsValid() throws IOException {
+    MaelstromResults results = readResults("{:valid? :unknown}");
     assertThat(results.valid()).isFalse();
     assertThat(results.unknown()).isTrue();
   }
 
   @Test
-  void aPartitionHasCutSomethingIfMessagesWereLost() throws IOException {
-    String messages = "{:net {:servers {:send-count 10 :recv-count %d}} :valid? true}";
-    assertThat(results(messages.formatted(9), 1).cut()).isTrue();
-    assertThat(results(messages.formatted(10), 1).cut()).isFalse();
+  void partitionCountsAsEffectiveOnlyIfItDroppedAMessage() throws IOException {
+    String edn = "{:net {:servers {:send-count 10 :recv-count %d}} :valid? true}";
+    assertThat(readResults(edn.formatted(9), 1).cut()).isTrue();
+    assertThat(readResults(edn.formatted(10), 1).cut()).isFalse();
   }
 
   @Test
-  void whereNodesSendNothingAPartitionHasCutSomethingIfItIsolatedOne() throws IOException {
-    String messages = "{:net {:servers {:send-count 0 :recv-count 0}} :valid? true}";
-    assertThat(results(messages, 1).cut()).isTrue();
-    assertThat(results(messages, 0).cut()).isFalse();
+  void anyPartitionCountsAsEffectiveIfNodesExchangeNoMessages() throws IOException {
+    String edn = "{:net {:servers {:send-count 0 :recv-count 0}} :valid? true}";
+    assertThat(readResults(edn, 1).cut()).isTrue();
+    assertThat(readResults(edn, 0).cut()).isFalse();
   }
 
-  private MaelstromResults results(String edn) throws IOException {
-    return results(edn, 0);
+  private MaelstromResults readResults(String edn) throws IOException {
+    return readResults(edn, 0);
   }
 
-  private MaelstromResults results(String edn, int partitions) throws IOException {
+  private MaelstromResults readResults(String edn, int partitions) throws IOException {
     Files.writeString(store.resolve("results.edn"), edn);
     return MaelstromResults.read(store, partitions);
   }

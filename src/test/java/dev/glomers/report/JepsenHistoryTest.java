@@ -18,7 +18,10 @@ import us.bpsm.edn.Keyword;
 import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
-/** The forms are those that Jepsen kept of real tests. */
+/**
+ * Checks that exported histories look like Jepsen's own. The expected patterns are taken from the
+ * histories that Jepsen stored for real Maelstrom tests.
+ */
 class JepsenHistoryTest {
   @ParameterizedTest
   @CsvSource(
@@ -44,18 +47,18 @@ class JepsenHistoryTest {
         "6a#:type :invoke :process \\d+ :f :txn :value\\[(\\[(:r \\d+ nil|:w \\d+ \\d+)])+]}",
         "6a#:type :ok :process \\d+ :f :txn :value\\[(\\[(:r|:w) \\d+ (nil|\\d+)])+]}",
       })
-  void hasTheFormsOfEachWorkload(String part, String form) {
-    assertThat(lines(run(part)))
-        .anyMatch(line -> line.matches("\\{:index \\d+ :time \\d+ " + form));
+  void operationsOfEachWorkloadAreExportedInJepsensFormat(String part, String linePattern) {
+    assertThat(exportedLines(simulate(part)))
+        .anyMatch(line -> line.matches("\\{:index \\d+ :time \\d+ " + linePattern));
   }
 
   @Test
-  void tellsDefiniteErrorsFromTimeoutsAndNumbersProcessesAnew() {
+  void exportDistinguishesFailuresFromTimeoutsAndRenumbersTimedOutClients() {
     Run run =
         Simulation.of(
                 Parts.find().matching("3a").get(0), Tests.of("broadcast", 3, 50, 40, 0, "kill"))
             .run(1);
-    List<String> lines = lines(run);
+    List<String> lines = exportedLines(run);
     assertThat(lines)
         .anyMatch(line -> line.contains(":type :info") && line.endsWith(":error :net-timeout}"))
         .anyMatch(line -> line.contains(":type :fail") && line.contains(":f :read"))
@@ -64,38 +67,42 @@ class JepsenHistoryTest {
 
   @ParameterizedTest
   @CsvSource({"1", "2", "3c", "4", "5b", "5c", "6c"})
-  void holdsAllThatMaelstromsClientsDidInItsOrder(String part) {
-    Run run = run(part);
-    List<String> lines = lines(run);
-    long asked =
+  void exportHasEveryInvocationAndCompletionInChronologicalOrder(String part) {
+    Run run = simulate(part);
+    List<String> lines = exportedLines(run);
+    long operationCount =
         run.history().orElseThrow().operations().stream().filter(Operation::isOfMaelstrom).count();
-    assertThat(lines).hasSize((int) (2 * asked));
-    long time = 0;
+    assertThat(lines).hasSize((int) (2 * operationCount));
+    long previousTime = 0;
     for (int index = 0; index < lines.size(); index++) {
       Parser parser = Parsers.newParser(Parsers.defaultConfiguration());
       Map<?, ?> event = (Map<?, ?>) parser.nextValue(Parsers.newParseable(lines.get(index)));
       assertThat(event.get(Keyword.newKeyword("index"))).isEqualTo((long) index);
-      long now = (long) Objects.requireNonNull(event.get(Keyword.newKeyword("time")));
-      assertThat(now).isGreaterThanOrEqualTo(time);
-      time = now;
+      long time = (long) Objects.requireNonNull(event.get(Keyword.newKeyword("time")));
+      assertThat(time).isGreaterThanOrEqualTo(previousTime);
+      previousTime = time;
     }
   }
 
   @Test
-  void leavesOutWhatIsOnlyForOurCheckers() {
-    assertThat(lines(run("5c"))).isNotEmpty().noneMatch(line -> line.contains("committed"));
-    assertThat(lines(run("6c"))).isNotEmpty().noneMatch(line -> line.contains(":final?"));
+  void exportOmitsOperationsThatMaelstromsClientsDoNotPerform() {
+    assertThat(exportedLines(simulate("5c")))
+        .isNotEmpty()
+        .noneMatch(line -> line.contains("committed"));
+    assertThat(exportedLines(simulate("6c")))
+        .isNotEmpty()
+        .noneMatch(line -> line.contains(":final?"));
   }
 
-  private static Run run(String name) {
-    Part part = Parts.find().matching(name).get(0);
+  private static Run simulate(String partNumber) {
+    Part part = Parts.find().matching(partNumber).get(0);
     return Simulation.of(
             part,
             Tests.of(part.tests().get(0).workload(), part.tests().get(0).nodeCount(), 50, 10, 0))
         .run(1);
   }
 
-  private static List<String> lines(Run run) {
+  private static List<String> exportedLines(Run run) {
     StringBuilder out = new StringBuilder();
     JepsenHistory.write(run.history().orElseThrow(), out);
     return out.toString().lines().toList();

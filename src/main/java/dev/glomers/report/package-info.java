@@ -1,0 +1,6 @@
+/**
+ * Writes a run as text. {@link dev.glomers.report.Story} lists the events of a short run for a
+ * person at a terminal, and {@link dev.glomers.report.JepsenHistory} exports the clients'
+ * operations for Jepsen's checkers.
+ */
+package dev.glomers.report;
