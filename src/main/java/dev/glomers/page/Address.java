@@ -10,59 +10,85 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What follows the # of a link: {@code part}, {@code seed}, options of the test, properties ({@code
- * glomers.*}), each intervention as {@code do}, and the format's version {@code v}. {@code at} and
- * {@code follow} say what the page shows first.
+ * The parameters that identify a simulated run, in the form of a URL query string, such as {@code
+ * part=3c-broadcast&v=2&seed=7&rate=10}. The address follows the {@code #} in a link to the
+ * visualizer. A parameter may occur more than once. The parameters are:
+ *
+ * <ul>
+ *   <li>{@code part} and {@code seed};
+ *   <li>{@code v}, the version of the address format;
+ *   <li>any test option, such as {@code rate}, and any property, such as {@code
+ *       glomers.durability};
+ *   <li>{@code do}, once for each fault or request that the user injected, such as {@code 4 kill
+ *       n1};
+ *   <li>{@code at} and {@code follow}, the moment and the operation that the visualizer shows
+ *       first;
+ *   <li>{@code from}, in requests by the visualizer: the time in nanoseconds before which it
+ *       already has the events.
+ * </ul>
  */
 public final class Address {
-  private final List<Map.Entry<String, String>> entries = new ArrayList<>();
+  /** The format version of newly created addresses. An address without {@code v} has version 1. */
+  private static final String FORMAT_VERSION = "2";
 
-  public static Address of(String part) {
-    return new Address().add("part", part).add("v", "2");
+  private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
+
+  /** Creates the address of a part's official test, in the current format version. */
+  public static Address of(String partName) {
+    return new Address().add("part", partName).add("v", FORMAT_VERSION);
   }
 
-  /** Throws an {@link IllegalArgumentException} if a % begins no escape. */
-  public static Address parse(String text) {
+  /**
+   * Parses a query string. Segments that are not of the form {@code name=value} are ignored.
+   *
+   * @throws IllegalArgumentException if a value contains a malformed percent escape
+   */
+  public static Address parse(String query) {
     Address address = new Address();
-    for (String each : text.split("&", -1)) {
-      int end = each.indexOf('=');
-      if (end > 0) {
-        address.add(each.substring(0, end), URLDecoder.decode(each.substring(end + 1), UTF_8));
+    for (String segment : query.split("&", -1)) {
+      int separator = segment.indexOf('=');
+      if (separator > 0) {
+        String value = URLDecoder.decode(segment.substring(separator + 1), UTF_8);
+        address.add(segment.substring(0, separator), value);
       }
     }
     return address;
   }
 
-  /** Adds a value to those that the name has. */
+  /** Appends a parameter, keeping any earlier values of the same name, and returns this address. */
   public Address add(String name, String value) {
-    entries.add(Map.entry(name, value));
+    parameters.add(Map.entry(name, value));
     return this;
   }
 
+  /** Removes all values of a parameter, and returns this address. */
   public Address remove(String name) {
-    entries.removeIf(each -> each.getKey().equals(name));
+    parameters.removeIf(parameter -> parameter.getKey().equals(name));
     return this;
   }
 
+  /** Returns the distinct parameter names, in the order of their first occurrence. */
   List<String> names() {
-    return entries.stream().map(Map.Entry::getKey).distinct().toList();
+    return parameters.stream().map(Map.Entry::getKey).distinct().toList();
   }
 
-  List<String> all(String name) {
-    return entries.stream()
-        .filter(each -> each.getKey().equals(name))
+  List<String> values(String name) {
+    return parameters.stream()
+        .filter(parameter -> parameter.getKey().equals(name))
         .map(Map.Entry::getValue)
         .toList();
   }
 
+  /** Returns the values of a parameter joined by commas, or "" if the parameter is absent. */
   String get(String name) {
-    return String.join(",", all(name));
+    return String.join(",", values(name));
   }
 
+  /** Returns the query string, with URL-encoded values and with spaces written as {@code %20}. */
   @Override
   public String toString() {
-    return entries.stream()
-        .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
+    return parameters.stream()
+        .map(parameter -> parameter.getKey() + "=" + URLEncoder.encode(parameter.getValue(), UTF_8))
         .collect(Collectors.joining("&"))
         .replace("+", "%20");
   }

@@ -6,42 +6,55 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The latest of some runs on the real clock, which pages follow live and from its start. */
+/**
+ * Streams a test of real node processes to the visualizer while the test is running. A browser that
+ * connects late first receives all earlier events of the current run. When the command starts
+ * another run, all connected browsers switch to that run.
+ */
 public final class LiveRun implements WatchServer.Runs {
-  private static final long GLANCE_NANOS = 50_000_000;
+  /** The interval at which each connection checks the recording for new events. */
+  private static final long POLL_INTERVAL_NANOS = 50_000_000;
 
-  private volatile @Nullable Recording latest;
-  private volatile Consumer<Intervention> receiver = tooEarly -> {};
+  /** The recording of the current run, or null before the first run starts. */
+  private volatile @Nullable Recording currentRecording;
 
-  public void show(Recording next) {
-    latest = next;
+  /** Applies the user's interventions. Until a run sets a handler, interventions are discarded. */
+  private volatile Consumer<Intervention> interventionHandler = ignored -> {};
+
+  /** Makes all browsers display the run that is being written to this recording. */
+  public void show(Recording recording) {
+    currentRecording = recording;
   }
 
-  /** Sets the receiver of interventions. */
-  public void direct(Consumer<Intervention> given) {
-    receiver = given;
+  /** Sets the handler for the faults and requests that the user injects in the visualizer. */
+  public void direct(Consumer<Intervention> handler) {
+    interventionHandler = handler;
   }
 
   @Override
-  public Consumer<Viewer> open(Address any) {
-    return page -> {
-      Recording shown = null;
-      int told = 0;
-      while (page.take("") && !Thread.interrupted()) {
-        if (shown != latest) {
-          shown = latest;
-          told = 0;
-        }
-        List<String> more = shown == null ? List.of() : shown.since(told);
-        more.forEach(page::take);
-        told += more.size();
-        LockSupport.parkNanos(GLANCE_NANOS);
+  public Consumer<Viewer> open(Address ignored) {
+    return this::streamUntilDisconnected;
+  }
+
+  private void streamUntilDisconnected(Viewer sink) {
+    Recording recording = null;
+    int sentCount = 0;
+    while (sink.keepAlive() && !Thread.interrupted()) {
+      if (recording != currentRecording) {
+        recording = currentRecording;
+        sentCount = 0;
       }
-    };
+      List<String> newLines = recording == null ? List.of() : recording.linesFrom(sentCount);
+      newLines.forEach(sink::send);
+      sentCount += newLines.size();
+      LockSupport.parkNanos(POLL_INTERVAL_NANOS);
+    }
   }
 
   @Override
-  public void act(String what) {
-    receiver.accept(Intervention.parse("0 " + what));
+  public void intervene(String action) {
+    // The syntax of an intervention requires a time. A live run ignores that time and applies the
+    // intervention immediately.
+    interventionHandler.accept(Intervention.parse("0 " + action));
   }
 }

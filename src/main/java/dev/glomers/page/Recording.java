@@ -9,50 +9,61 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps the page's events of a run: for a report, or for pages that come late to a live run. */
+/**
+ * Stores the visualizer's events of one run in memory. A recording is either written out as an HTML
+ * report, or replayed to browsers that connect to a live run. Other threads may read the stored
+ * events while the run is still adding to them.
+ */
 public final class Recording {
+  /** The events so far, each as one line of JSON. Guarded by {@code this}. */
   private final List<String> lines = new ArrayList<>();
-  private final PageTrace events = new PageTrace(0, this::add);
+
+  private final VisualizerTrace visualizerTrace = new VisualizerTrace(0, this::addLine);
   private final Transcript transcript = new Transcript();
   private final Part part;
   private String title;
 
   /**
-   * @param again the command that repeats the run
+   * Starts the recording of a run.
+   *
+   * @param replayCommand the command line that repeats the run, which the visualizer displays
    */
-  public Recording(Part part, OfficialTest test, long seed, String again) {
+  public Recording(Part part, OfficialTest test, long seed, String replayCommand) {
     this.part = part;
     title = part.name() + ", seed " + seed;
-    events.setting(part, test, seed, again);
+    visualizerTrace.sendSetting(part, test, seed, replayCommand);
   }
 
-  /** The trace to send events to. */
+  /** Returns the listener that must be passed to the run, so that its events are recorded here. */
   public Trace trace() {
-    return Trace.all(events, transcript);
+    return Trace.all(visualizerTrace, transcript);
   }
 
   /**
-   * @param official whether the part's limits apply
+   * Adds the result of the finished run, and returns this recording.
+   *
+   * @param official whether the run was the unchanged official test, so that the part's performance
+   *     limits apply
    */
   public Recording end(Run run, boolean official) {
-    Summary summary = new Summary(part, official, run);
+    RunSummary summary = new RunSummary(part, official, run);
     title += ": " + summary.verdict();
-    events.ended(summary, transcript);
+    visualizerTrace.sendResult(summary, transcript);
     return this;
   }
 
-  /** The page with this run inside. */
+  /** Returns a self-contained HTML file that consists of the visualizer and this run's events. */
   public String report() {
-    byte[] all = (String.join("\n", since(0)) + "\n").getBytes(StandardCharsets.UTF_8);
-    return Page.recorded(title, all);
+    byte[] eventLines = (String.join("\n", linesFrom(0)) + "\n").getBytes(StandardCharsets.UTF_8);
+    return Page.withRecording(title, eventLines);
   }
 
-  private synchronized boolean add(String line) {
+  private synchronized boolean addLine(String line) {
     return lines.add(line);
   }
 
-  /** The lines after the first so many. */
-  synchronized List<String> since(int count) {
-    return List.copyOf(lines.subList(count, lines.size()));
+  /** Returns a copy of the recorded events, from the given zero-based index to the latest event. */
+  synchronized List<String> linesFrom(int index) {
+    return List.copyOf(lines.subList(index, lines.size()));
   }
 }

@@ -4,19 +4,31 @@ import dev.glomers.protocol.Json;
 import java.util.List;
 import java.util.Objects;
 
-/** A page that receives the events of a run. */
+/** The destination of a run's event stream, such as the connection to a visualizer in a browser. */
 @FunctionalInterface
 public interface Viewer {
   /**
-   * Takes a line; an empty one means nothing.
+   * Sends one event to the visualizer.
    *
-   * @return false once the page is gone
+   * @param line the event as a line of JSON, or an empty string, which the visualizer ignores
+   * @return false if the visualizer has disconnected
    */
-  boolean take(String line);
+  boolean send(String line);
 
-  default void failed(RuntimeException why) {
-    take(
-        Json.of(List.of("failed", 0, Objects.toString(why.getMessage(), why.toString())))
-            .toString());
+  /**
+   * Sends an empty line, which flushes buffered events and probes the connection.
+   *
+   * @return false if the visualizer has disconnected
+   */
+  default boolean keepAlive() {
+    return send("");
+  }
+
+  /**
+   * Sends an event that makes the visualizer display the exception that prevented or ended a run.
+   */
+  default void failed(RuntimeException failure) {
+    String message = Objects.toString(failure.getMessage(), failure.toString());
+    send(Json.of(List.of("failed", 0, message)).toString());
   }
 }

@@ -1,5 +1,11 @@
 package dev.glomers.page;
 
+import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
+import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
+import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedWriter;
@@ -20,71 +26,94 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the visualizer and the runs that it requests.
+ * The HTTP server for the visualizer and the runs that the visualizer requests. It has three
+ * endpoints:
  *
- * <p>Every path begins with a random token, and a request without that token gets nothing. A
- * foreign web site cannot learn the token, so the token also stops cross-site requests and DNS
- * rebinding. The server therefore accepts any {@code Host} header, as it must behind a container's
- * published port or a tunnel, and it sends no CORS headers.
+ * <ul>
+ *   <li>{@code GET /<token>/} returns the visualizer's HTML;
+ *   <li>{@code GET /<token>/run?<address>} streams the events of a run, one line of JSON for each;
+ *   <li>{@code POST /<token>/do} injects the fault or request in the body into a live run.
+ * </ul>
+ *
+ * <p>The token is random, and a request without the token gets only an error. A foreign web site
+ * cannot learn the token, so the token also stops cross-site requests and DNS rebinding. The server
+ * therefore accepts any {@code Host} header, as it must behind a container's published port or a
+ * tunnel, and it sends no CORS headers.
  */
 public final class WatchServer implements AutoCloseable {
+  private static final int TOKEN_BYTES = 16;
+
+  /** The maximum size of the body of a request to the endpoint {@code do}. */
   private static final int MAX_ACTION_BYTES = 1 << 20;
 
-  private final ExecutorService threads = Executors.newCachedThreadPool(WatchServer::thread);
+  /** The response length that makes {@link HttpExchange} use chunked transfer encoding. */
+  private static final int CHUNKED = 0;
+
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(WatchServer::newDaemonThread);
   private final String token;
   private final HttpServer server;
-  private final String page;
-  private final Runs runs;
+  private final String html;
+  private final Runs runSource;
 
-  /** Runs the setting in an address. */
+  /** Provides the runs that the server streams to browsers. */
   @FunctionalInterface
   public interface Runs {
     /**
-     * @return sends the run to a page, from its start to its end
-     * @throws RuntimeException if the setting is wrong; the message says why
+     * Prepares the run with the given address.
+     *
+     * @return an action that streams the run's events to a sink, and blocks until it has finished
+     * @throws RuntimeException if the address is invalid; the message is shown to the user
      */
     Consumer<Viewer> open(Address address);
 
     /**
-     * Intervenes now, if the run is live.
+     * Injects a fault or a request into a live run immediately. Simulated runs do not support this
+     * method, because their interventions are part of their address.
      *
-     * @param what such as {@code kill n1}
-     * @throws RuntimeException if that is impossible; the message says why
+     * @param action an intervention without a time, such as {@code kill n1}
+     * @throws RuntimeException if the action is invalid or unsupported; the message is shown to the
+     *     user
      */
-    default void act(String what) {
-      throw new IllegalStateException("interventions belong in the address");
+    default void intervene(String action) {
+      throw new IllegalStateException(
+          "this run is simulated; add the intervention to its address as do=<seconds> <action>");
     }
   }
 
   /**
+   * Starts a server.
+   *
    * @param socket the address to listen on; port 0 stands for any free port
+   * @param html the visualizer as an HTML document
    */
-  public WatchServer(InetSocketAddress socket, String page, Runs runs) throws IOException {
-    this.page = page;
-    this.runs = runs;
-    byte[] secret = new byte[16];
+  public WatchServer(InetSocketAddress socket, String html, Runs runSource) throws IOException {
+    this.html = html;
+    this.runSource = runSource;
+    byte[] secret = new byte[TOKEN_BYTES];
     new SecureRandom().nextBytes(secret);
     token = HexFormat.of().formatHex(secret);
     server = HttpServer.create(socket, 0);
-    server.createContext("/", this::answer);
+    server.createContext("/", this::handle);
     server.setExecutor(threads);
     server.start();
   }
 
-  private static Thread thread(Runnable task) {
+  private static Thread newDaemonThread(Runnable task) {
     Thread thread = new Thread(task, "watch");
     thread.setDaemon(true);
     return thread;
   }
 
-  /** Returns the address and the port on which the server listens. */
+  /** Returns the IP address and the port on which the server listens. */
   public InetSocketAddress socketAddress() {
     return server.getAddress();
   }
 
   /**
-   * Returns the URL of the visualizer. A server that listens on all interfaces names the loopback
-   * address, which is also where the host of a container finds a published port.
+   * Returns the URL of the visualizer, including the token. If the server listens on all
+   * interfaces, the URL has the loopback address, which is also where the host of a container finds
+   * a published port.
    */
   public String address() {
     InetAddress bound = socketAddress().getAddress();
@@ -99,117 +128,134 @@ public final class WatchServer implements AutoCloseable {
     threads.shutdownNow();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
-      String[] path = exchange.getRequestURI().getPath().split("/", 3);
-      boolean known = path.length == 3 && isToken(path[1]);
-      String name = known ? path[2] : "";
+      // A valid path is /<token>/<endpoint>, so its first segment is empty.
+      String[] segments = exchange.getRequestURI().getPath().split("/", 3);
+      boolean authorized = segments.length == 3 && isToken(segments[1]);
+      String endpoint = authorized ? segments[2] : "";
+      String method = exchange.getRequestMethod();
       exchange.getResponseHeaders().set("Cache-Control", "no-store");
       exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
       exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-      if (name.equals("do") && exchange.getRequestMethod().equals("POST")) {
-        act(exchange);
-      } else if (!exchange.getRequestMethod().equals("GET")) {
-        refuse(exchange, 405, "only GET");
-      } else if (name.equals("run")) {
-        run(exchange);
-      } else if (known && name.isEmpty()) {
-        send(exchange, 200, "text/html", page.getBytes(StandardCharsets.UTF_8));
+      if (endpoint.equals("do") && method.equals("POST")) {
+        handleIntervention(exchange);
+      } else if (!method.equals("GET")) {
+        sendError(exchange, HTTP_BAD_METHOD, "method not allowed; use GET");
+      } else if (endpoint.equals("run")) {
+        streamRun(exchange);
+      } else if (authorized && endpoint.isEmpty()) {
+        sendResponse(exchange, HTTP_OK, "text/html", html);
       } else {
-        refuse(exchange, 404, "not here; the address that was printed has a token");
+        sendError(
+            exchange,
+            HTTP_NOT_FOUND,
+            "not found; open the complete URL that the command printed, including its token");
       }
     }
   }
 
-  private boolean isToken(String given) {
+  /** Compares a path segment with the token in constant time, so that timing reveals nothing. */
+  private boolean isToken(String segment) {
     return MessageDigest.isEqual(
-        given.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
+        segment.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void refuse(HttpExchange exchange, int status, String why) throws IOException {
-    send(exchange, status, "text/plain", why.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static void send(HttpExchange exchange, int status, String type, byte[] content)
-      throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
-    exchange.sendResponseHeaders(status, content.length);
-    try (OutputStream out = exchange.getResponseBody()) {
-      out.write(content);
-    }
-  }
-
-  private void run(HttpExchange exchange) throws IOException {
+  private void streamRun(HttpExchange exchange) throws IOException {
     String query = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
-    Consumer<Viewer> events;
+    Consumer<Viewer> run;
     try {
-      events = runs.open(Address.parse(query));
-    } catch (RuntimeException wrong) {
-      refuse(exchange, 400, String.valueOf(wrong.getMessage()));
+      run = runSource.open(Address.parse(query));
+    } catch (RuntimeException e) {
+      sendError(exchange, HTTP_BAD_REQUEST, String.valueOf(e.getMessage()));
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson; charset=utf-8");
-    exchange.sendResponseHeaders(200, 0);
+    exchange.sendResponseHeaders(HTTP_OK, CHUNKED);
     try (Writer out =
         new BufferedWriter(
             new OutputStreamWriter(exchange.getResponseBody(), StandardCharsets.UTF_8))) {
-      Reader reader = new Reader(out);
+      ResponseSink sink = new ResponseSink(out);
       try {
-        events.accept(reader);
-      } catch (RuntimeException bug) {
-        reader.failed(bug);
-        throw bug;
+        run.accept(sink);
+      } catch (RuntimeException e) {
+        sink.failed(e);
+        throw e;
       }
-      reader.requireTaken();
+      sink.rethrowWriteFailure();
     }
   }
 
-  private void act(HttpExchange exchange) throws IOException {
-    byte[] what = exchange.getRequestBody().readNBytes(MAX_ACTION_BYTES + 1);
-    if (what.length > MAX_ACTION_BYTES) {
-      refuse(exchange, 413, "an action may have up to " + MAX_ACTION_BYTES + " bytes");
+  private void handleIntervention(HttpExchange exchange) throws IOException {
+    byte[] action = exchange.getRequestBody().readNBytes(MAX_ACTION_BYTES + 1);
+    if (action.length > MAX_ACTION_BYTES) {
+      sendError(
+          exchange,
+          HTTP_ENTITY_TOO_LARGE,
+          "the intervention is too long; the limit is " + MAX_ACTION_BYTES + " bytes");
       return;
     }
     try {
-      runs.act(new String(what, StandardCharsets.UTF_8));
-      send(exchange, 200, "text/plain", new byte[0]);
-    } catch (RuntimeException wrong) {
-      refuse(exchange, 400, String.valueOf(wrong.getMessage()));
+      runSource.intervene(new String(action, StandardCharsets.UTF_8));
+      sendResponse(exchange, HTTP_OK, "text/plain", "");
+    } catch (RuntimeException e) {
+      sendError(exchange, HTTP_BAD_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
-  /** A run does not fail because its reader is gone. */
-  private static final class Reader implements Viewer {
+  private static void sendError(HttpExchange exchange, int status, String message)
+      throws IOException {
+    sendResponse(exchange, status, "text/plain", message);
+  }
+
+  private static void sendResponse(HttpExchange exchange, int status, String mediaType, String body)
+      throws IOException {
+    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+    exchange.getResponseHeaders().set("Content-Type", mediaType + "; charset=utf-8");
+    exchange.sendResponseHeaders(status, bytes.length);
+    try (OutputStream out = exchange.getResponseBody()) {
+      out.write(bytes);
+    }
+  }
+
+  /**
+   * Writes events to an HTTP response. A write error is stored instead of thrown, so that a browser
+   * that disconnects does not make the run fail.
+   */
+  private static final class ResponseSink implements Viewer {
+    /** An event is flushed immediately if the previous flush is longer ago than this interval. */
     private static final long FLUSH_INTERVAL_NANOS = 20_000_000;
 
     private final Writer out;
-    private long flushedNanos = System.nanoTime();
-    private @Nullable IOException failure;
+    private long lastFlushNanos = System.nanoTime();
 
-    Reader(Writer out) {
+    /** The first write error, or null. After an error, all further events are discarded. */
+    private @Nullable IOException writeFailure;
+
+    ResponseSink(Writer out) {
       this.out = out;
     }
 
     @Override
-    public boolean take(String line) {
-      if (failure == null) {
+    public boolean send(String line) {
+      if (writeFailure == null) {
         try {
           out.write(line);
           out.write('\n');
-          if (line.isEmpty() || System.nanoTime() - flushedNanos > FLUSH_INTERVAL_NANOS) {
+          if (line.isEmpty() || System.nanoTime() - lastFlushNanos > FLUSH_INTERVAL_NANOS) {
             out.flush();
-            flushedNanos = System.nanoTime();
+            lastFlushNanos = System.nanoTime();
           }
-        } catch (IOException gone) {
-          failure = gone;
+        } catch (IOException e) {
+          writeFailure = e;
         }
       }
-      return failure == null;
+      return writeFailure == null;
     }
 
-    void requireTaken() throws IOException {
-      if (failure != null) {
-        throw failure;
+    void rethrowWriteFailure() throws IOException {
+      if (writeFailure != null) {
+        throw writeFailure;
       }
     }
   }

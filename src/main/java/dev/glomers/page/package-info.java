@@ -1,10 +1,24 @@
 /**
- * The one page that shows a run. It reads {@linkplain dev.glomers.page.PageTrace events} and
- * nothing else. They come from the simulator inside the file ({@code src/browser}), from a
- * {@linkplain dev.glomers.page.Recording recording} inside the file, or from a {@linkplain
- * dev.glomers.page.WatchServer server}.
+ * The Java side of the visualizer, a single HTML page that animates a run in the browser. The
+ * visualizer's scripts are resources in this package. All that they know about a run comes from a
+ * stream of JSON events, which {@link dev.glomers.page.VisualizerTrace} produces; begin reading
+ * there.
  *
- * <p>An address determines a simulated run to the last byte. So nobody keeps one: an intervention
- * asks for another run, which is the same until then. A run on the real clock exists only once.
+ * <p>{@link dev.glomers.page.Page} assembles the HTML file for each source of events:
+ *
+ * <ul>
+ *   <li>a {@linkplain dev.glomers.page.WatchServer local HTTP server}, which streams a {@linkplain
+ *       dev.glomers.page.WatchedRun simulated run} or a {@linkplain dev.glomers.page.LiveRun live
+ *       run of real processes};
+ *   <li>a {@linkplain dev.glomers.page.Recording recording} that is embedded in the file;
+ *   <li>the simulator itself, compiled to WebAssembly ({@code src/browser}) and embedded in the
+ *       file.
+ * </ul>
+ *
+ * <p>The simulator is deterministic, so the {@linkplain dev.glomers.page.Address address of a run}
+ * determines every event of that run, and simulated runs are never stored. When the user injects a
+ * fault or a request (an <em>intervention</em>), the visualizer adds the intervention to the
+ * address and requests a new run, which is identical up to that moment. A live run cannot be
+ * repeated, so its events are recorded.
  */
 package dev.glomers.page;

@@ -19,8 +19,8 @@ class RecordingTest {
   private final Recording recording = new Recording(PART, TEST, 1, "glomers simulate it");
 
   @Test
-  void aReportNeedsNothingElse() {
-    run(Simulation.of(PART, TEST));
+  void htmlReportIsSelfContainedAndLoadsNoExternalResources() {
+    runAndRecord(Simulation.of(PART, TEST));
     assertThat(recording.report())
         .startsWith("<!DOCTYPE html>")
         .contains("<title>3c-broadcast, seed 1: ", BuildVersion.text(), "default-src 'none'")
@@ -28,35 +28,37 @@ class RecordingTest {
   }
 
   @Test
-  void itHasEveryMessageAndOperationAndFault() {
-    Run run = run(Simulation.of(PART, TEST));
-    assertThat(count("sent")).isGreaterThanOrEqualTo(run.serverMessages());
-    assertThat(count("invoked")).isEqualTo(run.history().orElseThrow().operations().size());
-    assertThat(String.join("\n", recording.since(0)))
+  void recordingContainsTheMessagesOperationsAndFaultsOfTheRun() {
+    Run run = runAndRecord(Simulation.of(PART, TEST));
+    assertThat(countEvents("sent")).isGreaterThanOrEqualTo(run.serverMessages());
+    assertThat(countEvents("invoked")).isEqualTo(run.history().orElseThrow().operations().size());
+    assertThat(String.join("\n", recording.linesFrom(0)))
         .contains("[\"cut\"", "[\"killed\"", "[\"paused\"", "glomers simulate it");
   }
 
   @Test
-  void nothingThatANodeSaysCanBreakThePage() {
+  void markupInANodesExceptionCannotInjectAScriptIntoTheReport() {
     String markup = "</script><script>alert(1)</script>";
-    run(
+    runAndRecord(
         Simulation.of(
             TEST,
-            any ->
-                (cluster, on) -> {
+            unused ->
+                (cluster, handlers) -> {
                   throw new IllegalStateException(markup);
                 }));
-    assertThat(recording.since(0)).anyMatch(line -> line.contains(markup));
+    assertThat(recording.linesFrom(0)).anyMatch(line -> line.contains(markup));
     assertThat(recording.report()).contains(": invalid</title>").doesNotContain("<script>alert");
   }
 
-  private Run run(Simulation simulation) {
+  private Run runAndRecord(Simulation simulation) {
     Run run = simulation.run(1, recording.trace());
     recording.end(run, false);
     return run;
   }
 
-  private long count(String event) {
-    return recording.since(0).stream().filter(line -> line.startsWith("[\"" + event + '"')).count();
+  private long countEvents(String name) {
+    return recording.linesFrom(0).stream()
+        .filter(line -> line.startsWith("[\"" + name + '"'))
+        .count();
   }
 }
