@@ -6,9 +6,13 @@ import dev.glomers.part.BuildVersion;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.protocol.Json;
+import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
+import dev.glomers.simulation.workload.Anomaly;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RecordingTest {
@@ -48,6 +52,25 @@ class RecordingTest {
                 }));
     assertThat(recording.linesFrom(0)).anyMatch(line -> line.contains(markup));
     assertThat(recording.report()).contains(": invalid</title>").doesNotContain("<script>alert");
+  }
+
+  @Test
+  void endEventHasEachAnomalyWithTheFieldsThatTheScriptsRead() {
+    // Node n1 crashes while it is partitioned, so the values that only n1 received are lost.
+    List<Intervention> faults =
+        List.of(Intervention.parse("3 cut n1"), Intervention.parse("6 kill n1"));
+    Run run = runAndRecord(Simulation.of(PART, Tests.of("broadcast")).with(faults));
+    List<String> lines = recording.linesFrom(0);
+    assertThat(run.anomalies()).isNotEmpty();
+    for (Anomaly anomaly : run.anomalies()) {
+      assertThat(lines.get(lines.size() - 1))
+          .contains(
+              "{\"kind\":%s,\"words\":%s,\"beyond_maelstrom\":%s}"
+                  .formatted(
+                      Json.of(anomaly.kind()),
+                      Json.of(anomaly.words()),
+                      anomaly.beyondMaelstrom()));
+    }
   }
 
   private Run runAndRecord(Simulation simulation) {
