@@ -97,8 +97,7 @@ public final class SizeLimits {
    *     options and the limit
    */
   public static void requireFeasible(Part part, OfficialTest test) {
-    // The node count is compared first, because reading the topology from the configuration is
-    // slow.
+    // Compare the node count first, because reading the topology from the configuration is slow.
     if (test.nodeCount() > MAX_MESH_NODES && !hasStarTopology(part)) {
       nodes(test).requireAtMost(MAX_MESH_NODES, " for a mesh such as " + part.name());
     }

@@ -44,6 +44,7 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       throw TestOption.CONCURRENCY.invalidValue(
           "out of range", concurrency() + " (allowed: 1 to " + Integer.MAX_VALUE + " clients)");
     }
+    // The negated form of this condition also rejects NaN.
     if (!(share() >= 0 && share() <= 1)) {
       throw TestOption.AVAILABILITY.invalidValue(
           "out of range", get(TestOption.AVAILABILITY) + " (allowed: 0 to 1, or total)");
