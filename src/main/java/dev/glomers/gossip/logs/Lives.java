@@ -1,7 +1,6 @@
 package dev.glomers.gossip.logs;
 
 import java.time.Instant;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,15 +17,8 @@ public final class Lives {
   /** Lives that begin in the same millisecond draw one of so many numbers. */
   private static final int IN_A_MILLISECOND = 1024;
 
-  final LogNames names = new LogNames();
-
   private final Map<String, String> latest = new HashMap<>();
 
-  /** The lives of nodes that are not in {@link #latest} yet: a leaf asks for few of a thousand. */
-  private final BitSet unsorted = new BitSet();
-
-  private final BitSet heardOf = new BitSet();
-  private int count;
   private String own;
 
   public Lives(String own) {
@@ -82,44 +74,14 @@ public final class Lives {
   }
 
   public @Nullable String latest(String node) {
-    if (!latest.containsKey(node)) {
-      sort();
-    }
     return latest.get(node);
   }
 
   public Collection<String> latest() {
-    sort();
     return latest.values();
   }
 
   public void born(String life) {
-    int number = names.number(life);
-    if (heardOf.get(number)) {
-      return;
-    }
-    heardOf.set(number);
-    count++;
-    if (latest.containsKey(node(life))) {
-      sort(life);
-    } else {
-      unsorted.set(number);
-    }
-  }
-
-  /** How many lives it has heard of; while this stays, so do the latest. */
-  public int count() {
-    return count;
-  }
-
-  private void sort() {
-    for (int i = unsorted.nextSetBit(0); i >= 0; i = unsorted.nextSetBit(i + 1)) {
-      sort(names.name(i));
-    }
-    unsorted.clear();
-  }
-
-  private void sort(String life) {
     latest.merge(node(life), life, (known, told) -> isLater(told, known) ? told : known);
   }
 }

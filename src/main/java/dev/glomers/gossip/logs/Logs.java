@@ -6,6 +6,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,11 @@ public final class Logs {
   /** How much of each life's log is stable. */
   private final VersionVector stable;
 
-  private final Arrivals arrivals = new Arrivals();
+  private final List<Held> arrivals = new ArrayList<>();
+
+  /** For each log, the index in {@link #arrivals} of each of its items. */
+  private final Map<String, List<Integer>> indexes = new HashMap<>();
+
   private final VersionVector present;
 
   /** What the first {@link #durableCount} arrivals brought; all, unless writes are awaited. */
@@ -45,6 +50,8 @@ public final class Logs {
   private final Queue<Replaced> replaced = new ArrayDeque<>();
 
   private int claimed;
+
+  private record Held(Arrival arrival, @Nullable Json item) {}
 
   private record Replaced(int index, int count) {}
 
@@ -58,7 +65,7 @@ public final class Logs {
 
   /** A vector that can be compared with this node's others. */
   public VersionVector version(Map<String, Integer> ends) {
-    return new VersionVector(lives.names, ends);
+    return new VersionVector(ends);
   }
 
   /** What arrives from now on is not durable before {@link #durable(int)} says so. */
@@ -86,16 +93,17 @@ public final class Logs {
       lives.born(life);
       names.add(life);
     }
+    indexes.computeIfAbsent(life, unused -> new ArrayList<>()).add(count());
     arrive(life, end, item);
   }
 
   private void arrive(String name, int end, @Nullable Json item) {
-    int number = lives.names.number(name);
-    if (present.end(number) == 0) {
+    Arrival arrival = new Arrival(name, end);
+    if (present.length(name) == 0) {
       arrived.add(name);
     }
-    present.raise(number, end);
-    arrivals.add(number, end, item);
+    present.raise(arrival);
+    arrivals.add(new Held(arrival, item));
     if (durable == present) {
       durableCount++;
     }
@@ -124,14 +132,15 @@ public final class Logs {
   /** Drops item number {@code end} of a log, because a later item that is here replaces it. */
   public void drop(String life, int end) {
     Objects.checkIndex(end - 1, length(life));
-    replaced.add(new Replaced(arrivals.index(lives.names.number(life), end), count()));
+    replaced.add(new Replaced(index(life, end), count()));
     dropReplaced();
   }
 
   private void dropReplaced() {
     // Not sooner, or others would be told of neither the item nor its replacement.
     while (!replaced.isEmpty() && replaced.element().count() <= durableCount) {
-      arrivals.drop(replaced.remove().index());
+      int index = replaced.remove().index();
+      arrivals.set(index, new Held(arrival(index), Json.NULL));
     }
   }
 
@@ -179,25 +188,29 @@ public final class Logs {
 
   /** How many arrivals there are, durable or not. */
   public int count() {
-    return arrivals.count();
+    return arrivals.size();
   }
 
   Arrival arrival(int index) {
-    return new Arrival(name(index), arrivals.end(index));
+    return arrivals.get(index).arrival();
   }
 
   private String name(int index) {
-    return lives.names.name(arrivals.name(index));
+    return arrival(index).name();
+  }
+
+  private int index(String life, int end) {
+    return Objects.requireNonNull(indexes.get(life)).get(end - 1);
   }
 
   /** Whether a vector has the arrival of this index. */
   public boolean isIn(VersionVector version, int index) {
-    return arrivals.end(index) <= version.end(arrivals.name(index));
+    return version.has(arrival(index));
   }
 
   /** Makes it so. */
   public void raise(VersionVector version, int index) {
-    version.raise(arrivals.name(index), arrivals.end(index));
+    version.raise(arrival(index));
   }
 
   /** What came after the first so many arrivals, in its order. */
@@ -215,7 +228,7 @@ public final class Logs {
     Set<Integer> leaving = replaced.stream().map(Replaced::index).collect(toSet());
     List<Extent> extents = new ArrayList<>();
     for (int end = count + 1; end <= length(own()); end++) {
-      int index = arrivals.index(lives.names.number(own()), end);
+      int index = index(own(), end);
       if (end == length(own()) || !leaving.contains(index)) {
         append(extents, index, present);
       }
@@ -235,10 +248,10 @@ public final class Logs {
 
   /** Leaves out what a later arrival of a version makes needless: dropped items, less stable. */
   private void append(List<Extent> extents, int index, VersionVector until) {
-    Json item = arrivals.item(index);
-    int end = arrivals.end(index);
+    Json item = arrivals.get(index).item();
+    int end = arrival(index).end();
     if ((item != null && !(item.isNull() && dropping.getAsBoolean()))
-        || end == until.end(arrivals.name(index))) {
+        || end == until.length(name(index))) {
       Extent.append(extents, name(index), end, item);
     }
   }
@@ -250,9 +263,9 @@ public final class Logs {
     }
     always.grows("how much is here", count());
     for (; claimed < count(); claimed++) {
-      Json item = arrivals.item(claimed);
+      Json item = arrivals.get(claimed).item();
       if (item != null) {
-        always.has(name(claimed), dropping.getAsBoolean() ? arrivals.end(claimed) : item);
+        always.has(name(claimed), dropping.getAsBoolean() ? arrival(claimed).end() : item);
       } else {
         Arrival next = arrival(claimed);
         always.holds("what is stable is here", next.end() <= length(next.life()));

@@ -1,6 +1,5 @@
 package dev.glomers.gossip.logs;
 
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
@@ -12,41 +11,29 @@ import java.util.function.ObjIntConsumer;
  *     Inconsistency in Distributed Systems (1983)</a>
  */
 public final class VersionVector {
-  private final LogNames names;
-  private int[] ends = {};
+  private final Map<String, Integer> ends;
 
-  /** It can be compared with the others that have these names: those of the same node. */
-  VersionVector(LogNames names, Map<String, Integer> ends) {
-    this.names = names;
-    ends.forEach((name, end) -> raise(names.number(name), end));
+  VersionVector(Map<String, Integer> ends) {
+    this.ends = new LinkedHashMap<>(ends);
   }
 
   /** By the names of {@link Arrival}s. */
   public Map<String, Integer> ends() {
-    Map<String, Integer> named = new LinkedHashMap<>();
-    for (int i = 0; i < ends.length; i++) {
-      if (ends[i] > 0) {
-        named.put(names.name(i), ends[i]);
-      }
-    }
-    return named;
+    return new LinkedHashMap<>(ends);
   }
 
   /** Visits each life of which there are items, with their number. */
   public void forEachLife(ObjIntConsumer<String> visitor) {
-    for (int i = 0; i < ends.length; i++) {
-      if (ends[i] > 0 && Arrival.isItem(names.name(i))) {
-        visitor.accept(names.name(i), ends[i]);
-      }
-    }
+    ends.forEach(
+        (name, end) -> {
+          if (Arrival.isItem(name)) {
+            visitor.accept(name, end);
+          }
+        });
   }
 
   public int length(String life) {
-    return end(names.number(life));
-  }
-
-  int end(int number) {
-    return number < ends.length ? ends[number] : 0;
+    return ends.getOrDefault(life, 0);
   }
 
   public boolean has(Arrival arrival) {
@@ -54,30 +41,14 @@ public final class VersionVector {
   }
 
   public void raise(Arrival arrival) {
-    raise(names.number(arrival.name()), arrival.end());
+    ends.merge(arrival.name(), arrival.end(), Math::max);
   }
 
   public void raise(VersionVector other) {
-    for (int i = 0; i < other.ends.length; i++) {
-      raise(i, other.ends[i]);
-    }
-  }
-
-  void raise(int number, int end) {
-    if (end > end(number)) {
-      if (number >= ends.length) {
-        ends = Arrays.copyOf(ends, 2 * number + 2);
-      }
-      ends[number] = end;
-    }
+    other.ends.forEach((name, end) -> ends.merge(name, end, Math::max));
   }
 
   public boolean covers(VersionVector other) {
-    for (int i = 0; i < other.ends.length; i++) {
-      if (other.ends[i] > end(i)) {
-        return false;
-      }
-    }
-    return true;
+    return other.ends.entrySet().stream().allMatch(end -> end.getValue() <= length(end.getKey()));
   }
 }

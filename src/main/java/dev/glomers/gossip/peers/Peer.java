@@ -27,9 +27,6 @@ public final class Peer {
   private @Nullable String heard;
   private @Nullable String hub;
 
-  /** How many lives this node had heard of when it last looked for the peer's. */
-  private int lives;
-
   public Peer(String id, Logs logs, RoundTrip common) {
     this.id = id;
     this.logs = logs;
@@ -66,10 +63,6 @@ public final class Peer {
 
   /** Forgets what a former life had, once anybody has told of a later one. */
   private @Nullable String life() {
-    if (lives == logs.lives().count()) {
-      return life;
-    }
-    lives = logs.lives().count();
     String latest = logs.lives().latest(id);
     if (latest != null && !latest.equals(life)) {
       if (life != null) {

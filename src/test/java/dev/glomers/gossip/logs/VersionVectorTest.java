@@ -8,12 +8,10 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class VersionVectorTest {
-  private final LogNames names = new LogNames();
-
   @Test
   void itRisesAndDoesNotFall() {
-    VersionVector version = new VersionVector(names, Map.of("n1.1", 2));
-    version.raise(new VersionVector(names, Map.of("n1.1", 1, "n2.1", 3)));
+    VersionVector version = new VersionVector(Map.of("n1.1", 2));
+    version.raise(new VersionVector(Map.of("n1.1", 1, "n2.1", 3)));
     assertThat(version.ends()).isEqualTo(Map.of("n1.1", 2, "n2.1", 3));
     version.raise(new Arrival("n1.1", 5));
     assertThat(version.length("n1.1")).isEqualTo(5);
@@ -22,7 +20,7 @@ class VersionVectorTest {
 
   @Test
   void howMuchIsStableIsCountedBesides() {
-    VersionVector version = new VersionVector(names, Map.of("n1.1", 2));
+    VersionVector version = new VersionVector(Map.of("n1.1", 2));
     version.raise(Arrival.stable("n1.1", 1));
     assertThat(version.length("n1.1")).isEqualTo(2);
     assertThat(version.length("=n1.1")).isEqualTo(1);
@@ -35,10 +33,10 @@ class VersionVectorTest {
 
   @Test
   void itCoversWhatIsNowhereBeyondIt() {
-    VersionVector version = new VersionVector(names, Map.of("n1.1", 2, "n2.1", 3));
-    assertThat(version.covers(new VersionVector(names, Map.of()))).isTrue();
-    assertThat(version.covers(new VersionVector(names, Map.of("n1.1", 2)))).isTrue();
-    assertThat(version.covers(new VersionVector(names, Map.of("n2.1", 3, "n1.1", 3)))).isFalse();
-    assertThat(version.covers(new VersionVector(names, Map.of("n3.1", 1)))).isFalse();
+    VersionVector version = new VersionVector(Map.of("n1.1", 2, "n2.1", 3));
+    assertThat(version.covers(new VersionVector(Map.of()))).isTrue();
+    assertThat(version.covers(new VersionVector(Map.of("n1.1", 2)))).isTrue();
+    assertThat(version.covers(new VersionVector(Map.of("n2.1", 3, "n1.1", 3)))).isFalse();
+    assertThat(version.covers(new VersionVector(Map.of("n3.1", 1)))).isFalse();
   }
 }
