@@ -7,7 +7,8 @@ import dev.glomers.gossip.exchange.Members;
 import dev.glomers.gossip.exchange.Outbox;
 import dev.glomers.gossip.exchange.Repair;
 import dev.glomers.gossip.logs.Arrival;
-import dev.glomers.gossip.logs.Extent;
+import dev.glomers.gossip.logs.Arrival.Item;
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
 import dev.glomers.gossip.logs.VersionVector;
@@ -65,7 +66,7 @@ public final class Replication implements Observed {
     outbox = new Outbox(bus, scheduler, config, logs, members);
     repair = new Repair(scheduler, config, logs, members, outbox);
     stability = new Stability(config, this.items, logs, members);
-    kept.found().forEach(this::take);
+    Encoding.decode(kept.found()).forEach(this::take);
     if (durable) {
       logs.awaitWrites();
     }
@@ -125,7 +126,7 @@ public final class Replication implements Observed {
         settle();
       }
     }
-    return stability.await(added);
+    return stability.await(added.log(), added.end());
   }
 
   /** The first so many arrivals are durable: others may be told of them. */
@@ -153,7 +154,7 @@ public final class Replication implements Observed {
 
   /** Done once every item that was added here is as safe as that. */
   public CompletionStage<Void> safe() {
-    return stability.await(new Arrival(origin(), length(origin())));
+    return stability.await(origin(), length(origin()));
   }
 
   /** Drops item number {@code end} of a log, because a later item replaces it. */
@@ -191,9 +192,9 @@ public final class Replication implements Observed {
     if (peer == null || !hear(peer, sync.batch())) {
       return;
     }
-    VersionVector has = logs.version(sync.have());
+    VersionVector has = Encoding.decodeVersion(sync.have());
     peer.knowledge().has(has, scheduler.now());
-    has.forEachLife((life, length) -> logs.lives().born(life));
+    has.lengths().keySet().forEach(logs.lives()::born);
     if (sync.asks()) {
       outbox.answer(peer);
     } else {
@@ -224,8 +225,8 @@ public final class Replication implements Observed {
       return;
     }
     boolean news = false;
-    for (Extent extent : batch.log()) {
-      news |= take(extent);
+    for (Arrival arrival : Encoding.decode(batch.log())) {
+      news |= take(arrival);
     }
     peer.knowledge().took(batch);
     backup.write();
@@ -236,23 +237,17 @@ public final class Replication implements Observed {
     repair.checkCaughtUp();
   }
 
-  private boolean take(Extent extent) {
-    Arrival last = extent.last();
-    String life = last.life();
-    if (!last.isItem()) {
-      return stability.learn(life, last.end());
+  private boolean take(Arrival arrival) {
+    if (!(arrival instanceof Item item)) {
+      return stability.learn(arrival.log(), arrival.end());
     }
-    if (last.end() <= length(life)) {
+    if (item.end() <= length(item.log())) {
       return false;
     }
-    logs.skip(life, extent.from());
-    List<Json> news = extent.after(length(life));
-    for (int i = 0; i < news.size(); i++) {
-      Json item = news.get(i);
-      logs.take(life, item);
-      items.take(life, length(life), item);
-    }
-    return !extent.items().isEmpty();
+    logs.skip(item.log(), item.end() - 1);
+    logs.take(item.log(), item.value());
+    items.take(item.log(), item.end(), item.value());
+    return true;
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.glomers.gossip;
 
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.exchange.Members;
-import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
 import dev.glomers.gossip.peers.Peer;
@@ -24,7 +23,7 @@ final class Stability {
   /** Acknowledgements that wait until their items are safe, in the order of the items. */
   private final Queue<Promise> promises = new ArrayDeque<>();
 
-  private record Promise(Arrival item, CompletableFuture<Void> kept) {}
+  private record Promise(String life, int end, CompletableFuture<Void> kept) {}
 
   Stability(GossipConfig config, Items items, Logs logs, Members members) {
     this.config = config;
@@ -61,18 +60,18 @@ final class Stability {
   }
 
   /** Done once the item is as safe as promised. */
-  CompletionStage<Void> await(Arrival item) {
-    if (promises.isEmpty() && isSafe(item)) {
+  CompletionStage<Void> await(String life, int end) {
+    if (promises.isEmpty() && isSafe(life, end)) {
       return CompletableFuture.completedFuture(null);
     }
     CompletableFuture<Void> kept = new CompletableFuture<>();
-    promises.add(new Promise(item, kept));
+    promises.add(new Promise(life, end, kept));
     keep();
     return kept;
   }
 
   void keep() {
-    while (!promises.isEmpty() && isSafe(promises.element().item())) {
+    while (!promises.isEmpty() && isSafe(promises.element().life(), promises.element().end())) {
       promises.remove().kept().complete(null);
     }
   }
@@ -83,20 +82,20 @@ final class Stability {
     }
   }
 
-  private boolean isSafe(Arrival item) {
-    boolean isHere = logs.durable().has(item);
+  private boolean isSafe(String life, int end) {
+    boolean isHere = logs.durable().length(life) >= end;
     return switch (config.acknowledge()) {
       case RECEIVED, STORED -> isHere;
       case REPLICATED ->
           members.others() == 0
               ? isHere
-              : members.met().stream().anyMatch(peer -> peer.has(item.life()) >= item.end());
+              : members.met().stream().anyMatch(peer -> peer.has(life) >= end);
       case REACHABLE ->
           held(
-                  item.life(),
+                  life,
                   members.guarded().stream().filter(peer -> !peer.presence().isSuspect()).toList())
-              >= item.end();
-      case ALL -> logs.stable(item.life()) >= item.end();
+              >= end;
+      case ALL -> logs.stable(life) >= end;
     };
   }
 

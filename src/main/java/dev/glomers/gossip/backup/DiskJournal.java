@@ -1,5 +1,8 @@
 package dev.glomers.gossip.backup;
 
+import dev.glomers.gossip.logs.Arrival;
+import dev.glomers.gossip.logs.Arrival.Item;
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
@@ -48,7 +51,7 @@ public final class DiskJournal implements Backup {
     this.records = records;
     this.logs = logs;
     this.durable = durable;
-    birth = new Extent(logs.own(), 0, List.of());
+    birth = Encoding.startMarker(logs.own());
     kept = logs.count();
   }
 
@@ -59,22 +62,18 @@ public final class DiskJournal implements Backup {
         .open(node, record -> found.add(record.as(Extent.class)))
         .thenApply(
             read -> {
-              int records = Extent.sizeOf(found);
+              int records = Extent.totalSize(found);
               LongStream former =
                   found.stream()
-                      .filter(DiskJournal::isBirth)
+                      .filter(Encoding::isStartMarker)
                       .mapToLong(e -> Lives.number(e.name()));
               long life = former.max().orElse(-1) + 1;
-              found.removeIf(DiskJournal::isBirth);
+              found.removeIf(Encoding::isStartMarker);
               return new Opened(
                   life,
                   found,
                   (logs, durable) -> new DiskJournal(storage, scheduler, records, logs, durable));
             });
-  }
-
-  private static boolean isBirth(Extent record) {
-    return record.items().isEmpty() && record.last().isItem();
   }
 
   @Override
@@ -98,24 +97,24 @@ public final class DiskJournal implements Backup {
 
   private GroupCommit.Changes changes() {
     int count = logs.count();
-    List<Extent> fresh = logs.since(kept);
-    if (born && fresh.stream().noneMatch(extent -> extent.last().isItem())) {
+    List<Arrival> fresh = logs.since(kept);
+    if (born && fresh.stream().noneMatch(arrival -> arrival instanceof Item)) {
       // A later life can find out again what is stable, so that record waits for an item's write.
       return new GroupCommit.Changes(false, List.of(), () -> durable.accept(count));
     }
-    mostRecords = born ? mostRecords : most(Extent.sizeOf(logs.since(0)));
+    mostRecords = born ? mostRecords : most(logs.since(0).size());
     boolean replaces = records > mostRecords;
     List<Extent> written = new ArrayList<>();
     if (replaces || !born) {
       // A life that wrote nothing has only what its journal had, so the next may have its number.
       written.add(birth);
     }
-    written.addAll(replaces ? logs.since(0) : fresh);
+    written.addAll(Encoding.encode(replaces ? logs.since(0) : fresh));
     return new GroupCommit.Changes(
         replaces,
         written,
         () -> {
-          records = Extent.sizeOf(written) + (replaces ? 0 : records);
+          records = Extent.totalSize(written) + (replaces ? 0 : records);
           mostRecords = replaces ? most(records) : mostRecords;
           born = true;
           kept = count;

@@ -1,5 +1,6 @@
 package dev.glomers.gossip.backup;
 
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Logs;
 import dev.glomers.protocol.ErrorCode;
@@ -139,9 +140,9 @@ public final class KvBackup {
     private void put() {
       int count = logs.count();
       int end = logs.length(logs.own());
-      List<Extent> own = logs.own(before);
+      List<Extent> own = Encoding.encode(logs.own(before));
       List<Extent> log = Stream.concat(former.stream(), own.stream()).toList();
-      Chunk chunk = new Chunk(life, log, Extent.sizeOf(own) >= CHUNK_ITEMS);
+      Chunk chunk = new Chunk(life, log, Extent.totalSize(own) >= CHUNK_ITEMS);
       Json from = value;
       value = Json.of(chunk);
       kv.repeat(

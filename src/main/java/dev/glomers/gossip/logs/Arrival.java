@@ -1,28 +1,29 @@
 package dev.glomers.gossip.logs;
 
+import dev.glomers.protocol.Json;
+
 /**
- * What came to a node: item number {@code end} of a log, or the news that its first {@code end}
- * items are stable.
- *
- * @param name the life whose log it is, after "=" if this is news of what is stable: so messages,
- *     journals and stores spell it
+ * The unit of replication: either one item of a log, or a notice that a prefix of a log is stable.
+ * Each node keeps its arrivals in one list, in the order in which they reached that node. Nodes
+ * forward, acknowledge and persist both kinds alike.
  */
-public record Arrival(String name, int end) {
-  private static final char STABLE = '=';
+public sealed interface Arrival {
+  /** Returns the name of the log that this arrival concerns, such as {@code n3.k2f}. */
+  String log();
 
-  static Arrival stable(String life, int end) {
-    return new Arrival(STABLE + life, end);
-  }
+  /**
+   * Returns the position in the log, counted from 1, of the last item that this arrival concerns.
+   */
+  int end();
 
-  public boolean isItem() {
-    return isItem(name);
-  }
+  /**
+   * One item of a log.
+   *
+   * @param end the item's position in the log, counted from 1
+   * @param value the application's payload; {@link Json#NULL} if the item was dropped
+   */
+  record Item(String log, int end, Json value) implements Arrival {}
 
-  static boolean isItem(String name) {
-    return name.isEmpty() || name.charAt(0) != STABLE;
-  }
-
-  public String life() {
-    return isItem() ? name : name.substring(1);
-  }
+  /** A notice that every node of the cluster holds the first {@code end} items of a log. */
+  record StabilityNotice(String log, int end) implements Arrival {}
 }

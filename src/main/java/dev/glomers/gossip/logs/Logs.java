@@ -2,19 +2,19 @@ package dev.glomers.gossip.logs;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.glomers.gossip.logs.Arrival.Item;
+import dev.glomers.gossip.logs.Arrival.StabilityNotice;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that a node has: a log for each life of a node, and how much of each log is stable.
@@ -26,15 +26,10 @@ public final class Logs {
   /** Whether items are ever dropped. */
   private final BooleanSupplier dropping;
 
-  /** The names of the logs, and of all arrivals, in the order in which each first came. */
-  private final List<String> names = new ArrayList<>();
+  /** The first item and the first stability notice of each log, in their order. */
+  private final List<Arrival> firstArrivals = new ArrayList<>();
 
-  private final List<String> arrived = new ArrayList<>();
-
-  /** How much of each life's log is stable. */
-  private final VersionVector stable;
-
-  private final List<Held> arrivals = new ArrayList<>();
+  private final List<Arrival> arrivals = new ArrayList<>();
 
   /** For each log, the index in {@link #arrivals} of each of its items. */
   private final Map<String, List<Integer>> indexes = new HashMap<>();
@@ -51,26 +46,19 @@ public final class Logs {
 
   private int claimed;
 
-  private record Held(Arrival arrival, @Nullable Json item) {}
-
   private record Replaced(int index, int count) {}
 
   public Logs(Lives lives, BooleanSupplier dropping) {
     this.lives = lives;
     this.dropping = dropping;
-    stable = version(Map.of());
-    present = version(Map.of());
+    present = new VersionVector();
     durable = present;
-  }
-
-  /** A vector that can be compared with this node's others. */
-  public VersionVector version(Map<String, Integer> ends) {
-    return new VersionVector(ends);
   }
 
   /** What arrives from now on is not durable before {@link #durable(int)} says so. */
   public Logs awaitWrites() {
-    durable = version(present.ends());
+    durable = new VersionVector();
+    durable.merge(present);
     return this;
   }
 
@@ -91,19 +79,17 @@ public final class Logs {
     int end = length(life) + 1;
     if (end == 1) {
       lives.born(life);
-      names.add(life);
     }
     indexes.computeIfAbsent(life, unused -> new ArrayList<>()).add(count());
-    arrive(life, end, item);
+    arrive(new Item(life, end, item));
   }
 
-  private void arrive(String name, int end, @Nullable Json item) {
-    Arrival arrival = new Arrival(name, end);
-    if (present.length(name) == 0) {
-      arrived.add(name);
+  private void arrive(Arrival arrival) {
+    if (present.countFor(arrival) == 0) {
+      firstArrivals.add(arrival);
     }
-    present.raise(arrival);
-    arrivals.add(new Held(arrival, item));
+    present.include(arrival);
+    arrivals.add(arrival);
     if (durable == present) {
       durableCount++;
     }
@@ -140,7 +126,7 @@ public final class Logs {
     // Not sooner, or others would be told of neither the item nor its replacement.
     while (!replaced.isEmpty() && replaced.element().count() <= durableCount) {
       int index = replaced.remove().index();
-      arrivals.set(index, new Held(arrival(index), Json.NULL));
+      arrivals.set(index, new Item(arrival(index).log(), arrival(index).end(), Json.NULL));
     }
   }
 
@@ -149,21 +135,20 @@ public final class Logs {
     if (end <= stable(life)) {
       return false;
     }
-    stable.raise(new Arrival(life, end));
-    arrive(Arrival.stable(life, end).name(), end, null);
+    arrive(new StabilityNotice(life, end));
     return true;
   }
 
   public int stable(String life) {
-    return stable.length(life);
+    return present.stableLength(life);
   }
 
   public int length(String life) {
     return present.length(life);
   }
 
-  public List<String> names() {
-    return names;
+  public Set<String> names() {
+    return present.lengths().keySet();
   }
 
   /** What others may be told. */
@@ -173,13 +158,7 @@ public final class Logs {
 
   /** The same as messages have it: in the order of arrival. */
   public Map<String, Integer> durableEnds() {
-    Map<String, Integer> ends = new LinkedHashMap<>();
-    for (String name : arrived) {
-      if (durable.length(name) > 0) {
-        ends.put(name, durable.length(name));
-      }
-    }
-    return ends;
+    return Encoding.encodeVersion(durable, firstArrivals);
   }
 
   public int durableCount() {
@@ -192,11 +171,7 @@ public final class Logs {
   }
 
   Arrival arrival(int index) {
-    return arrivals.get(index).arrival();
-  }
-
-  private String name(int index) {
-    return arrival(index).name();
+    return arrivals.get(index);
   }
 
   private int index(String life, int end) {
@@ -205,28 +180,28 @@ public final class Logs {
 
   /** Whether a vector has the arrival of this index. */
   public boolean isIn(VersionVector version, int index) {
-    return version.has(arrival(index));
+    return version.contains(arrival(index));
   }
 
   /** Makes it so. */
   public void raise(VersionVector version, int index) {
-    version.raise(arrival(index));
+    version.include(arrival(index));
   }
 
   /** What came after the first so many arrivals, in its order. */
-  public List<Extent> since(int count) {
-    return extents(count, count(), version(Map.of()), present);
+  public List<Arrival> since(int count) {
+    return extents(count, count(), new VersionVector(), present);
   }
 
   /** What a peer lacks that it may be told; it certainly has the first so many arrivals. */
-  public List<Extent> lacking(VersionVector has, int confirmed) {
+  public List<Arrival> lacking(VersionVector has, int confirmed) {
     return extents(confirmed, durableCount, has, durable);
   }
 
   /** Own items after the first so many, without those to be dropped once these are stored. */
-  public List<Extent> own(int count) {
+  public List<Arrival> own(int count) {
     Set<Integer> leaving = replaced.stream().map(Replaced::index).collect(toSet());
-    List<Extent> extents = new ArrayList<>();
+    List<Arrival> extents = new ArrayList<>();
     for (int end = count + 1; end <= length(own()); end++) {
       int index = index(own(), end);
       if (end == length(own()) || !leaving.contains(index)) {
@@ -236,8 +211,8 @@ public final class Logs {
     return extents;
   }
 
-  private List<Extent> extents(int from, int to, VersionVector without, VersionVector until) {
-    List<Extent> extents = new ArrayList<>();
+  private List<Arrival> extents(int from, int to, VersionVector without, VersionVector until) {
+    List<Arrival> extents = new ArrayList<>();
     for (int index = from; index < to; index++) {
       if (!isIn(without, index)) {
         append(extents, index, until);
@@ -247,12 +222,11 @@ public final class Logs {
   }
 
   /** Leaves out what a later arrival of a version makes needless: dropped items, less stable. */
-  private void append(List<Extent> extents, int index, VersionVector until) {
-    Json item = arrivals.get(index).item();
-    int end = arrival(index).end();
-    if ((item != null && !(item.isNull() && dropping.getAsBoolean()))
-        || end == until.length(name(index))) {
-      Extent.append(extents, name(index), end, item);
+  private void append(List<Arrival> extents, int index, VersionVector until) {
+    Arrival arrival = arrival(index);
+    if ((arrival instanceof Item item && !(item.value().isNull() && dropping.getAsBoolean()))
+        || arrival.end() == until.countFor(arrival)) {
+      extents.add(arrival);
     }
   }
 
@@ -263,12 +237,11 @@ public final class Logs {
     }
     always.grows("how much is here", count());
     for (; claimed < count(); claimed++) {
-      Json item = arrivals.get(claimed).item();
-      if (item != null) {
-        always.has(name(claimed), dropping.getAsBoolean() ? arrival(claimed).end() : item);
+      if (arrival(claimed) instanceof Item item) {
+        always.has(item.log(), dropping.getAsBoolean() ? item.end() : item.value());
       } else {
         Arrival next = arrival(claimed);
-        always.holds("what is stable is here", next.end() <= length(next.life()));
+        always.holds("what is stable is here", next.end() <= length(next.log()));
       }
     }
   }

@@ -1,54 +1,76 @@
 package dev.glomers.gossip.logs;
 
+import dev.glomers.gossip.logs.Arrival.Item;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.ObjIntConsumer;
 
 /**
- * How many items of each life's log a node has, and how many of them it knows to be stable.
+ * A summary of a node's state: for each log, how many items the node holds, and how many of those
+ * items the node knows to be stable. A node always holds a prefix of a log, so these counts
+ * identify its arrivals exactly. Counts only grow.
  *
  * @see <a href="https://doi.org/10.1109/TSE.1983.236733">Parker et al., Detection of Mutual
  *     Inconsistency in Distributed Systems (1983)</a>
  */
 public final class VersionVector {
-  private final Map<String, Integer> ends;
+  /** The number of items, by log name. A missing log counts as zero. */
+  private final Map<String, Integer> lengths = new LinkedHashMap<>();
 
-  VersionVector(Map<String, Integer> ends) {
-    this.ends = new LinkedHashMap<>(ends);
+  /** The number of stable items, by log name. A missing log counts as zero. */
+  private final Map<String, Integer> stableLengths = new LinkedHashMap<>();
+
+  /** Returns a live view of the lengths of all non-empty logs, in the order of first inclusion. */
+  public Map<String, Integer> lengths() {
+    return Collections.unmodifiableMap(lengths);
   }
 
-  /** By the names of {@link Arrival}s. */
-  public Map<String, Integer> ends() {
-    return new LinkedHashMap<>(ends);
+  public int length(String log) {
+    return lengths.getOrDefault(log, 0);
   }
 
-  /** Visits each life of which there are items, with their number. */
-  public void forEachLife(ObjIntConsumer<String> visitor) {
-    ends.forEach(
-        (name, end) -> {
-          if (Arrival.isItem(name)) {
-            visitor.accept(name, end);
-          }
-        });
+  public int stableLength(String log) {
+    return stableLengths.getOrDefault(log, 0);
   }
 
-  public int length(String life) {
-    return ends.getOrDefault(life, 0);
+  /** Returns the length of an item's log, or the stable length of a stability notice's log. */
+  int countFor(Arrival arrival) {
+    return arrival instanceof Item ? length(arrival.log()) : stableLength(arrival.log());
   }
 
-  public boolean has(Arrival arrival) {
-    return arrival.end() <= length(arrival.name());
+  public boolean contains(Arrival arrival) {
+    return arrival.end() <= countFor(arrival);
   }
 
-  public void raise(Arrival arrival) {
-    ends.merge(arrival.name(), arrival.end(), Math::max);
+  /** Returns whether every count of this vector is at least the other vector's count. */
+  public boolean dominates(VersionVector other) {
+    return dominates(lengths, other.lengths) && dominates(stableLengths, other.stableLengths);
   }
 
-  public void raise(VersionVector other) {
-    other.ends.forEach((name, end) -> ends.merge(name, end, Math::max));
+  private static boolean dominates(Map<String, Integer> counts, Map<String, Integer> others) {
+    return others.entrySet().stream()
+        .allMatch(other -> counts.getOrDefault(other.getKey(), 0) >= other.getValue());
   }
 
-  public boolean covers(VersionVector other) {
-    return other.ends.entrySet().stream().allMatch(end -> end.getValue() <= length(end.getKey()));
+  /** Raises one count, if necessary, so that this vector contains the arrival. */
+  public void include(Arrival arrival) {
+    raise(arrival instanceof Item ? lengths : stableLengths, arrival.log(), arrival.end());
+  }
+
+  /** Raises the length of a log to at least {@code length}. */
+  void includeItems(String log, int length) {
+    raise(lengths, log, length);
+  }
+
+  /** Raises every count to the maximum of this vector's count and the other vector's count. */
+  public void merge(VersionVector other) {
+    other.lengths.forEach((log, count) -> raise(lengths, log, count));
+    other.stableLengths.forEach((log, count) -> raise(stableLengths, log, count));
+  }
+
+  private static void raise(Map<String, Integer> counts, String log, int count) {
+    if (count > counts.getOrDefault(log, 0)) {
+      counts.put(log, count);
+    }
   }
 }

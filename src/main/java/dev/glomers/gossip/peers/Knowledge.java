@@ -1,5 +1,6 @@
 package dev.glomers.gossip.peers;
 
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Logs;
 import dev.glomers.gossip.logs.VersionVector;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ public final class Knowledge {
 
   Knowledge(Logs logs) {
     this.logs = logs;
-    has = logs.version(Map.of());
+    has = new VersionVector();
   }
 
   VersionVector has() {
@@ -48,19 +48,19 @@ public final class Knowledge {
 
   /** Records what the peer says that it has: perhaps more than this node. */
   public void has(VersionVector said, Duration now) {
-    has.raise(said);
+    has.merge(said);
     aheadSince = aheadSince == null ? now : aheadSince;
   }
 
   /** Records that the peer has what its batch brings, which this node may take in. */
   public void sent(Batch batch, boolean isTaken, Duration now) {
-    batch.log().forEach(extent -> has.raise(extent.last()));
+    Encoding.decode(batch.log()).forEach(has::include);
     aheadSince = isTaken || aheadSince != null ? aheadSince : now;
   }
 
   /** Since when the peer has something that this node lacks; empty if there is nothing. */
   public Optional<Duration> aheadSince() {
-    if (aheadSince != null && logs.durable().covers(has)) {
+    if (aheadSince != null && logs.durable().dominates(has)) {
       aheadSince = null;
     }
     return Optional.ofNullable(aheadSince);
@@ -110,7 +110,7 @@ public final class Knowledge {
   }
 
   List<Extent> lacking() {
-    return logs.lacking(has, confirmed);
+    return Encoding.encode(logs.lacking(has, confirmed));
   }
 
   public boolean lacks() {

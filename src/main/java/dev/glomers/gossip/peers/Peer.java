@@ -112,7 +112,7 @@ public final class Peer {
   }
 
   public void claim(Invariants always) {
-    knowledge.has().forEachLife((log, length) -> always.knows(id, log, length));
+    knowledge.has().lengths().forEach((log, length) -> always.knows(id, log, length));
   }
 
   public Batch batch(String itsHub, Duration now, Duration within, Duration next) {

@@ -2,9 +2,13 @@ package dev.glomers.gossip.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.gossip.logs.Arrival;
+import dev.glomers.gossip.logs.Arrival.Item;
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
+import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Storage;
@@ -14,7 +18,6 @@ import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -94,18 +97,17 @@ class DiskJournalTest {
     private int news;
 
     Life() {
-      opened.found().forEach(this::take);
+      Encoding.decode(opened.found()).forEach(this::take);
       logs.awaitWrites();
       journal = opened.backup().apply(logs, count -> news += logs.durable(count) ? 1 : 0);
     }
 
-    private void take(Extent found) {
-      String life = found.last().life();
-      if (found.last().isItem()) {
-        logs.skip(life, found.from());
-        found.items().forEach(item -> logs.take(life, item));
+    private void take(Arrival found) {
+      if (found instanceof Item item) {
+        logs.skip(item.log(), item.end() - 1);
+        logs.take(item.log(), item.value());
       } else {
-        logs.stable(life, found.last().end());
+        logs.stable(found.log(), found.end());
       }
     }
 
@@ -134,7 +136,7 @@ class DiskJournalTest {
 
     /** The items that are here and were not dropped, in the order in which they came. */
     List<Extent> alive() {
-      return logs.lacking(logs.version(Map.of()), 0).stream()
+      return Encoding.encode(logs.lacking(new VersionVector(), 0)).stream()
           .filter(extent -> !extent.items().isEmpty())
           .toList();
     }
@@ -161,7 +163,7 @@ class DiskJournalTest {
             run("n1.0", 0, 1), run("n2.4", 0, 10), run("n1.0", 1, 2), run("n2.4", 1, 11));
     assertThat(next.logs.stable("n2.4")).isEqualTo(1);
     assertThat(next.logs.stable("n1.0")).isZero();
-    assertThat(next.logs.durableEnds()).isEqualTo(life.logs.durable().ends());
+    assertThat(next.logs.durableEnds()).isEqualTo(life.logs.durableEnds());
   }
 
   @Test

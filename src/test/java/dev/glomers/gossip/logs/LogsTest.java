@@ -3,6 +3,8 @@ package dev.glomers.gossip.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.gossip.logs.Arrival.Item;
+import dev.glomers.gossip.logs.Arrival.StabilityNotice;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.TestInvariants;
 import java.util.List;
@@ -19,12 +21,12 @@ class LogsTest {
 
   @Test
   void whatIsAddedAndTakenIsHereInTheOrderInWhichItCame() {
-    assertThat(logs.add(A)).isEqualTo(new Arrival("n1.1", 1));
+    assertThat(logs.add(A)).isEqualTo(new Item("n1.1", 1, A));
     logs.take("n2.1", B);
-    assertThat(logs.add(C)).isEqualTo(new Arrival("n1.1", 2));
+    assertThat(logs.add(C)).isEqualTo(new Item("n1.1", 2, C));
     assertThat(logs.durableCount()).isEqualTo(3);
     assertThat(List.of(logs.arrival(0), logs.arrival(1), logs.arrival(2)))
-        .containsExactly(new Arrival("n1.1", 1), new Arrival("n2.1", 1), new Arrival("n1.1", 2));
+        .containsExactly(new Item("n1.1", 1, A), new Item("n2.1", 1, B), new Item("n1.1", 2, C));
     assertThat(logs.length("n1.1")).isEqualTo(2);
     assertThat(logs.length("n3.1")).isZero();
     assertThat(logs.durableEnds()).isEqualTo(Map.of("n1.1", 2, "n2.1", 1));
@@ -36,36 +38,41 @@ class LogsTest {
     logs.add(A);
     logs.add(B);
     logs.take("n2.1", C);
-    assertThat(logs.lacking(logs.version(Map.of()), 0))
+    assertThat(Encoding.encode(logs.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .containsExactly(new Extent("n1.1", 0, List.of(A, B)), new Extent("n2.1", 0, List.of(C)));
-    assertThat(logs.lacking(logs.version(Map.of("n1.1", 1, "n2.1", 1)), 0))
+    assertThat(
+            Encoding.encode(logs.lacking(Encoding.decodeVersion(Map.of("n1.1", 1, "n2.1", 1)), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
-    assertThat(logs.lacking(logs.version(Map.of("n1.1", 2, "n2.1", 7)), 0)).isEmpty();
+    assertThat(
+            Encoding.encode(logs.lacking(Encoding.decodeVersion(Map.of("n1.1", 2, "n2.1", 7)), 0)))
+        .isEmpty();
   }
 
   @Test
   void whatIsAskedForAgainHasWhatCameMeanwhile() {
     logs.add(A);
-    VersionVector none = logs.version(Map.of());
-    assertThat(logs.lacking(none, 0)).isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
+    VersionVector none = Encoding.decodeVersion(Map.of());
+    assertThat(Encoding.encode(logs.lacking(none, 0)))
+        .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
     logs.add(B);
-    assertThat(logs.lacking(none, 0)).isEqualTo(List.of(new Extent("n1.1", 0, List.of(A, B))));
-    assertThat(logs.lacking(logs.version(Map.of("n1.1", 1)), 0))
+    assertThat(Encoding.encode(logs.lacking(none, 0)))
+        .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A, B))));
+    assertThat(Encoding.encode(logs.lacking(Encoding.decodeVersion(Map.of("n1.1", 1)), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
   }
 
   @Test
   void whatIsDroppedKeepsItsPlaceAndIsLeftOutAtTheBeginning() {
     List.of(A, B, C).forEach(dropping::add);
-    dropping.lacking(dropping.version(Map.of()), 0);
+    dropping.lacking(Encoding.decodeVersion(Map.of()), 0);
     dropping.drop("n1.1", 2);
-    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
+    assertThat(Encoding.encode(dropping.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .containsExactly(new Extent("n1.1", 0, List.of(A)), new Extent("n1.1", 2, List.of(C)));
     dropping.drop("n1.1", 1);
-    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
+    assertThat(Encoding.encode(dropping.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 2, List.of(C))));
     dropping.drop("n1.1", 3);
-    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
+    assertThat(Encoding.encode(dropping.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 2, List.of(Json.NULL))));
     assertThat(dropping.length("n1.1")).isEqualTo(3);
     assertThat(dropping.durableCount()).isEqualTo(3);
@@ -78,7 +85,7 @@ class LogsTest {
     dropping.skip("n2.1", 1);
     assertThat(dropping.length("n2.1")).isEqualTo(2);
     dropping.take("n2.1", A);
-    assertThat(dropping.lacking(dropping.version(Map.of()), 0))
+    assertThat(Encoding.encode(dropping.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .isEqualTo(List.of(new Extent("n2.1", 2, List.of(A))));
   }
 
@@ -93,7 +100,7 @@ class LogsTest {
     assertThat(written.durable(2)).isFalse();
     assertThat(written.durable(1)).isFalse();
     assertThat(written.durableEnds()).isEqualTo(Map.of("n2.1", 1, "n1.1", 1));
-    assertThat(written.lacking(written.version(Map.of()), 0))
+    assertThat(Encoding.encode(written.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .containsExactly(new Extent("n2.1", 0, List.of(A)), new Extent("n1.1", 0, List.of(A)));
     assertThat(written.durableCount()).isEqualTo(2);
     assertThat(written.count()).isEqualTo(3);
@@ -107,11 +114,11 @@ class LogsTest {
     written.durable(1);
     written.add(B);
     written.drop("n1.1", 1);
-    assertThat(written.lacking(written.version(Map.of()), 0))
+    assertThat(Encoding.encode(written.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
-    assertThat(written.own(0)).containsExactly(new Extent("n1.1", 1, List.of(B)));
+    assertThat(Encoding.encode(written.own(0))).containsExactly(new Extent("n1.1", 1, List.of(B)));
     written.durable(2);
-    assertThat(written.lacking(written.version(Map.of()), 0))
+    assertThat(Encoding.encode(written.lacking(Encoding.decodeVersion(Map.of()), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
   }
 
@@ -125,8 +132,8 @@ class LogsTest {
     assertThat(logs.stable("n1.1", 1)).isFalse();
     assertThat(logs.stable("n1.1")).isEqualTo(2);
     assertThat(logs.durableCount()).isEqualTo(3);
-    assertThat(logs.arrival(1).isItem()).isTrue();
-    assertThat(logs.arrival(2)).isEqualTo(Arrival.stable("n1.1", 2));
+    assertThat(logs.arrival(1)).isInstanceOf(Item.class);
+    assertThat(logs.arrival(2)).isEqualTo(new StabilityNotice("n1.1", 2));
   }
 
   @Test
@@ -135,13 +142,13 @@ class LogsTest {
     logs.take("n2.1", B);
     logs.stable("n1.1", 1);
     logs.stable("n2.1", 1);
-    VersionVector has = logs.version(Map.of("n1.1", 1));
+    VersionVector has = Encoding.decodeVersion(Map.of("n1.1", 1));
     Extent item = new Extent("n2.1", 0, List.of(B));
     Extent stable = new Extent("=n2.1", 1, List.of());
-    assertThat(logs.lacking(has, 0))
+    assertThat(Encoding.encode(logs.lacking(has, 0)))
         .containsExactly(item, new Extent("=n1.1", 1, List.of()), stable);
-    has.raise(Arrival.stable("n1.1", 1));
-    assertThat(logs.lacking(has, 0)).containsExactly(item, stable);
+    has.include(new StabilityNotice("n1.1", 1));
+    assertThat(Encoding.encode(logs.lacking(has, 0))).containsExactly(item, stable);
   }
 
   @Test
@@ -157,7 +164,7 @@ class LogsTest {
     written.take("n2.1", B);
     written.take("n2.1", C);
     written.drop("n2.1", 1);
-    assertThat(written.own(0)).containsExactly(new Extent("n1.1", 0, List.of(A)));
+    assertThat(Encoding.encode(written.own(0))).containsExactly(new Extent("n1.1", 0, List.of(A)));
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.glomers.gossip.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Lives;
 import dev.glomers.gossip.logs.Logs;
@@ -48,12 +49,12 @@ class KnowledgeTest {
   @Test
   void anAcknowledgementIsANumberInTheOrderInWhichThingsCame() {
     knowledge.acknowledged(2);
-    assertThat(knowledge.has().ends()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
+    assertThat(knowledge.has().lengths()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
     assertThat(knowledge.lacks()).isTrue();
     knowledge.acknowledged(1);
-    assertThat(knowledge.has().ends()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
+    assertThat(knowledge.has().lengths()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
     knowledge.acknowledged(3);
-    assertThat(knowledge.has().ends()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
+    assertThat(knowledge.has().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
     assertThat(knowledge.lacks()).isFalse();
   }
 
@@ -89,7 +90,7 @@ class KnowledgeTest {
   @Test
   void whatOneSendsItHas() {
     knowledge.sent(bringing(run("n1.1", 2), run("n3.1", 1)), true, NOW);
-    assertThat(knowledge.has().ends()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
+    assertThat(knowledge.has().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
     assertThat(knowledge.lacks()).isFalse();
     assertThat(knowledge.aheadSince()).isEmpty();
   }
@@ -105,7 +106,7 @@ class KnowledgeTest {
 
   @Test
   void whoIsAheadIsNotCoveredUntilAllIsHere() {
-    knowledge.has(logs.version(Map.of("n1.1", 1, "n3.1", 2)), NOW);
+    knowledge.has(Encoding.decodeVersion(Map.of("n1.1", 1, "n3.1", 2)), NOW);
     assertThat(knowledge.has().length("n3.1")).isEqualTo(2);
     assertThat(knowledge.aheadSince()).isPresent();
     logs.take("n3.1", Json.of("d"));
@@ -146,8 +147,8 @@ class KnowledgeTest {
 
   @Test
   void whatItIsSaidToHaveIsMissingFromThenOnUntilItIsHere() {
-    knowledge.has(logs.version(Map.of("n9.1", 1)), NOW);
-    knowledge.has(logs.version(Map.of("n9.1", 1)), NOW.plusSeconds(1));
+    knowledge.has(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW);
+    knowledge.has(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW.plusSeconds(1));
     assertThat(knowledge.aheadSince()).contains(NOW);
     logs.take("n9.1", Json.of(1));
     assertThat(knowledge.aheadSince()).isEmpty();

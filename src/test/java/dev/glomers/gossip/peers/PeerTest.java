@@ -174,6 +174,6 @@ class PeerTest {
     written.durable(1);
     assertThat(of.knowledge().isOwed()).isFalse();
     assertThat(of.knowledge().taken()).isZero();
-    assertThat(of.knowledge().has().ends()).isEmpty();
+    assertThat(of.knowledge().has().lengths()).isEmpty();
   }
 }
