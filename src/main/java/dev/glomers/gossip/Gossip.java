@@ -1,12 +1,12 @@
 package dev.glomers.gossip;
 
 import dev.glomers.gossip.GossipConfig.Acknowledge;
-import dev.glomers.gossip.backup.Backup.Opened;
-import dev.glomers.gossip.backup.DiskJournal;
-import dev.glomers.gossip.backup.KvBackup;
-import dev.glomers.gossip.logs.Lives;
+import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Sync;
+import dev.glomers.gossip.persistence.DiskJournal;
+import dev.glomers.gossip.persistence.KvPersister;
+import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
@@ -143,24 +143,24 @@ public final class Gossip {
   public <I extends Items> CompletionStage<I> start(
       Cluster cluster, Handlers on, Function<Replication, I> items) {
     if (config.durability() == Durability.MEMORY) {
-      long life = Lives.number(scheduler.wallClock(), scheduler.random());
+      long life = Incarnations.numberFromClock(scheduler.wallClock(), scheduler.random());
       return start(cluster, on, CompletableFuture.completedFuture(life), items);
     }
-    Supplier<CompletionStage<Opened>> backup = backup(cluster);
-    CompletableFuture<Opened> opened = new CompletableFuture<>();
+    Supplier<CompletionStage<Recovery>> backup = backup(cluster);
+    CompletableFuture<Recovery> opened = new CompletableFuture<>();
     // A node sends nothing before it has answered init.
     scheduler.after(Duration.ZERO, () -> backup.get().thenAccept(opened::complete));
     return begin(cluster, on, opened, items);
   }
 
-  private Supplier<CompletionStage<Opened>> backup(Cluster cluster) {
+  private Supplier<CompletionStage<Recovery>> backup(Cluster cluster) {
     if (config.durability() == Durability.DISK) {
       Storage disk = storage.get();
       return () -> DiskJournal.open(disk, scheduler, cluster.self());
     }
     String store = config.durability() == Durability.SEQ_KV ? "seq-kv" : "lin-kv";
     KvClient kv = new KvClient(store, bus, scheduler);
-    return new KvBackup(kv, scheduler, config.storeDelay(), cluster)::open;
+    return new KvPersister(kv, scheduler, config.storeDelay(), cluster)::open;
   }
 
   /**
@@ -171,17 +171,17 @@ public final class Gossip {
    */
   public <I extends Items> CompletionStage<I> start(
       Cluster cluster, Handlers on, CompletionStage<Long> life, Function<Replication, I> items) {
-    return begin(cluster, on, life.thenApply(Opened::new), items);
+    return begin(cluster, on, life.thenApply(Recovery::new), items);
   }
 
   private <I extends Items> CompletionStage<I> begin(
       Cluster cluster,
       Handlers on,
-      CompletionStage<Opened> opened,
+      CompletionStage<Recovery> opened,
       Function<Replication, I> items) {
     CompletableFuture<Replication> begun = new CompletableFuture<>();
-    on.message(Batch.class, begun, Replication::batch);
-    on.message(Sync.class, begun, Replication::sync);
+    on.message(Batch.class, begun, Replication::onBatch);
+    on.message(Sync.class, begun, Replication::onSync);
     CompletableFuture<I> made = new CompletableFuture<>();
     return opened.thenCompose(
         kept -> {
@@ -192,7 +192,7 @@ public final class Gossip {
                   config,
                   isDurable(),
                   cluster,
-                  new Lives(Lives.name(cluster.self(), kept.life())),
+                  new Incarnations(Incarnations.name(cluster.self(), kept.life())),
                   kept,
                   begin -> {
                     made.complete(items.apply(begin));

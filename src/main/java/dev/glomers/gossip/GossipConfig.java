@@ -1,6 +1,6 @@
 package dev.glomers.gossip;
 
-import dev.glomers.gossip.exchange.ExchangeConfig;
+import dev.glomers.gossip.scheduling.SchedulingConfig;
 import dev.glomers.runtime.Durability;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
@@ -8,7 +8,7 @@ import java.time.Duration;
 
 /** How many messages to trade for latency, and what to promise; the same for every part. */
 @ConfigMapping(prefix = "glomers.gossip")
-public interface GossipConfig extends ExchangeConfig {
+public interface GossipConfig extends SchedulingConfig {
   @WithDefault("star")
   Topology topology();
 

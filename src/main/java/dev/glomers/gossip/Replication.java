@@ -2,19 +2,19 @@ package dev.glomers.gossip;
 
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.GossipConfig.Topology;
-import dev.glomers.gossip.backup.Backup;
-import dev.glomers.gossip.exchange.Members;
-import dev.glomers.gossip.exchange.Outbox;
-import dev.glomers.gossip.exchange.Repair;
 import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Encoding;
-import dev.glomers.gossip.logs.Lives;
-import dev.glomers.gossip.logs.Logs;
+import dev.glomers.gossip.logs.Incarnations;
+import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.Sync;
+import dev.glomers.gossip.persistence.Persister;
+import dev.glomers.gossip.scheduling.Membership;
+import dev.glomers.gossip.scheduling.Outbox;
+import dev.glomers.gossip.scheduling.Repair;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Durability;
@@ -36,12 +36,12 @@ public final class Replication implements Observed {
   private final Scheduler scheduler;
   private final GossipConfig config;
   private final Items items;
-  private final Logs logs;
-  private final Members members;
+  private final Replica logs;
+  private final Membership members;
   private final Outbox outbox;
   private final Repair repair;
-  private final Stability stability;
-  private final Backup backup;
+  private final StabilityTracker stability;
+  private final Persister backup;
 
   /**
    * @param durable whether others are told only what the backup has
@@ -52,28 +52,28 @@ public final class Replication implements Observed {
       GossipConfig config,
       boolean durable,
       Cluster cluster,
-      Lives lives,
-      Backup.Opened kept,
+      Incarnations lives,
+      Persister.Recovery kept,
       Function<Replication, ? extends Items> items) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
     // Whoever makes the items may already ask how long a log is.
-    logs = new Logs(lives, this::replacesItems);
+    logs = new Replica(lives, this::replacesItems);
     this.items = items.apply(this);
     boolean star = config.topology() == Topology.STAR;
-    members = new Members(cluster, config, star, logs, scheduler.now());
+    members = new Membership(cluster, config, star, logs, scheduler.now());
     outbox = new Outbox(bus, scheduler, config, logs, members);
     repair = new Repair(scheduler, config, logs, members, outbox);
-    stability = new Stability(config, this.items, logs, members);
+    stability = new StabilityTracker(config, this.items, logs, members);
     Encoding.decode(kept.found()).forEach(this::take);
     if (durable) {
-      logs.awaitWrites();
+      logs.trackDurability();
     }
     backup = kept.backup().apply(logs, this::durable);
-    if (logs.count() > 0) {
+    if (logs.arrivalCount() > 0) {
       // Who has been asked is told nothing before it answers.
-      members.guarded().forEach(peer -> repair.ask(peer, "it has restarted"));
+      members.targets().forEach(peer -> repair.ask(peer, "it has restarted"));
     }
     if (kept.life() > 0) {
       beginAgain();
@@ -102,7 +102,7 @@ public final class Replication implements Observed {
 
   /** The name of this life of this node, and of its log. */
   public String origin() {
-    return logs.own();
+    return logs.ownLog();
   }
 
   public int length(String life) {
@@ -117,12 +117,12 @@ public final class Replication implements Observed {
   /** Adds an item; done once it is as safe as {@link GossipConfig#acknowledge()} says. */
   public CompletionStage<Void> add(Json item) {
     requireRoom();
-    Arrival added = logs.add(item);
-    backup.write();
-    if (logs.durableCount() == logs.count()) {
+    Arrival added = logs.appendOwn(item);
+    backup.persist();
+    if (logs.durableCount() == logs.arrivalCount()) {
       outbox.offer();
       // No peer has a new item, so it makes nothing stable.
-      if (members.others() == 0) {
+      if (members.peerCount() == 0) {
         settle();
       }
     }
@@ -131,10 +131,10 @@ public final class Replication implements Observed {
 
   /** The first so many arrivals are durable: others may be told of them. */
   private void durable(int count) {
-    int before = logs.durable().length(origin());
-    if (logs.durable(count)) {
+    int before = logs.durableVersion().length(origin());
+    if (logs.markDurable(count)) {
       members.met().forEach(peer -> outbox.acknowledge(peer, stability.isWanted()));
-      if (logs.durable().length(origin()) > before
+      if (logs.durableVersion().length(origin()) > before
           || (members.relays() && members.anyLacks(null))) {
         outbox.offer();
       }
@@ -145,7 +145,7 @@ public final class Replication implements Observed {
   /** Call it whenever this node may have learnt what its peers have. */
   private void settle() {
     if (stability.settle()) {
-      backup.write();
+      backup.persist();
       if (members.relays()) {
         outbox.offer();
       }
@@ -178,7 +178,7 @@ public final class Replication implements Observed {
     return repair.catchUp(false);
   }
 
-  void batch(String src, Batch batch) {
+  void onBatch(String src, Batch batch) {
     Peer peer = members.peer(src);
     if (peer != null && hear(peer, batch)) {
       take(peer, batch, scheduler.now().plusMillis(batch.within()));
@@ -187,14 +187,14 @@ public final class Replication implements Observed {
     }
   }
 
-  void sync(String src, Sync sync) {
+  void onSync(String src, Sync sync) {
     Peer peer = members.peer(src);
     if (peer == null || !hear(peer, sync.batch())) {
       return;
     }
     VersionVector has = Encoding.decodeVersion(sync.have());
-    peer.knowledge().has(has, scheduler.now());
-    has.lengths().keySet().forEach(logs.lives()::born);
+    peer.progress().recordVersion(has, scheduler.now());
+    has.lengths().keySet().forEach(logs.incarnations()::observe);
     if (sync.asks()) {
       outbox.answer(peer);
     } else {
@@ -207,8 +207,8 @@ public final class Replication implements Observed {
 
   /** Records who speaks; false if the message is to be ignored, for it is of a former life. */
   private boolean hear(Peer peer, Batch batch) {
-    bus.tookAtMost(peer.longestWay(batch, scheduler.now()));
-    if (logs.lives().outlive(batch.to(), scheduler.random())) {
+    bus.tookAtMost(peer.maxTransitTime(batch, scheduler.now()));
+    if (logs.incarnations().supersede(batch.to(), scheduler.random())) {
       beginAgain();
     }
     return repair.hear(peer, batch);
@@ -217,8 +217,8 @@ public final class Replication implements Observed {
   /** Takes in what a batch brings, to be passed on by then. */
   private void take(Peer peer, Batch batch, Duration by) {
     boolean whole = batch.to().equals(origin()) || batch.to().isEmpty();
-    peer.knowledge().sent(batch, whole, scheduler.now());
-    members.role().heard(peer, batch, scheduler.now());
+    peer.progress().sent(batch, whole, scheduler.now());
+    members.role().onBatch(peer, batch, scheduler.now());
     if (!whole) {
       // The sender left out what a former life of this node had.
       repair.ask(peer, "the peer wrote to a former life");
@@ -228,8 +228,8 @@ public final class Replication implements Observed {
     for (Arrival arrival : Encoding.decode(batch.log())) {
       news |= take(arrival);
     }
-    peer.knowledge().took(batch);
-    backup.write();
+    peer.progress().recordApplied(batch);
+    backup.persist();
     if (news && members.relays() && members.anyLacks(peer)) {
       outbox.offer(by);
     }
@@ -244,8 +244,8 @@ public final class Replication implements Observed {
     if (item.end() <= length(item.log())) {
       return false;
     }
-    logs.skip(item.log(), item.end() - 1);
-    logs.take(item.log(), item.value());
+    logs.fillGap(item.log(), item.end() - 1);
+    logs.append(item.log(), item.value());
     items.take(item.log(), item.end(), item.value());
     return true;
   }
@@ -255,7 +255,7 @@ public final class Replication implements Observed {
     Map<String, Object> shown = new LinkedHashMap<>(items.shows());
     members.show(shown);
     Map<String, Integer> lengths = new LinkedHashMap<>();
-    logs.names().forEach(life -> lengths.put(life, length(life)));
+    logs.logNames().forEach(life -> lengths.put(life, length(life)));
     shown.put("has", lengths);
     shown.put("added", List.of(origin(), length(origin())));
     return shown;
@@ -268,6 +268,6 @@ public final class Replication implements Observed {
     members.invariants(always);
     repair.situations(always);
     stability.situations(always);
-    backup.situations(always);
+    backup.coveragePoints(always);
   }
 }

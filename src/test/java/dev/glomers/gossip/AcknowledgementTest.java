@@ -60,7 +60,7 @@ class AcknowledgementTest {
       assertThat(safe).isDone();
       cluster.run(FAILOVER);
     }
-    cluster.assertNothingWrong();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest
@@ -76,7 +76,7 @@ class AcknowledgementTest {
     cluster.heal();
     cluster.run(FAILOVER);
     assertThat(safe).isDone();
-    cluster.assertNothingWrong();
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest
@@ -123,9 +123,9 @@ class AcknowledgementTest {
     cluster.run(Duration.ofMinutes(1));
     cluster.node(2).resume();
     cluster.run(FAILOVER);
-    long item = cluster.gossip(0).next();
+    long item = cluster.gossip(0).nextItem();
     CompletableFuture<Boolean> all =
-        add(cluster, 0).thenApply(done -> cluster.all().allMatch(node -> node.has(item)));
+        add(cluster, 0).thenApply(done -> cluster.nodes().allMatch(node -> node.holds(item)));
     cluster.run(SOON);
     assertThat(all).isCompletedWithValue(true);
   }
@@ -134,9 +134,9 @@ class AcknowledgementTest {
   void ackReachableAtALeafWaitsForTheHubButNotForOtherLeaves() {
     GossipCluster cluster = cluster(Topology.STAR, Acknowledge.REACHABLE);
     cluster.node(2).pause();
-    long item = cluster.gossip(1).next();
+    long item = cluster.gossip(1).nextItem();
     CompletableFuture<Boolean> hubHoldsItem =
-        add(cluster, 1).thenApply(done -> cluster.gossip(0).has(item));
+        add(cluster, 1).thenApply(done -> cluster.gossip(0).holds(item));
     cluster.run(SOON);
     assertThat(hubHoldsItem).isCompletedWithValue(true);
   }

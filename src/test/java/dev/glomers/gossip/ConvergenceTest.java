@@ -29,13 +29,13 @@ class ConvergenceTest {
     GossipCluster cluster =
         GossipCluster.of(
             nodes, seed, GossipCluster.config(topology, gathers ? 100 : 0, acknowledge));
-    cluster.turmoil(100);
+    cluster.runWithRandomFaults(100);
     cluster.run(SETTLED);
-    cluster.assertAllHaveWhatAnyHas();
+    cluster.assertConverged();
     // In a star a leaf does not know what is reachable.
-    assertThat(cluster.all())
-        .allMatch(node -> node.promises() == 0 || acknowledge == Acknowledge.REACHABLE);
-    cluster.assertSilent();
+    assertThat(cluster.nodes())
+        .allMatch(node -> node.pendingAcks() == 0 || acknowledge == Acknowledge.REACHABLE);
+    cluster.assertQuiescent();
   }
 
   @Property(tries = 30, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
@@ -45,11 +45,12 @@ class ConvergenceTest {
       @ForAll boolean gathers,
       @ForAll long seed) {
     GossipCluster cluster =
-        GossipCluster.stable(nodes, seed, GossipCluster.config(topology, gathers ? 100 : 0));
-    cluster.turmoil(100);
+        GossipCluster.trackingStability(
+            nodes, seed, GossipCluster.config(topology, gathers ? 100 : 0));
+    cluster.runWithRandomFaults(100);
     cluster.run(SETTLED);
-    cluster.assertAllHaveWhatAnyHas();
-    assertThat(cluster.all()).allMatch(GossipNode::isAllStable);
-    cluster.assertSilent();
+    cluster.assertConverged();
+    assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
+    cluster.assertQuiescent();
   }
 }

@@ -26,13 +26,13 @@ class FailoverTest {
     GossipCluster cluster =
         GossipCluster.of(nodes, 1, GossipCluster.config(Topology.STAR, intervalMs));
     cluster.delay(LATENCY);
-    cluster.addOften(50, Duration.ofSeconds(2));
+    cluster.addItems(50, Duration.ofSeconds(2));
     cluster.run(HEALED);
     return cluster;
   }
 
   private static void assertHave(GossipCluster cluster, long item, int... nodes) {
-    assertThat(IntStream.of(nodes)).allMatch(node -> cluster.gossip(node).has(item));
+    assertThat(IntStream.of(nodes)).allMatch(node -> cluster.gossip(node).holds(item));
   }
 
   @ParameterizedTest
@@ -71,11 +71,11 @@ class FailoverTest {
     cluster.run(FAILOVER);
     cluster.node(0).resume();
     cluster.run(HEALED);
-    cluster.assertAllHave(item);
-    cluster.addOften(20, Duration.ofSeconds(2));
+    cluster.assertAllNodesHold(item);
+    cluster.addItems(20, Duration.ofSeconds(2));
     cluster.run(HEALED);
     int before = cluster.sent().size();
-    cluster.addOften(50, Duration.ofSeconds(2));
+    cluster.addItems(50, Duration.ofSeconds(2));
     assertThat(cluster.sent().stream().skip(before))
         .allMatch(message -> "n0".equals(message.src()) || "n0".equals(message.dest()));
   }
@@ -87,8 +87,8 @@ class FailoverTest {
     cluster.node(0).restart();
     long item = cluster.add(3);
     cluster.run(FAILOVER);
-    cluster.assertAllHaveWhatAnyHas();
-    cluster.assertAllHave(item);
+    cluster.assertConverged();
+    cluster.assertAllNodesHold(item);
   }
 
   @ParameterizedTest
@@ -99,11 +99,11 @@ class FailoverTest {
     long from = cluster.add(3);
     long to = cluster.add(0);
     cluster.run(FAILOVER);
-    cluster.assertAllHave(from);
-    cluster.assertAllHave(to);
+    cluster.assertAllNodesHold(from);
+    cluster.assertAllNodesHold(to);
     long soon = cluster.add(3);
     cluster.run(Duration.ofMillis(400));
-    cluster.assertAllHave(soon);
+    cluster.assertAllNodesHold(soon);
   }
 
   @ParameterizedTest
@@ -117,8 +117,8 @@ class FailoverTest {
     assertHave(cluster, to, 0, 2);
     cluster.heal();
     cluster.run(HEALED);
-    cluster.assertAllHave(from);
-    cluster.assertAllHave(to);
+    cluster.assertAllNodesHold(from);
+    cluster.assertAllNodesHold(to);
   }
 
   @ParameterizedTest
@@ -136,8 +136,8 @@ class FailoverTest {
     assertHave(cluster, other, 2, 3);
     cluster.heal();
     cluster.run(HEALED);
-    cluster.assertAllHave(one);
-    cluster.assertAllHave(other);
+    cluster.assertAllNodesHold(one);
+    cluster.assertAllNodesHold(other);
   }
 
   @Test

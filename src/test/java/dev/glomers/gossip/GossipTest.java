@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.challenge.Configs;
 import dev.glomers.gossip.GossipConfig.Topology;
 import dev.glomers.gossip.logs.Extent;
-import dev.glomers.gossip.logs.Lives;
+import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.TestInvariants;
@@ -65,7 +65,7 @@ class GossipTest {
   void whereNothingIsKeptTheClockNumbersALife() {
     scheduler.setWallClock(Instant.ofEpochMilli(5000));
     String origin = started(gossip("memory", "received")).join().origin();
-    assertThat(Lives.number(origin)).isBetween(5000L * 1024, 5001L * 1024 - 1);
+    assertThat(Incarnations.numberOf(origin)).isBetween(5000L * 1024, 5001L * 1024 - 1);
   }
 
   @Test
@@ -79,7 +79,7 @@ class GossipTest {
     Replication begun = started(gossip("memory", "received")).join();
     List<Extent> log = List.of(new Extent("n2.1", 1, List.of(Json.of(2))));
     Batch gap = new Batch("n2.1", "n1", begun.origin(), 0, 2, 1, 0, 0, 0, 0, log);
-    assertThatThrownBy(() -> begun.batch("n2", gap)).isInstanceOf(IllegalStateException.class);
+    assertThatThrownBy(() -> begun.onBatch("n2", gap)).isInstanceOf(IllegalStateException.class);
   }
 
   @ParameterizedTest

@@ -27,9 +27,9 @@ class MessageCostTest {
 
   /** What is sent while so many items are added, once clocks and distances are known. */
   private static List<Message> load(GossipCluster cluster, int items) {
-    cluster.addOften(items / 2, INTERVAL.multipliedBy(INTERVALS / 2));
+    cluster.addItems(items / 2, INTERVAL.multipliedBy(INTERVALS / 2));
     int before = cluster.sent().size();
-    cluster.addOften(items, INTERVAL.multipliedBy(INTERVALS));
+    cluster.addItems(items, INTERVAL.multipliedBy(INTERVALS));
     return List.copyOf(cluster.sent().subList(before, cluster.sent().size()));
   }
 
@@ -79,7 +79,7 @@ class MessageCostTest {
     cluster.run(Duration.ofMinutes(1));
     // After its start each asks each other once whether there is anything.
     assertThat(cluster.sent()).hasSize(2 * 5 * 4);
-    cluster.assertSilent();
+    cluster.assertQuiescent();
   }
 
   @Test
@@ -101,8 +101,8 @@ class MessageCostTest {
   void aLeafsBatchArrivesJustBeforeTheHubsNext(int latencyMs) {
     GossipCluster cluster = cluster(3, Topology.STAR, latencyMs);
     load(cluster, 500);
-    long first = cluster.gossip(1).next();
-    cluster.addOften(1000, INTERVAL.multipliedBy(INTERVALS));
+    long first = cluster.gossip(1).nextItem();
+    cluster.addItems(1000, INTERVAL.multipliedBy(INTERVALS));
     cluster.run(INTERVAL.multipliedBy(5));
     List<Long> items =
         cluster.gossip(1).items().stream().filter(item -> item >= first && item % 3 == 1).toList();
@@ -110,8 +110,8 @@ class MessageCostTest {
         .hasSizeGreaterThan(200)
         .allSatisfy(
             item -> {
-              Duration sent = cluster.gossip(2).time(item).minusMillis(latencyMs);
-              assertThat(sent.minus(cluster.gossip(0).time(item)))
+              Duration sent = cluster.gossip(2).arrivalTime(item).minusMillis(latencyMs);
+              assertThat(sent.minus(cluster.gossip(0).arrivalTime(item)))
                   .isBetween(Duration.ZERO, GUARD.plusMillis(2));
             });
   }

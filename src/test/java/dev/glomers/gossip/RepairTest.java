@@ -18,7 +18,7 @@ class RepairTest {
   private static GossipCluster cluster(Topology topology) {
     GossipCluster cluster = GossipCluster.of(3, 1, GossipCluster.config(topology, 100));
     cluster.delay(LATENCY);
-    cluster.addOften(30, Duration.ofSeconds(1));
+    cluster.addItems(30, Duration.ofSeconds(1));
     cluster.run(SETTLED);
     return cluster;
   }
@@ -41,7 +41,7 @@ class RepairTest {
     cluster.add(1);
     cluster.add(2);
     cluster.run(SOON);
-    cluster.assertAllHave(item);
+    cluster.assertAllNodesHold(item);
   }
 
   @ParameterizedTest
@@ -50,7 +50,7 @@ class RepairTest {
     GossipCluster cluster = cluster(topology);
     long item = lose(cluster);
     cluster.run(SOON.multipliedBy(3));
-    cluster.assertAllHave(item);
+    cluster.assertAllNodesHold(item);
   }
 
   @ParameterizedTest
@@ -60,7 +60,7 @@ class RepairTest {
     cluster.node(2).restart();
     cluster.add(1);
     cluster.run(SOON);
-    cluster.assertAllHaveWhatAnyHas();
+    cluster.assertConverged();
   }
 
   @ParameterizedTest
@@ -71,7 +71,7 @@ class RepairTest {
     cluster.run(Duration.ofMillis(4900));
     assertThat(cluster.gossip(2).items()).isEmpty();
     cluster.run(Duration.ofSeconds(2));
-    cluster.assertAllHaveWhatAnyHas();
+    cluster.assertConverged();
   }
 
   @ParameterizedTest

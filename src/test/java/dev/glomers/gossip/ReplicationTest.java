@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.challenge.Configs;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.GossipConfig.Topology;
-import dev.glomers.gossip.backup.Backup;
 import dev.glomers.gossip.logs.Extent;
-import dev.glomers.gossip.logs.Lives;
-import dev.glomers.gossip.logs.Logs;
+import dev.glomers.gossip.logs.Incarnations;
+import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Sync;
+import dev.glomers.gossip.persistence.Persister;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
@@ -52,16 +52,16 @@ class ReplicationTest {
   private final Map<String, Integer> stable = new HashMap<>();
 
   /** A backup that has room and writes when the test says so. */
-  private static final class ManualBackup implements Backup {
+  private static final class ManualBackup implements Persister {
     private List<Extent> found = List.of();
     private boolean full;
-    private Logs logs = new Logs(new Lives("n1.1"), () -> false);
+    private Replica logs = new Replica(new Incarnations("n1.1"), () -> false);
     private IntConsumer durable = count -> {};
 
     /** How many arrivals it was last told to write. */
     private int told;
 
-    private Backup of(Logs given, IntConsumer listener) {
+    private Persister of(Replica given, IntConsumer listener) {
       logs = given;
       durable = listener;
       return this;
@@ -75,13 +75,13 @@ class ReplicationTest {
     }
 
     @Override
-    public void situations(Invariants always) {
+    public void coveragePoints(Invariants always) {
       always.reaches("the backup has something to say", () -> true);
     }
 
     @Override
-    public void write() {
-      told = logs.count();
+    public void persist() {
+      told = logs.arrivalCount();
     }
   }
 
@@ -115,8 +115,8 @@ class ReplicationTest {
         Configs.with(GossipConfig.class, GossipCluster.config(topology, 100, acknowledge)),
         durable,
         cluster,
-        new Lives("n1.1"),
-        new Backup.Opened(again ? 1 : 0, backup.found, backup::of),
+        new Incarnations("n1.1"),
+        new Persister.Recovery(again ? 1 : 0, backup.found, backup::of),
         replication -> items());
   }
 
@@ -168,7 +168,7 @@ class ReplicationTest {
   }
 
   private void bring(Replication node, String peer, int number) {
-    node.batch(peer, from(peer, "n1.1", number));
+    node.onBatch(peer, from(peer, "n1.1", number));
   }
 
   /** A batch of n2, which takes this node for the hub. */
@@ -184,7 +184,7 @@ class ReplicationTest {
   }
 
   private void answer(Replication node, String peer) {
-    node.sync(peer, new Sync(false, Map.of(), from(peer, "n1.1", 0)));
+    node.onSync(peer, new Sync(false, Map.of(), from(peer, "n1.1", 0)));
   }
 
   @Test
@@ -198,8 +198,8 @@ class ReplicationTest {
             Configs.with(GossipConfig.class, Map.of()),
             durable,
             cluster,
-            new Lives("n1.1"),
-            new Backup.Opened(1, backup.found, backup::of),
+            new Incarnations("n1.1"),
+            new Persister.Recovery(1, backup.found, backup::of),
             begun -> {
               lengths.add(begun.length("n1.0"));
               return items();
@@ -266,7 +266,7 @@ class ReplicationTest {
   void whoTakesItForAFormerLifeIsToldNothingUntilItHasWhatThatHad() {
     Replication node = mesh();
     node.add(ITEM);
-    node.batch("n0", from("n0", "n1.0", 2));
+    node.onBatch("n0", from("n0", "n1.0", 2));
     assertThat(sent).containsExactly("question to n0");
     assertThat(node.length("n0.1")).isZero();
     assertThat(sentWithin(150)).containsExactly("batch to n2");
@@ -287,7 +287,7 @@ class ReplicationTest {
   void whoAnswersThatItHasAllIsToldNothing() {
     Replication node = mesh();
     node.add(ITEM);
-    node.sync("n0", new Sync(false, Map.of("n1.1", 1), from("n0", "n1.1", 0)));
+    node.onSync("n0", new Sync(false, Map.of("n1.1", 1), from("n0", "n1.1", 0)));
     assertThat(sent).isEmpty();
   }
 
@@ -305,7 +305,7 @@ class ReplicationTest {
   void aQuestionIsAnsweredAtOnceWithAllThatIsLacking() {
     Replication node = mesh();
     node.add(ITEM);
-    node.sync("n0", new Sync(true, Map.of(), from("n0", "n1.1", 0)));
+    node.onSync("n0", new Sync(true, Map.of(), from("n0", "n1.1", 0)));
     assertThat(sent).containsExactly("answer to n0");
     // The answer told it.
     assertThat(sentWithin(100)).containsExactly("batch to n2");
@@ -360,7 +360,7 @@ class ReplicationTest {
   @Test
   void whoTakesTheHubsPlaceAsksAllThatMayAnswer() {
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
-    node.batch("n2", followingN1());
+    node.onBatch("n2", followingN1());
     assertThat(sent).containsExactly("question to n0");
     for (int ms = 0; ms < 30_000 && !sent.contains("question to n2"); ms++) {
       sentWithin(1);
@@ -371,8 +371,8 @@ class ReplicationTest {
   @Test
   void oneThatIsBackMakesTheOthersThatAreSilentBeAsked() {
     Replication node = mesh();
-    node.batch("n0", from("n0", "n1.0", 0));
-    node.batch("n2", from("n2", "n1.0", 0));
+    node.onBatch("n0", from("n0", "n1.0", 0));
+    node.onBatch("n2", from("n2", "n1.0", 0));
     time.advance(Duration.ofSeconds(30));
     assertThat(node.shows().get("suspects")).isEqualTo(List.of("n0", "n2"));
     sent.clear();
@@ -393,7 +393,7 @@ class ReplicationTest {
   @Test
   void aLateMessageOfAFormerLifeIsNotTakenIn() {
     Replication node = mesh();
-    node.sync("n2", new Sync(false, Map.of("n0.2", 1), from("n2", "n1.1", 0)));
+    node.onSync("n2", new Sync(false, Map.of("n0.2", 1), from("n2", "n1.1", 0)));
     sent.clear();
     bring(node, "n0", 1);
     assertThat(node.length("n0.1")).isZero();
@@ -405,7 +405,7 @@ class ReplicationTest {
     Replication node = mesh();
     bring(node, "n0", 1);
     assertThat(sent).isEmpty();
-    node.batch("n0", new Batch("n0.2", "n0", "n1.1", 0, 0, 1, 0, 0, 0, 0, List.of()));
+    node.onBatch("n0", new Batch("n0.2", "n0", "n1.1", 0, 0, 1, 0, 0, 0, 0, List.of()));
     assertThat(sent).containsExactly("question to n0");
   }
 
@@ -416,18 +416,18 @@ class ReplicationTest {
     node.catchUp();
     assertThat(sent).contains("question to n0");
     sent.clear();
-    node.batch("n0", new Batch("n0.2", "n0", "n1.1", 0, 0, 1, 0, 0, 0, 0, List.of()));
+    node.onBatch("n0", new Batch("n0.2", "n0", "n1.1", 0, 0, 1, 0, 0, 0, 0, List.of()));
     assertThat(sent).containsExactly("question to n0");
   }
 
   @Test
   void whoIsFollowedAsksWhetherTheHubIsThere() {
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
-    node.batch("n2", followingN1());
+    node.onBatch("n2", followingN1());
     assertThat(sent).containsExactly("question to n0");
     answer(node, "n0");
     sent.clear();
-    node.batch("n2", followingN1());
+    node.onBatch("n2", followingN1());
     assertThat(sent).isEmpty();
   }
 
@@ -455,8 +455,8 @@ class ReplicationTest {
     Replication node = mesh();
     bring(node, "n0", 0);
     bring(node, "n2", 0);
-    node.sync("n0", new Sync(false, Map.of("n9.1", 1), from("n0", "n1.1", 0)));
-    node.sync("n2", new Sync(false, Map.of("n9.1", 1), from("n2", "n1.1", 0)));
+    node.onSync("n0", new Sync(false, Map.of("n9.1", 1), from("n0", "n1.1", 0)));
+    node.onSync("n2", new Sync(false, Map.of("n9.1", 1), from("n2", "n1.1", 0)));
     // Two intervals, and the time-out of a node whose distance is unknown.
     assertThat(sentWithin(1200)).isEmpty();
     assertThat(sentWithin(80)).containsExactly("question to n0");
@@ -471,9 +471,9 @@ class ReplicationTest {
     node.add(ITEM);
     assertThat(sentWithin(100)).contains("batch to n0");
     time.advance(Duration.ofMillis(20));
-    node.batch("n0", early);
+    node.onBatch("n0", early);
     assertThat(sentWithin(100)).isEmpty();
-    node.batch("n0", early);
+    node.onBatch("n0", early);
     assertThat(sentWithin(100)).containsExactly("batch to n0");
   }
 
@@ -486,7 +486,7 @@ class ReplicationTest {
     node.add(ITEM);
     assertThat(sentWithin(100)).containsExactly("batch to n0", "batch to n2");
     time.advance(Duration.ofMillis(1));
-    node.sync("n2", new Sync(false, Map.of("n1.1", 1), from("n2", "n1.1", 0)));
+    node.onSync("n2", new Sync(false, Map.of("n1.1", 1), from("n2", "n1.1", 0)));
     // An interval, the delay of an acknowledgement, and the time-out of a peer that is near.
     assertThat(sentWithin(100 + 600 + 150 - 1)).isEmpty();
     assertThat(sentWithin(80)).containsExactly("question to n0");
@@ -498,7 +498,7 @@ class ReplicationTest {
     Replication node = mesh();
     bring(node, "n0", 0);
     bring(node, "n2", 0);
-    node.batch("n0", from("n0", "n1.0", 0));
+    node.onBatch("n0", from("n0", "n1.0", 0));
     assertThat(sent).containsExactly("question to n0");
     assertThat(sentWithin(160)).containsExactly("question to n0");
     assertThat(sentWithin(160)).containsExactly("question to n0");
@@ -542,8 +542,8 @@ class ReplicationTest {
     bring(node, "n0", 0);
     assertThat(node.origin()).isEqualTo("n1.1");
     assertThat(node.length("n1.1")).isZero();
-    node.batch("n0", from("n0", "n1.8", 0));
-    assertThat(Lives.isLater(node.origin(), "n1.8")).isTrue();
+    node.onBatch("n0", from("n0", "n1.8", 0));
+    assertThat(Incarnations.isNewer(node.origin(), "n1.8")).isTrue();
     assertThat(node.length(node.origin())).isEqualTo(1);
   }
 
@@ -563,7 +563,7 @@ class ReplicationTest {
   void aPromiseWaitsNoLongerForOneThatIsSuspected() {
     Replication node = node(Topology.MESH, Acknowledge.REACHABLE);
     var safe = node.add(ITEM).toCompletableFuture();
-    node.sync("n0", new Sync(false, Map.of("n1.1", 1), from("n0", "n1.1", 0)));
+    node.onSync("n0", new Sync(false, Map.of("n1.1", 1), from("n0", "n1.1", 0)));
     time.advance(Duration.ofSeconds(5));
     assertThat(safe).isNotDone();
     time.advance(Duration.ofSeconds(30));
@@ -574,7 +574,7 @@ class ReplicationTest {
   void whatOneBroughtIsNotBroughtBack() {
     Replication node = mesh();
     List<Extent> log = List.of(new Extent("n9.1", 0, List.of(ITEM)));
-    node.batch("n0", new Batch("n0.1", "n0", "n1.1", 0, 1, 1, 0, 0, 0, 0, log));
+    node.onBatch("n0", new Batch("n0.1", "n0", "n1.1", 0, 1, 1, 0, 0, 0, 0, log));
     assertThat(sentWithin(600)).contains("batch to n0");
     assertThat(batches.get(0).log()).isEmpty();
     assertThat(node.length("n9.1")).isEqualTo(1);
@@ -592,7 +592,7 @@ class ReplicationTest {
   void aLeafSendsWhenItsHubIsAboutTo() {
     time.advance(Duration.ofSeconds(1));
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
-    node.batch("n0", new Batch("n0.1", "n0", "n1.1", 0, 0, 1000, 1000, 0, 0, 100, List.of()));
+    node.onBatch("n0", new Batch("n0.1", "n0", "n1.1", 0, 0, 1000, 1000, 0, 0, 100, List.of()));
     node.add(ITEM);
     assertThat(sentWithin(79)).isEmpty();
     assertThat(sentWithin(1)).containsExactly("batch to n0");
@@ -612,7 +612,7 @@ class ReplicationTest {
     Replication node = mesh();
     var caughtUp = node.catchUp().toCompletableFuture();
     answer(node, "n2");
-    node.sync("n0", new Sync(false, Map.of(), from("n0", "n1.0", 0)));
+    node.onSync("n0", new Sync(false, Map.of(), from("n0", "n1.0", 0)));
     assertThat(sentWithin(80)).containsExactly("question to n0");
     assertThat(caughtUp).isNotDone();
   }
@@ -624,7 +624,7 @@ class ReplicationTest {
     bring(node, "n2", 0);
     node.add(ITEM);
     Sync hasAll = new Sync(false, Map.of("n1.1", 1), from("n0", "n1.1", 0));
-    node.sync("n0", hasAll);
+    node.onSync("n0", hasAll);
     for (int step = 0; step < 20 || !sent.contains("question to n0"); step++) {
       assertThat(step).isLessThan(300);
       sentWithin(100);
@@ -636,9 +636,9 @@ class ReplicationTest {
   @Test
   void whatIsHereAlreadyIsNoNewsToPassOn() {
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
-    node.batch("n2", bringingToN1());
+    node.onBatch("n2", bringingToN1());
     time.advance(Duration.ofMillis(100));
-    node.batch("n2", bringingToN1());
+    node.onBatch("n2", bringingToN1());
     assertThat(sentWithin(599)).doesNotContain("batch to n2");
     assertThat(sentWithin(1)).contains("batch to n2");
   }
@@ -679,7 +679,7 @@ class ReplicationTest {
     List<Integer> kept = new ArrayList<>();
     node.add(ITEM).thenCompose(done -> node.add(ITEM)).thenRun(() -> kept.add(2));
     backup.durable.accept(1);
-    assertThat(backup.logs.count()).isEqualTo(2);
+    assertThat(backup.logs.arrivalCount()).isEqualTo(2);
     assertThat(kept).isEmpty();
     backup.durable.accept(2);
     assertThat(kept).containsExactly(2);
@@ -699,7 +699,7 @@ class ReplicationTest {
   void inAStarWhatAnotherBroughtIsPassedOnOnceItIsDurable() {
     durable = true;
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
-    node.batch("n2", bringingToN1());
+    node.onBatch("n2", bringingToN1());
     answer(node, "n0");
     assertThat(sentWithin(200)).doesNotContain("batch to n0");
     backup.durable.accept(1);
@@ -720,7 +720,7 @@ class ReplicationTest {
     backup.found = List.of(new Extent("n1.0", 0, List.of(ITEM)));
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
     assertThat(sent).containsExactly("question to n0");
-    node.batch("n2", followingN1());
+    node.onBatch("n2", followingN1());
     node.add(ITEM);
     assertThat(sentWithin(150)).containsExactly("batch to n2");
     sent.clear();
@@ -752,11 +752,11 @@ class ReplicationTest {
   @Test
   void whatTurnsOutToBeStableIsPassedOn() {
     Replication node = node(Topology.STAR, Acknowledge.RECEIVED);
-    node.batch("n2", bringingToN1());
+    node.onBatch("n2", bringingToN1());
     answer(node, "n0");
     time.advance(Duration.ofSeconds(1));
     batches.clear();
-    node.batch(
+    node.onBatch(
         "n0",
         new Batch(
             "n0.1", "n0", "n1.1", 0, 1, 1, 0, 0, 0, 0, List.of(new Extent("=n2.1", 1, List.of()))));
@@ -779,8 +779,8 @@ class ReplicationTest {
   private void letN2NotKnowN0(Replication node) {
     bring(node, "n0", 1);
     bring(node, "n2", 1);
-    node.sync("n0", new Sync(false, Map.of("n1.1", 1, "n2.1", 1), from("n0", "n1.1", 0)));
-    node.sync("n2", new Sync(false, Map.of("n1.1", 1), from("n2", "n1.1", 0)));
+    node.onSync("n0", new Sync(false, Map.of("n1.1", 1, "n2.1", 1), from("n0", "n1.1", 0)));
+    node.onSync("n2", new Sync(false, Map.of("n1.1", 1), from("n2", "n1.1", 0)));
   }
 
   @Test
@@ -790,7 +790,7 @@ class ReplicationTest {
     node.add(ITEM);
     letN2NotKnowN0(node);
     assertThat(stable).isEmpty();
-    node.sync("n2", new Sync(false, Map.of("n0.1", 1), from("n2", "n1.1", 0)));
+    node.onSync("n2", new Sync(false, Map.of("n0.1", 1), from("n2", "n1.1", 0)));
     assertThat(stable).isEqualTo(Map.of("n0.1", 1, "n1.1", 1, "n2.1", 1));
   }
 

@@ -29,10 +29,10 @@ class RestartTest {
   })
   void allIsThereThoughAllWereKilledAtOnce(
       Topology topology, Durability durability, Acknowledge acknowledge) {
-    GossipCluster cluster = GossipCluster.withBackup(topology, durability, acknowledge);
+    GossipCluster cluster = GossipCluster.persistent(topology, durability, acknowledge);
     List<Long> added = List.of(cluster.add(0), cluster.add(1), cluster.add(2), cluster.add(2));
     cluster.run(SETTLED);
-    assertThat(cluster.gossip(2).promises()).isZero();
+    assertThat(cluster.gossip(2).pendingAcks()).isZero();
     for (int node = 0; node < 3; node++) {
       cluster.node(node).kill();
     }
@@ -41,16 +41,16 @@ class RestartTest {
       cluster.node(node).start();
     }
     cluster.run(SETTLED);
-    added.forEach(cluster::assertAllHave);
-    cluster.assertAllHaveWhatAnyHas();
-    cluster.assertSilent();
+    added.forEach(cluster::assertAllNodesHold);
+    cluster.assertConverged();
+    cluster.assertQuiescent();
   }
 
   @ParameterizedTest
   @EnumSource
   void aNodeHasAtOnceWhatItHadAndIsToldOnlyWhatIsNew(Topology topology) {
     GossipCluster cluster =
-        GossipCluster.withBackup(topology, Durability.DISK, Acknowledge.RECEIVED);
+        GossipCluster.persistent(topology, Durability.DISK, Acknowledge.RECEIVED);
     long old = cluster.add(0);
     cluster.run(SETTLED);
     cluster.node(2).kill();
@@ -72,7 +72,7 @@ class RestartTest {
   @Test
   void whatALifeWasToldAndDidNotWriteIsNotTakenForTheNextLifesItems() {
     GossipCluster cluster =
-        GossipCluster.withBackup(Topology.STAR, Durability.DISK, Acknowledge.ALL);
+        GossipCluster.persistent(Topology.STAR, Durability.DISK, Acknowledge.ALL);
     cluster.add(0);
     cluster.run(SETTLED);
     cluster.node(0).restart();
@@ -85,20 +85,20 @@ class RestartTest {
     cluster.run(SETTLED);
     cluster.heal();
     cluster.run(SETTLED);
-    cluster.assertAllHave(item);
-    cluster.assertNothingWrong();
+    cluster.assertAllNodesHold(item);
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest
   @EnumSource
   void nothingIsPromisedThatIsNotOnDisk(Topology topology) {
     GossipCluster cluster =
-        GossipCluster.withBackup(topology, Durability.DISK, Acknowledge.RECEIVED);
+        GossipCluster.persistent(topology, Durability.DISK, Acknowledge.RECEIVED);
     cluster.cut(0, 1);
     cluster.cut(0, 2);
     cluster.add(0);
-    assertThat(cluster.gossip(0).promises()).isEqualTo(1);
+    assertThat(cluster.gossip(0).pendingAcks()).isEqualTo(1);
     cluster.run(SYNC);
-    assertThat(cluster.gossip(0).promises()).isZero();
+    assertThat(cluster.gossip(0).pendingAcks()).isZero();
   }
 }

@@ -14,7 +14,8 @@ class StabilityTest {
   private static final Duration SETTLED = Duration.ofSeconds(5);
 
   private static GossipCluster cluster(int nodes, Topology topology) {
-    GossipCluster cluster = GossipCluster.stable(nodes, 1, GossipCluster.config(topology, 100));
+    GossipCluster cluster =
+        GossipCluster.trackingStability(nodes, 1, GossipCluster.config(topology, 100));
     cluster.delay(Duration.ofMillis(10));
     return cluster;
   }
@@ -23,12 +24,12 @@ class StabilityTest {
   @EnumSource
   void underLoadAnItemIsStableEverywhereAfterAFewIntervals(Topology topology) {
     GossipCluster cluster = cluster(5, topology);
-    cluster.addOften(200, Duration.ofSeconds(2));
+    cluster.addItems(200, Duration.ofSeconds(2));
     int end = cluster.gossip(4).replication().length(cluster.gossip(4).replication().origin());
-    cluster.addOften(50, Duration.ofMillis(500));
+    cluster.addItems(50, Duration.ofMillis(500));
     String origin = cluster.gossip(4).replication().origin();
-    assertThat(cluster.all()).allMatch(node -> node.stable(origin) >= end);
-    cluster.assertNothingWrong();
+    assertThat(cluster.nodes()).allMatch(node -> node.stableLength(origin) >= end);
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest
@@ -37,8 +38,8 @@ class StabilityTest {
     GossipCluster cluster = cluster(5, topology);
     IntStream.range(0, 5).forEach(cluster::add);
     cluster.run(SETTLED);
-    assertThat(cluster.all()).allMatch(GossipNode::isAllStable);
-    cluster.assertSilent();
+    assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
+    cluster.assertQuiescent();
   }
 
   @ParameterizedTest
@@ -50,10 +51,10 @@ class StabilityTest {
     cluster.cut(1, 2);
     cluster.add(0);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(cluster.all()).allMatch(node -> node.stable("n0.0") == 0);
+    assertThat(cluster.nodes()).allMatch(node -> node.stableLength("n0.0") == 0);
     cluster.heal();
     cluster.run(SETTLED);
-    assertThat(cluster.all()).allMatch(node -> node.stable("n0.0") == 1);
+    assertThat(cluster.nodes()).allMatch(node -> node.stableLength("n0.0") == 1);
   }
 
   @ParameterizedTest
@@ -66,10 +67,10 @@ class StabilityTest {
     cluster.add(0);
     cluster.run(SETTLED);
     cluster.heal();
-    while (cluster.gossip(0).stable("n0.0") == 0) {
+    while (cluster.gossip(0).stableLength("n0.0") == 0) {
       cluster.run(Duration.ofMillis(1));
     }
-    assertThat(cluster.gossip(0).has(unheard)).isTrue();
+    assertThat(cluster.gossip(0).holds(unheard)).isTrue();
   }
 
   @ParameterizedTest
@@ -81,10 +82,10 @@ class StabilityTest {
     cluster.run(SETTLED);
     cluster.node(1).restart();
     cluster.run(SETTLED);
-    assertThat(cluster.all()).allMatch(GossipNode::isAllStable);
-    assertThat(cluster.gossip(1).stable("n0.0")).isEqualTo(1);
-    assertThat(cluster.gossip(1).stable("n1.0")).isEqualTo(1);
-    cluster.assertNothingWrong();
+    assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
+    assertThat(cluster.gossip(1).stableLength("n0.0")).isEqualTo(1);
+    assertThat(cluster.gossip(1).stableLength("n1.0")).isEqualTo(1);
+    cluster.assertNoViolations();
   }
 
   @ParameterizedTest
@@ -102,9 +103,9 @@ class StabilityTest {
     cluster.run(Duration.ofSeconds(1));
     cluster.release();
     cluster.run(Duration.ofSeconds(10));
-    cluster.assertAllHave(soon);
-    assertThat(cluster.all()).noneMatch(node -> node.has(late));
-    assertThat(cluster.all()).allMatch(GossipNode::isAllStable);
+    cluster.assertAllNodesHold(soon);
+    assertThat(cluster.nodes()).noneMatch(node -> node.holds(late));
+    assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
   }
 
   @Test
@@ -116,9 +117,9 @@ class StabilityTest {
     cluster.cut(0, 1);
     cluster.add(0);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(cluster.gossip(0).stable("n0.0")).isZero();
+    assertThat(cluster.gossip(0).stableLength("n0.0")).isZero();
     cluster.heal();
     cluster.run(SETTLED);
-    assertThat(cluster.all()).allMatch(GossipNode::isAllStable);
+    assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
   }
 }

@@ -1,8 +1,8 @@
 package dev.glomers.gossip.peers;
 
 import dev.glomers.gossip.logs.Extent;
-import dev.glomers.gossip.logs.Lives;
-import dev.glomers.gossip.logs.Logs;
+import dev.glomers.gossip.logs.Incarnations;
+import dev.glomers.gossip.logs.Replica;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.RoundTrip;
 import java.time.Duration;
@@ -16,10 +16,10 @@ public final class Peer {
   private static final Duration LONGEST_START = Duration.ofSeconds(3);
 
   private final String id;
-  private final Logs logs;
-  private final Timing timing;
-  private final Presence presence;
-  private Knowledge knowledge;
+  private final Replica logs;
+  private final RttEstimator timing;
+  private final FailureDetector detector;
+  private PeerProgress progress;
 
   /** The latest life that anybody has told of, the life that last spoke, and its hub. */
   private @Nullable String life;
@@ -27,28 +27,28 @@ public final class Peer {
   private @Nullable String heard;
   private @Nullable String hub;
 
-  public Peer(String id, Logs logs, RoundTrip common) {
+  public Peer(String id, Replica logs, RoundTrip common) {
     this.id = id;
     this.logs = logs;
-    timing = new Timing(common);
-    presence = new Presence(timing);
-    knowledge = new Knowledge(logs);
+    timing = new RttEstimator(common);
+    detector = new FailureDetector(timing);
+    progress = new PeerProgress(logs);
   }
 
   public String id() {
     return id;
   }
 
-  public Timing timing() {
+  public RttEstimator timing() {
     return timing;
   }
 
-  public Presence presence() {
-    return presence;
+  public FailureDetector detector() {
+    return detector;
   }
 
-  public Knowledge knowledge() {
-    return knowledge;
+  public PeerProgress progress() {
+    return progress;
   }
 
   public boolean follows(String node) {
@@ -56,17 +56,17 @@ public final class Peer {
   }
 
   /** Whether a batch is a late one of a former life. */
-  public boolean isFormer(Batch batch) {
+  public boolean isFromOldIncarnation(Batch batch) {
     String latest = life();
-    return latest != null && Lives.isLater(latest, batch.origin());
+    return latest != null && Incarnations.isNewer(latest, batch.origin());
   }
 
   /** Forgets what a former life had, once anybody has told of a later one. */
   private @Nullable String life() {
-    String latest = logs.lives().latest(id);
+    String latest = logs.incarnations().latestOf(id);
     if (latest != null && !latest.equals(life)) {
       if (life != null) {
-        knowledge = new Knowledge(logs);
+        progress = new PeerProgress(logs);
         timing.reborn();
       }
       life = latest;
@@ -75,25 +75,25 @@ public final class Peer {
   }
 
   /** Records who speaks; true if another life has spoken before. */
-  public boolean hear(Batch batch, Duration now) {
+  public boolean recordHeader(Batch batch, Duration now) {
     boolean another = heard != null && !heard.equals(batch.origin());
     if (!batch.origin().equals(heard)) {
       heard = batch.origin();
-      logs.lives().born(heard);
+      logs.incarnations().observe(heard);
     }
     life();
     hub = batch.hub();
     timing.received(batch, now);
-    if (batch.to().equals(logs.own())) {
-      knowledge.acknowledged(batch.ack());
+    if (batch.to().equals(logs.ownLog())) {
+      progress.recordAck(batch.ack());
       timing.compareClocks(batch);
     }
     return another;
   }
 
   /** How long a batch that has just come was under way, at the most. */
-  public Duration longestWay(Batch batch, Duration now) {
-    if (batch.echo() > 0 && batch.to().equals(logs.own())) {
+  public Duration maxTransitTime(Batch batch, Duration now) {
+    if (batch.echo() > 0 && batch.to().equals(logs.ownLog())) {
       return now.minusMillis(batch.echo() + batch.waited());
     }
     Optional<Duration> sent = timing.earliest(batch.at());
@@ -107,23 +107,23 @@ public final class Peer {
   }
 
   /** How much of a log this peer is known to have, as far as this node has it too. */
-  public int has(String log) {
-    return log.equals(life()) ? logs.length(log) : knowledge.has().length(log);
+  public int knownLength(String log) {
+    return log.equals(life()) ? logs.length(log) : progress.version().length(log);
   }
 
   public void claim(Invariants always) {
-    knowledge.has().lengths().forEach((log, length) -> always.knows(id, log, length));
+    progress.version().lengths().forEach((log, length) -> always.knows(id, log, length));
   }
 
-  public Batch batch(String itsHub, Duration now, Duration within, Duration next) {
+  public Batch prepareBatch(String itsHub, Duration now, Duration within, Duration next) {
     life();
-    Batch batch = batch(itsHub, now, logs.durableCount(), within, next, knowledge.lacking());
-    timing.sent(now, knowledge.isConfirmed());
-    knowledge.tell();
+    Batch batch = batch(itsHub, now, logs.durableCount(), within, next, progress.lacking());
+    timing.sent(now, progress.hasAckedAllSent());
+    progress.recordSent();
     return batch;
   }
 
-  public Batch question(String itsHub, Duration now) {
+  public Batch prepareSyncRequest(String itsHub, Duration now) {
     life();
     timing.sent(now, false);
     return batch(itsHub, now, 0, Duration.ZERO, Duration.ZERO, List.of());
@@ -132,10 +132,10 @@ public final class Peer {
   private Batch batch(
       String itsHub, Duration now, int end, Duration within, Duration next, List<Extent> brought) {
     return new Batch(
-        logs.own(),
+        logs.ownLog(),
         itsHub,
         life == null ? "" : life,
-        knowledge.taken(),
+        progress.ack(),
         end,
         now.toMillis(),
         timing.clock(),

@@ -3,8 +3,8 @@ package dev.glomers.gossip.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.gossip.logs.Extent;
-import dev.glomers.gossip.logs.Lives;
-import dev.glomers.gossip.logs.Logs;
+import dev.glomers.gossip.logs.Incarnations;
+import dev.glomers.gossip.logs.Replica;
 import dev.glomers.protocol.Json;
 import java.time.Duration;
 import java.util.List;
@@ -13,19 +13,19 @@ import org.junit.jupiter.api.Test;
 class PeerTest {
   private static final Duration NOW = Duration.ofSeconds(10);
 
-  private final Logs logs = new Logs(new Lives("n1.1"), () -> false);
-  private final Peer peer = new Peer("n2", logs, Timing.roundTrip());
+  private final Replica logs = new Replica(new Incarnations("n1.1"), () -> false);
+  private final Peer peer = new Peer("n2", logs, RttEstimator.roundTrip());
 
   private static Batch of(String origin, String hub, String to, int ack) {
     return new Batch(origin, hub, to, ack, 0, 7000, 0, 0, 0, 0, List.of());
   }
 
   private boolean hear(String origin) {
-    return peer.hear(of(origin, "n2", "n1.1", 0), NOW);
+    return peer.recordHeader(of(origin, "n2", "n1.1", 0), NOW);
   }
 
   private Batch batch(Duration now) {
-    return peer.batch("n1", now, Duration.ofMillis(30), Duration.ofMillis(40));
+    return peer.prepareBatch("n1", now, Duration.ofMillis(30), Duration.ofMillis(40));
   }
 
   @Test
@@ -38,41 +38,41 @@ class PeerTest {
 
   @Test
   void aFormerLifeIsOneBeforeTheLatestThatAnybodyToldOf() {
-    assertThat(peer.isFormer(of("n2.1", "n2", "n1.1", 0))).isFalse();
-    logs.lives().born("n2.2");
-    assertThat(peer.isFormer(of("n2.1", "n2", "n1.1", 0))).isTrue();
-    assertThat(peer.isFormer(of("n2.2", "n2", "n1.1", 0))).isFalse();
-    assertThat(peer.isFormer(of("n2.3", "n2", "n1.1", 0))).isFalse();
+    assertThat(peer.isFromOldIncarnation(of("n2.1", "n2", "n1.1", 0))).isFalse();
+    logs.incarnations().observe("n2.2");
+    assertThat(peer.isFromOldIncarnation(of("n2.1", "n2", "n1.1", 0))).isTrue();
+    assertThat(peer.isFromOldIncarnation(of("n2.2", "n2", "n1.1", 0))).isFalse();
+    assertThat(peer.isFromOldIncarnation(of("n2.3", "n2", "n1.1", 0))).isFalse();
   }
 
   @Test
   void whomItFollowsIsWhatItSaidLast() {
-    peer.hear(of("n2.1", "n1", "n1.1", 0), NOW);
+    peer.recordHeader(of("n2.1", "n1", "n1.1", 0), NOW);
     assertThat(peer.follows("n1")).isTrue();
-    peer.hear(of("n2.1", "n3", "n1.1", 0), NOW);
+    peer.recordHeader(of("n2.1", "n3", "n1.1", 0), NOW);
     assertThat(peer.follows("n1")).isFalse();
     assertThat(peer.follows("n3")).isTrue();
   }
 
   @Test
   void onlyWhatAcknowledgesThisLifeCounts() {
-    logs.add(Json.of("a"));
-    peer.hear(of("n2.1", "n2", "n1.0", 1), NOW);
-    assertThat(peer.has("n1.1")).isZero();
-    peer.hear(of("n2.1", "n2", "n1.1", 1), NOW);
-    assertThat(peer.has("n1.1")).isEqualTo(1);
+    logs.appendOwn(Json.of("a"));
+    peer.recordHeader(of("n2.1", "n2", "n1.0", 1), NOW);
+    assertThat(peer.knownLength("n1.1")).isZero();
+    peer.recordHeader(of("n2.1", "n2", "n1.1", 1), NOW);
+    assertThat(peer.knownLength("n1.1")).isEqualTo(1);
   }
 
   @Test
   void itHasAllOfItsOwnThatIsHere() {
     hear("n2.1");
-    logs.take("n2.1", Json.of("b"));
-    assertThat(peer.has("n2.1")).isEqualTo(1);
+    logs.append("n2.1", Json.of("b"));
+    assertThat(peer.knownLength("n2.1")).isEqualTo(1);
   }
 
   private long longestWayMillis(String to, long at, long echo, long waited) {
     Batch batch = new Batch("n2.1", "n2", to, 0, 0, at, echo, waited, 0, 0, List.of());
-    return peer.longestWay(batch, NOW).toMillis();
+    return peer.maxTransitTime(batch, NOW).toMillis();
   }
 
   @Test
@@ -93,16 +93,16 @@ class PeerTest {
 
   @Test
   void untilThePeerHasAnsweredWhichBoundsTheDifferenceOfTheClocks() {
-    peer.hear(new Batch("n2.1", "n2", "n1.1", 0, 0, 7000, 9800, 100, 0, 0, List.of()), NOW);
+    peer.recordHeader(new Batch("n2.1", "n2", "n1.1", 0, 0, 7000, 9800, 100, 0, 0, List.of()), NOW);
     assertThat(longestWayMillis("n1.0", 6000, 5000, 100)).isEqualTo(1100);
     // The tightest bound counts, for the clocks do not change.
-    peer.hear(new Batch("n2.1", "n2", "n1.1", 0, 0, 7000, 5000, 0, 0, 0, List.of()), NOW);
+    peer.recordHeader(new Batch("n2.1", "n2", "n1.1", 0, 0, 7000, 5000, 0, 0, 0, List.of()), NOW);
     assertThat(longestWayMillis("", 2000, 0, 2000)).isEqualTo(5100);
   }
 
   @Test
   void butAnotherLifeHasAnotherClock() {
-    peer.hear(new Batch("n2.0", "n2", "n1.1", 0, 0, 7000, 9800, 100, 0, 0, List.of()), NOW);
+    peer.recordHeader(new Batch("n2.0", "n2", "n1.1", 0, 0, 7000, 9800, 100, 0, 0, List.of()), NOW);
     assertThat(longestWayMillis("n1.0", 6900, 5000, 100)).isEqualTo(10_000);
   }
 
@@ -115,7 +115,7 @@ class PeerTest {
 
   @Test
   void whoIsSentSomethingHasTimeToAnswer() {
-    logs.add(Json.of("a"));
+    logs.appendOwn(Json.of("a"));
     assertThat(peer.timing().isQuiet(Duration.ZERO, NOW)).isTrue();
     batch(NOW);
     assertThat(peer.timing().isQuiet(Duration.ZERO, NOW)).isFalse();
@@ -128,34 +128,35 @@ class PeerTest {
 
   @Test
   void aQuestionIsSomethingSentButOwesNoAcknowledgement() {
-    peer.question("n1", NOW);
+    peer.prepareSyncRequest("n1", NOW);
     assertThat(peer.timing().isQuiet(Duration.ZERO, NOW)).isFalse();
     assertThat(peer.timing().isSilent(Duration.ZERO, NOW)).isTrue();
   }
 
   @Test
   void aBatchBringsWhatThePeerLacksAndAQuestionNothing() {
-    logs.add(Json.of("a"));
+    logs.appendOwn(Json.of("a"));
     hear("n2.1");
-    assertThat(peer.question("n1", NOW))
+    assertThat(peer.prepareSyncRequest("n1", NOW))
         .isEqualTo(new Batch("n1.1", "n1", "n2.1", 0, 0, 10_000, 7000, 0, 0, 0, List.of()));
-    assertThat(peer.knowledge().isUntold()).isTrue();
+    assertThat(peer.progress().needsBatch()).isTrue();
     Batch batch = batch(NOW.plusMillis(5));
     assertThat(batch)
         .isEqualTo(new Batch("n1.1", "n1", "n2.1", 0, 1, 10_005, 7000, 5, 30, 40, batch.log()));
     assertThat(batch.log()).extracting(Extent::name).containsExactly("n1.1");
-    assertThat(peer.knowledge().isUntold()).isFalse();
+    assertThat(peer.progress().needsBatch()).isFalse();
   }
 
   @Test
   void aLifeThatHasNotSpokenYetIsToldAllAndItsClockIsUnknown() {
-    logs.add(Json.of("a"));
+    logs.appendOwn(Json.of("a"));
     hear("n2.1");
-    peer.knowledge().acknowledged(1);
-    peer.knowledge().took(new Batch("n2.1", "n2", "n1.1", 0, 5, 7000, 0, 0, 0, 0, List.of()));
-    assertThat(peer.knowledge().isOwed()).isFalse();
-    assertThat(peer.knowledge().taken()).isEqualTo(5);
-    logs.lives().born("n2.2");
+    peer.progress().recordAck(1);
+    peer.progress()
+        .recordApplied(new Batch("n2.1", "n2", "n1.1", 0, 5, 7000, 0, 0, 0, 0, List.of()));
+    assertThat(peer.progress().advanceAck()).isFalse();
+    assertThat(peer.progress().ack()).isEqualTo(5);
+    logs.incarnations().observe("n2.2");
     Batch batch = batch(NOW);
     assertThat(batch.ack()).isZero();
     assertThat(batch.to()).isEqualTo("n2.2");
@@ -165,15 +166,15 @@ class PeerTest {
 
   @Test
   void whatAFormerLifeBroughtIsNotAcknowledgedToTheNext() {
-    Logs written = new Logs(new Lives("n1.1"), () -> false).awaitWrites();
-    Peer of = new Peer("n2", written, Timing.roundTrip());
-    of.hear(of("n2.1", "n2", "n1.1", 0), NOW);
-    written.take("n2.1", Json.of("b"));
-    of.knowledge().took(new Batch("n2.1", "n2", "n1.1", 0, 5, 7000, 0, 0, 0, 0, List.of()));
-    of.hear(of("n2.2", "n2", "n1.1", 0), NOW);
-    written.durable(1);
-    assertThat(of.knowledge().isOwed()).isFalse();
-    assertThat(of.knowledge().taken()).isZero();
-    assertThat(of.knowledge().has().lengths()).isEmpty();
+    Replica written = new Replica(new Incarnations("n1.1"), () -> false).trackDurability();
+    Peer of = new Peer("n2", written, RttEstimator.roundTrip());
+    of.recordHeader(of("n2.1", "n2", "n1.1", 0), NOW);
+    written.append("n2.1", Json.of("b"));
+    of.progress().recordApplied(new Batch("n2.1", "n2", "n1.1", 0, 5, 7000, 0, 0, 0, 0, List.of()));
+    of.recordHeader(of("n2.2", "n2", "n1.1", 0), NOW);
+    written.markDurable(1);
+    assertThat(of.progress().advanceAck()).isFalse();
+    assertThat(of.progress().ack()).isZero();
+    assertThat(of.progress().version().lengths()).isEmpty();
   }
 }
