@@ -6,48 +6,65 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** How many messages to trade for latency, and what to promise; the same for every part. */
+/**
+ * The {@code glomers.gossip.*} properties, which trade message count against latency and choose the
+ * guarantee behind a reply to a client. All challenges that use gossip share these properties.
+ */
 @ConfigMapping(prefix = "glomers.gossip")
 public interface GossipConfig extends SchedulingConfig {
   @WithDefault("star")
   Topology topology();
 
-  /** Where a node keeps its items. */
+  /** Where a node keeps its items: in memory only, on disk, or in a key-value store. */
   @WithDefault("${glomers.durability:memory}")
   Durability durability();
 
-  /** How long a new item waits for others to share its write to a key-value store. */
+  /** How long a new item waits so that later items can share its write to the key-value store. */
   @WithDefault("0s")
   Duration storeDelay();
 
-  /** When a client's request is acknowledged. */
+  /** How widely a new item must be replicated before the client's request is acknowledged. */
   @WithDefault("received")
   Acknowledge acknowledge();
 
-  /** Who sends to whom, and how many messages n nodes send in an interval. */
+  /** The pattern in which nodes exchange batches of items. */
   enum Topology {
-    /** Everybody to everybody: n(n - 1). */
+    /** Every node sends directly to every other node: n(n - 1) messages per interval. */
     MESH,
-    /** Everybody through the first node that answers: 2(n - 1). */
+    /**
+     * The first responsive node, the hub, relays between all other nodes, the leaves: 2(n - 1)
+     * messages per interval.
+     */
     STAR
   }
 
-  /** What an acknowledgement promises. */
+  /** The condition that a new item must meet before the client's request is acknowledged. */
   enum Acknowledge {
     /**
-     * This node has it, on its disk if it has one. If not, a kill may lose it before it is sent.
+     * This node holds the item, on its disk if it uses one. Without a disk, a crash may lose the
+     * item before the node has sent it.
      */
     RECEIVED,
-    /** The disk or the store has it, if there is one: survives the kill of all nodes. */
+    /**
+     * The disk or key-value store holds the item, so the item survives a crash of all nodes.
+     * Without persistence, this is the same as {@link #RECEIVED}.
+     */
     STORED,
-    /** As that, and another node has it, on its disk too: survives the kill of any node. */
+    /**
+     * The item is {@link #STORED}, and one other node holds it too, on its disk if it uses one. The
+     * item survives the crash of any single node.
+     */
     REPLICATED,
     /**
-     * Every peer that this node sends to and that answers has it: in a mesh all others, on a leaf
-     * the hub, on the hub all leaves. While no peer answers, a kill loses what is acknowledged.
+     * Every responsive peer that this node sends to holds the item. Those peers are all other nodes
+     * in a mesh, the hub for a leaf, and all leaves for the hub. While no peer responds, a crash
+     * can lose acknowledged items.
      */
     REACHABLE,
-    /** All nodes have it: survives as long as one node does; waits while one is cut off. */
+    /**
+     * Every node holds the item, so the item survives as long as any node does. Requests block
+     * while any node is unreachable.
+     */
     ALL
   }
 }

@@ -3,27 +3,42 @@ package dev.glomers.gossip;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Observed;
 
-/** Takes the items that other nodes have added, and after a restart this node's own. */
+/**
+ * The application's side of the gossip engine: callbacks that receive the items which other nodes
+ * added. After a restart, the callbacks also receive the items that this node added earlier.
+ */
 public interface Items extends Observed {
   /**
-   * Takes item number {@code end} of a life's log. Each comes once, and in the order of its log.
+   * Delivers one item. Each item is delivered at most once, and the items of one log are delivered
+   * in order. An item is skipped only if it was dropped before it reached this node.
    *
-   * @param item {@link Json#NULL} if it is dropped
+   * @param log the log's name, which is the {@link Replication#origin} of the node that added the
+   *     item
+   * @param end the item's position in the log, counted from 1
+   * @param item the item, or {@link Json#NULL} for a dropped item or for the placeholder with which
+   *     a restarted node announces itself
    */
-  void take(String life, int end, Json item);
+  void take(String log, int end, Json item);
 
   /**
-   * Records that all nodes have the first {@code end} items of a log, which may be this node's own.
-   * Everything that a peer had when it said so is here.
+   * Reports that every node holds the first {@code end} items of a log, which may be this node's
+   * own log. By then, this node has received everything that each peer held when that peer
+   * acknowledged those items.
    */
-  default void stable(String life, int end) {}
+  default void stable(String log, int end) {}
 
-  /** Whether to find out what is stable. It costs n more messages after the last item. */
+  /**
+   * Returns whether the engine should find out which items every node holds, and report them to
+   * {@link #stable}. In a cluster of n nodes, this costs n more messages after the last item.
+   */
   default boolean wantStability() {
     return false;
   }
 
-  /** Whether items replace others, which are then {@linkplain Replication#drop dropped}. */
+  /**
+   * Returns whether later items can replace earlier items, so that the application {@linkplain
+   * Replication#drop drops} the earlier items and batches may omit them.
+   */
   default boolean replaceOthers() {
     return false;
   }

@@ -12,9 +12,11 @@ import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.Sync;
 import dev.glomers.gossip.persistence.Persister;
+import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.gossip.scheduling.Membership;
 import dev.glomers.gossip.scheduling.Outbox;
 import dev.glomers.gossip.scheduling.Repair;
+import dev.glomers.gossip.scheduling.Repair.CatchUpFrom;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Durability;
@@ -30,244 +32,311 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Brings every item that one node has to all nodes; {@link Gossip} says how and why. */
+/**
+ * The running gossip engine of one node. The application adds items here, and the engine replicates
+ * them to all nodes. The {@linkplain dev.glomers.gossip package documentation} explains the
+ * protocol.
+ *
+ * <p>Four events drive the engine: the application adds an item ({@link #add}), a message arrives
+ * ({@code onBatch}, {@code onSync}), a write completes ({@code onDurable}), or a timer fires.
+ */
 public final class Replication implements Observed {
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final GossipConfig config;
   private final Items items;
-  private final Replica logs;
-  private final Membership members;
+  private final Replica replica;
+  private final Membership membership;
   private final Outbox outbox;
   private final Repair repair;
   private final StabilityTracker stability;
-  private final Persister backup;
+  private final ClientAcks clientAcks;
+  private final Persister persister;
 
   /**
-   * @param durable whether others are told only what the backup has
+   * Replays the recovered items to the application and starts the timers.
+   *
+   * @param persistBeforeSending whether arrivals must be persisted before peers may see them
    */
   Replication(
       MessageBus bus,
       Scheduler scheduler,
       GossipConfig config,
-      boolean durable,
+      boolean persistBeforeSending,
       Cluster cluster,
-      Incarnations lives,
-      Persister.Recovery kept,
-      Function<Replication, ? extends Items> items) {
+      Incarnations incarnations,
+      Recovery recovery,
+      Function<Replication, ? extends Items> createItems) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
-    // Whoever makes the items may already ask how long a log is.
-    logs = new Replica(lives, this::replacesItems);
-    this.items = items.apply(this);
-    boolean star = config.topology() == Topology.STAR;
-    members = new Membership(cluster, config, star, logs, scheduler.now());
-    outbox = new Outbox(bus, scheduler, config, logs, members);
-    repair = new Repair(scheduler, config, logs, members, outbox);
-    stability = new StabilityTracker(config, this.items, logs, members);
-    Encoding.decode(kept.found()).forEach(this::take);
-    if (durable) {
-      logs.trackDurability();
+    // The replica must exist first, because createItems may call origin() or length().
+    replica = new Replica(incarnations, this::dropsItems);
+    items = createItems.apply(this);
+    membership =
+        config.topology() == Topology.STAR
+            ? Membership.star(cluster, config, replica, scheduler.now())
+            : Membership.mesh(cluster, config, replica, scheduler.now());
+    outbox = new Outbox(bus, scheduler, config, replica, membership);
+    repair = new Repair(scheduler, config, replica, membership, outbox);
+    stability = new StabilityTracker(config, items, replica, membership);
+    clientAcks = new ClientAcks(config, replica, membership, stability);
+
+    applyAll(Encoding.decode(recovery.extents()));
+    if (persistBeforeSending) {
+      replica.trackDurability();
     }
-    backup = kept.backup().apply(logs, this::durable);
-    if (logs.arrivalCount() > 0) {
-      // Who has been asked is told nothing before it answers.
-      members.targets().forEach(peer -> repair.ask(peer, "it has restarted"));
+    persister = recovery.persisterFactory().create(replica, this::onDurable);
+    if (replica.arrivalCount() > 0) {
+      // A peer gets no batches while a sync request to it is outstanding. These requests therefore
+      // prevent this node from resending recovered items that the peers already hold.
+      membership.targets().forEach(peer -> repair.requestSync(peer, "it has restarted"));
     }
-    if (kept.life() > 0) {
-      beginAgain();
+    if (recovery.incarnationNumber() > 0) {
+      announceIncarnation();
     }
-    // In a cluster of one everything that was found is stable.
-    settle();
-    scheduler.every(
-        Repair.REVIEW_INTERVAL,
-        () -> {
-          repair.review();
-          // A promise may have waited for a peer that is now suspected.
-          stability.keep();
-        });
+    // In a single-node cluster, all recovered items are stable at once.
+    updateStabilityAndClientAcks();
+    scheduler.every(Repair.CHECK_INTERVAL, this::onTick);
   }
 
-  private boolean replacesItems() {
+  private boolean dropsItems() {
     return items.replaceOthers();
   }
 
-  private void beginAgain() {
+  /**
+   * Adds a placeholder item to this node's new log if the application tracks stability. By
+   * acknowledging the placeholder, a peer proves that it knows about this node's restart.
+   */
+  private void announceIncarnation() {
     if (items.wantStability()) {
-      // With this item its peers can say that they know of this life.
       add(Json.NULL);
     }
   }
 
-  /** The name of this life of this node, and of its log. */
+  /**
+   * Returns the name of this node's current incarnation (this run of its process), such as {@code
+   * n3.k2f}. The log to which {@link #add} appends has the same name.
+   */
   public String origin() {
-    return logs.ownLog();
+    return replica.ownLog();
   }
 
-  public int length(String life) {
-    return logs.length(life);
-  }
-
-  /** Fails as {@link #add} does while the disk is full: {@code TEMPORARILY_UNAVAILABLE}. */
-  public void requireRoom() {
-    backup.requireRoom();
-  }
-
-  /** Adds an item; done once it is as safe as {@link GossipConfig#acknowledge()} says. */
-  public CompletionStage<Void> add(Json item) {
-    requireRoom();
-    Arrival added = logs.appendOwn(item);
-    backup.persist();
-    if (logs.durableCount() == logs.arrivalCount()) {
-      outbox.offer();
-      // No peer has a new item, so it makes nothing stable.
-      if (members.peerCount() == 0) {
-        settle();
-      }
-    }
-    return stability.await(added.log(), added.end());
-  }
-
-  /** The first so many arrivals are durable: others may be told of them. */
-  private void durable(int count) {
-    int before = logs.durableVersion().length(origin());
-    if (logs.markDurable(count)) {
-      members.met().forEach(peer -> outbox.acknowledge(peer, stability.isWanted()));
-      if (logs.durableVersion().length(origin()) > before
-          || (members.relays() && members.anyLacks(null))) {
-        outbox.offer();
-      }
-      settle();
-    }
-  }
-
-  /** Call it whenever this node may have learnt what its peers have. */
-  private void settle() {
-    if (stability.settle()) {
-      backup.persist();
-      if (members.relays()) {
-        outbox.offer();
-      }
-    }
-  }
-
-  /** Done once every item that was added here is as safe as that. */
-  public CompletionStage<Void> safe() {
-    return stability.await(origin(), length(origin()));
-  }
-
-  /** Drops item number {@code end} of a log, because a later item replaces it. */
-  public void drop(String life, int end) {
-    logs.drop(life, end);
+  /** Returns how many items of the named log this node holds, including dropped items. */
+  public int length(String log) {
+    return replica.length(log);
   }
 
   /**
-   * Done once this node has everything that a former life promised to keep and that a peer which
-   * answers has.
+   * Checks that {@link #add} would accept an item, so that the caller can refuse a request before
+   * changing its own state.
+   *
+   * @throws dev.glomers.protocol.RpcException with {@code TEMPORARILY_UNAVAILABLE} while the disk
+   *     is full
+   */
+  public void requireRoom() {
+    persister.requireRoom();
+  }
+
+  /**
+   * Appends an item to this node's log and replicates it. The item is not passed to this node's own
+   * {@link Items#take}.
+   *
+   * @return a stage that completes once the item is replicated as widely as {@link
+   *     GossipConfig#acknowledge()} requires
+   */
+  public CompletionStage<Void> add(Json item) {
+    requireRoom();
+    Arrival added = replica.appendOwn(item);
+    persister.persist();
+    // If the item is not durable yet, onDurable schedules the batch later.
+    if (replica.isAllDurable()) {
+      outbox.scheduleBatches();
+      // No peer holds the new item yet, so it can be stable only if there are no peers.
+      if (membership.peerCount() == 0) {
+        updateStabilityAndClientAcks();
+      }
+    }
+    return clientAcks.await(added.log(), added.end());
+  }
+
+  /**
+   * Returns a stage that completes once all items that this incarnation has added so far are
+   * replicated as widely as {@link GossipConfig#acknowledge()} requires.
+   */
+  public CompletionStage<Void> safe() {
+    return clientAcks.await(origin(), length(origin()));
+  }
+
+  /**
+   * Discards an item that a later item replaces, so that this node no longer stores or forwards it.
+   *
+   * @param end the item's position in the log, counted from 1
+   */
+  public void drop(String log, int end) {
+    replica.drop(log, end);
+  }
+
+  /**
+   * Recovers the items that this node acknowledged to clients before a restart, as far as a
+   * responsive peer holds them. The returned stage is already complete if the node has persistence,
+   * or if {@link Acknowledge#RECEIVED} never guaranteed that those items survive.
    */
   public CompletionStage<Void> informed() {
-    boolean remembers = config.durability() != Durability.MEMORY;
-    return remembers || config.acknowledge() == Acknowledge.RECEIVED
+    boolean hasPersistence = config.durability() != Durability.MEMORY;
+    return hasPersistence || config.acknowledge() == Acknowledge.RECEIVED
         ? CompletableFuture.completedStage(null)
-        : repair.catchUp(true);
+        : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
   }
 
-  /** Asks the peers that this node exchanges batches with what they have; done once all answer. */
+  /**
+   * Requests missing items from every peer that this node exchanges batches with.
+   *
+   * @return a stage that completes once this node has applied a batch from each of those peers
+   */
   public CompletionStage<Void> catchUp() {
-    return repair.catchUp(false);
+    return repair.catchUp(CatchUpFrom.ALL_TARGETS);
   }
 
-  void onBatch(String src, Batch batch) {
-    Peer peer = members.peer(src);
-    if (peer != null && hear(peer, batch)) {
-      take(peer, batch, scheduler.now().plusMillis(batch.within()));
-      repair.heard(peer);
-      settle();
-    }
-  }
-
-  void onSync(String src, Sync sync) {
-    Peer peer = members.peer(src);
-    if (peer == null || !hear(peer, sync.batch())) {
+  void onBatch(String sender, Batch batch) {
+    Peer peer = membership.meetIfPeer(sender);
+    if (peer == null || !acceptHeader(peer, batch)) {
       return;
     }
-    VersionVector has = Encoding.decodeVersion(sync.have());
-    peer.progress().recordVersion(has, scheduler.now());
-    has.lengths().keySet().forEach(logs.incarnations()::observe);
+    applyBatch(peer, batch, scheduler.now().plusMillis(batch.within()));
+    repair.onBatch(peer);
+    updateStabilityAndClientAcks();
+  }
+
+  void onSync(String sender, Sync sync) {
+    Peer peer = membership.meetIfPeer(sender);
+    if (peer == null || !acceptHeader(peer, sync.batch())) {
+      return;
+    }
+    VersionVector peerVersion = Encoding.decodeVersion(sync.have());
+    peer.progress().recordVersion(peerVersion, scheduler.now());
+    // Each log is named after an incarnation, so the version vector also reveals restarts.
+    peerVersion.lengths().keySet().forEach(replica.incarnations()::observe);
     if (sync.asks()) {
-      outbox.answer(peer);
+      outbox.sendSyncReply(peer);
     } else {
-      // These items are late anyway, so they can wait for the next batch to each peer.
-      take(peer, sync.batch(), scheduler.now().plus(config.interval()));
-      repair.answered(peer);
+      // Items in a sync reply are late already, so forwarding them can wait for a regular batch.
+      applyBatch(peer, sync.batch(), scheduler.now().plus(config.interval()));
+      repair.onSyncReply(peer);
     }
-    settle();
+    updateStabilityAndClientAcks();
   }
 
-  /** Records who speaks; false if the message is to be ignored, for it is of a former life. */
-  private boolean hear(Peer peer, Batch batch) {
-    bus.tookAtMost(peer.maxTransitTime(batch, scheduler.now()));
-    if (logs.incarnations().supersede(batch.to(), scheduler.random())) {
-      beginAgain();
-    }
-    return repair.hear(peer, batch);
-  }
-
-  /** Takes in what a batch brings, to be passed on by then. */
-  private void take(Peer peer, Batch batch, Duration by) {
-    boolean whole = batch.to().equals(origin()) || batch.to().isEmpty();
-    peer.progress().sent(batch, whole, scheduler.now());
-    members.role().onBatch(peer, batch, scheduler.now());
-    if (!whole) {
-      // The sender left out what a former life of this node had.
-      repair.ask(peer, "the peer wrote to a former life");
+  /** Sends the acks and items that were waiting for the first {@code count} arrivals to persist. */
+  private void onDurable(int count) {
+    int ownLengthBefore = replica.durableVersion().length(origin());
+    if (!replica.markDurable(count)) {
       return;
     }
-    boolean news = false;
-    for (Arrival arrival : Encoding.decode(batch.log())) {
-      news |= take(arrival);
+    membership.knownPeers().forEach(peer -> outbox.scheduleAck(peer, stability.isEnabled()));
+    boolean hasNewOwnItems = replica.durableVersion().length(origin()) > ownLengthBefore;
+    if (hasNewOwnItems || (membership.isStar() && membership.isAnyTargetBehind())) {
+      outbox.scheduleBatches();
     }
-    peer.progress().recordApplied(batch);
-    backup.persist();
-    if (news && members.relays() && members.anyLacks(peer)) {
-      outbox.offer(by);
-    }
-    outbox.acknowledge(peer, stability.isWanted());
-    repair.checkCaughtUp();
+    updateStabilityAndClientAcks();
   }
 
-  private boolean take(Arrival arrival) {
-    if (!(arrival instanceof Item item)) {
-      return stability.learn(arrival.log(), arrival.end());
+  private void onTick() {
+    repair.checkTimeouts();
+    // A client's request may have been waiting for a peer that has just become suspected.
+    clientAcks.completeSatisfied();
+  }
+
+  /**
+   * Processes every field of a batch except the arrivals. Returns false if the message comes from
+   * an outdated incarnation of the peer and must be ignored.
+   */
+  private boolean acceptHeader(Peer peer, Batch batch) {
+    bus.tookAtMost(peer.maxTransitTime(batch, scheduler.now()));
+    if (replica.incarnations().supersede(batch.to(), scheduler.random())) {
+      announceIncarnation();
     }
+    return repair.acceptHeader(peer, batch);
+  }
+
+  /**
+   * Applies the arrivals of a batch, and schedules the ack and any forwarding.
+   *
+   * @param forwardBy the latest time at which this node should forward new arrivals to other peers
+   */
+  private void applyBatch(Peer peer, Batch batch, Duration forwardBy) {
+    List<Arrival> arrivals = Encoding.decode(batch.log());
+    peer.progress().recordHeld(arrivals);
+    membership.role().onBatch(peer, batch);
+    boolean isForThisIncarnation = batch.to().equals(origin()) || batch.to().isEmpty();
+    if (!isForThisIncarnation) {
+      // The batch omits arrivals that this node held before its restart, so it may have gaps.
+      peer.progress().markAhead(scheduler.now());
+      repair.requestSync(peer, "the peer's batch was meant for an earlier incarnation");
+      return;
+    }
+    boolean anyWasNew = applyAll(arrivals);
+    peer.progress().recordApplied(batch);
+    persister.persist();
+    if (anyWasNew && membership.isStar() && membership.isAnyTargetBehindExcept(peer)) {
+      outbox.scheduleBatches(forwardBy);
+    }
+    outbox.scheduleAck(peer, stability.isEnabled());
+    repair.completeCatchUpIfDone();
+  }
+
+  /** Passes new arrivals to the replica and the application. Returns whether any was new. */
+  private boolean applyAll(List<Arrival> arrivals) {
+    boolean anyWasNew = false;
+    for (Arrival arrival : arrivals) {
+      anyWasNew |=
+          arrival instanceof Item item
+              ? applyItem(item)
+              : stability.markStable(arrival.log(), arrival.end());
+    }
+    return anyWasNew;
+  }
+
+  private boolean applyItem(Item item) {
     if (item.end() <= length(item.log())) {
       return false;
     }
-    logs.fillGap(item.log(), item.end() - 1);
-    logs.append(item.log(), item.value());
+    replica.fillGap(item.log(), item.end() - 1);
+    replica.append(item.log(), item.value());
     items.take(item.log(), item.end(), item.value());
     return true;
   }
 
+  /** Must run whenever this node may have learned more about which items its peers hold. */
+  private void updateStabilityAndClientAcks() {
+    boolean hasNewNotices = stability.update();
+    clientAcks.completeSatisfied();
+    if (hasNewNotices) {
+      persister.persist();
+      if (membership.isStar()) {
+        outbox.scheduleBatches();
+      }
+    }
+  }
+
   @Override
   public Map<String, ?> shows() {
-    Map<String, Object> shown = new LinkedHashMap<>(items.shows());
-    members.show(shown);
+    Map<String, Object> state = new LinkedHashMap<>(items.shows());
+    state.putAll(membership.describe());
     Map<String, Integer> lengths = new LinkedHashMap<>();
-    logs.logNames().forEach(life -> lengths.put(life, length(life)));
-    shown.put("has", lengths);
-    shown.put("added", List.of(origin(), length(origin())));
-    return shown;
+    replica.logNames().forEach(log -> lengths.put(log, length(log)));
+    state.put("has", lengths);
+    state.put("added", List.of(origin(), length(origin())));
+    return state;
   }
 
   @Override
   public void invariants(Invariants always) {
-    logs.invariants(always);
+    replica.checkInvariants(always);
     items.invariants(always);
-    members.invariants(always);
-    repair.situations(always);
-    stability.situations(always);
-    backup.coveragePoints(always);
+    membership.checkInvariants(always);
+    repair.coveragePoints(always);
+    clientAcks.coveragePoints(always);
+    persister.coveragePoints(always);
   }
 }

@@ -5,123 +5,101 @@ import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.scheduling.Membership;
-import dev.glomers.runtime.Durability;
-import dev.glomers.runtime.Invariants;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
-/** Finds out what is stable and what is as safe as promised, from what each node has. */
+/**
+ * Determines which items are stable, which means that every node is known to hold them.
+ *
+ * <p>Stability also gives an ordering guarantee. If item e is stable at node x, then x holds every
+ * item that any peer p held when p confirmed e:
+ *
+ * <ol>
+ *   <li>Peer p confirms e in a batch or in a version vector. Both describe everything that p held
+ *       at that moment.
+ *   <li>Node x counts p's confirmation only while x itself holds everything that p is known to
+ *       hold. See {@link #commonLength}.
+ *   <li>If the application asks for stability, x also waits until p knows the latest incarnation of
+ *       every node. From then on p ignores delayed messages from crashed incarnations, which could
+ *       otherwise deliver old items to p after e.
+ *   <li>A leaf learns of stability from its hub's stability notice. The notice comes after the
+ *       items of step 2 in the hub's arrival order, so the leaf applies those items first.
+ * </ol>
+ */
 final class StabilityTracker {
   private final GossipConfig config;
   private final Items items;
-  private final Replica logs;
-  private final Membership members;
+  private final Replica replica;
+  private final Membership membership;
 
-  /** Acknowledgements that wait until their items are safe, in the order of the items. */
-  private final Queue<Promise> promises = new ArrayDeque<>();
-
-  private record Promise(String life, int end, CompletableFuture<Void> kept) {}
-
-  StabilityTracker(GossipConfig config, Items items, Replica logs, Membership members) {
+  StabilityTracker(GossipConfig config, Items items, Replica replica, Membership membership) {
     this.config = config;
     this.items = items;
-    this.logs = logs;
-    this.members = members;
+    this.replica = replica;
+    this.membership = membership;
   }
 
-  boolean isWanted() {
+  /** Returns whether the application or the acknowledgement level needs to know what is stable. */
+  boolean isEnabled() {
     return items.wantStability() || config.acknowledge() == Acknowledge.ALL;
   }
 
-  /** Takes so much of a log for stable; returns whether that is news. */
-  boolean learn(String life, int end) {
-    boolean news = logs.markStable(life, end);
-    if (news) {
-      items.stable(life, end);
+  /**
+   * Marks the first {@code end} items of a log as stable, and notifies the application. Returns
+   * false if those items were stable already.
+   */
+  boolean markStable(String log, int end) {
+    boolean advanced = replica.markStable(log, end);
+    if (advanced) {
+      items.stable(log, end);
     }
-    return news;
+    return advanced;
   }
 
-  /** Works out what is stable from what peers are known to have; returns whether that is news. */
-  boolean settle() {
-    boolean news = false;
-    if (isWanted()
-        && members.met().size() == members.peerCount()
-        && (!items.wantStability() || allLivesAreKnown())) {
-      for (String life : logs.logNames()) {
-        news |=
-            logs.length(life) > logs.stableLength(life) && learn(life, held(life, members.met()));
+  /**
+   * Marks as stable the items that all peers have confirmed. Returns whether any stable length
+   * grew.
+   */
+  boolean update() {
+    List<Peer> peers = membership.knownPeers();
+    if (!isEnabled() || peers.size() < membership.peerCount()) {
+      return false;
+    }
+    peers.forEach(Peer::refresh);
+    if (items.wantStability() && !allPeersKnowLatestIncarnations()) {
+      return false;
+    }
+    boolean advanced = false;
+    for (String log : replica.logNames()) {
+      if (replica.length(log) > replica.stableLength(log)) {
+        advanced |= markStable(log, commonLength(log, peers));
       }
     }
-    keep();
-    return news;
-  }
-
-  /** Done once the item is as safe as promised. */
-  CompletionStage<Void> await(String life, int end) {
-    if (promises.isEmpty() && isSafe(life, end)) {
-      return CompletableFuture.completedFuture(null);
-    }
-    CompletableFuture<Void> kept = new CompletableFuture<>();
-    promises.add(new Promise(life, end, kept));
-    keep();
-    return kept;
-  }
-
-  void keep() {
-    while (!promises.isEmpty() && isSafe(promises.element().life(), promises.element().end())) {
-      promises.remove().kept().complete(null);
-    }
-  }
-
-  void situations(Invariants always) {
-    if (config.durability() == Durability.DISK || config.acknowledge() != Acknowledge.RECEIVED) {
-      always.reaches("a request waits until it is safe", () -> !promises.isEmpty());
-    }
-  }
-
-  private boolean isSafe(String life, int end) {
-    boolean isHere = logs.durableVersion().length(life) >= end;
-    return switch (config.acknowledge()) {
-      case RECEIVED, STORED -> isHere;
-      case REPLICATED ->
-          members.peerCount() == 0
-              ? isHere
-              : members.met().stream().anyMatch(peer -> peer.knownLength(life) >= end);
-      case REACHABLE ->
-          held(
-                  life,
-                  members.targets().stream()
-                      .filter(peer -> !peer.detector().isSuspected())
-                      .toList())
-              >= end;
-      case ALL -> logs.stableLength(life) >= end;
-    };
+    return advanced;
   }
 
   /**
-   * How much of a log this node and these peers have. A peer counts only while this node has
-   * everything that the peer has: so nothing that the peer had before turns up here later.
+   * Returns how many items of a log this node and all the given peers hold durably. The result is
+   * zero while any of those peers holds an arrival that this node lacks. Callers must {@link
+   * Peer#refresh} the peers first.
    */
-  private int held(String life, List<Peer> peers) {
-    int held = logs.durableVersion().length(life);
+  int commonLength(String log, List<Peer> peers) {
+    int length = replica.durableVersion().length(log);
     for (Peer peer : peers) {
-      held = Math.min(held, peer.progress().aheadSince().isEmpty() ? peer.knownLength(life) : 0);
+      boolean peerIsAhead = peer.progress().aheadSince().isPresent();
+      length = Math.min(length, peerIsAhead ? 0 : peer.knownLength(log));
     }
-    return held;
+    return length;
   }
 
   /**
-   * Whether all others know the latest life of every node. Only then do they ignore late messages
-   * of former lives, which might bring them items.
+   * Returns whether every peer holds an item from the latest incarnation of every restarted node,
+   * which proves that the peer knows about the restart.
    */
-  private boolean allLivesAreKnown() {
-    for (String life : logs.incarnations().latest()) {
-      if (!Incarnations.isFirst(life)
-          && members.met().stream().anyMatch(peer -> peer.knownLength(life) == 0)) {
+  private boolean allPeersKnowLatestIncarnations() {
+    for (String incarnation : replica.incarnations().latest()) {
+      if (!Incarnations.isFirst(incarnation)
+          && membership.knownPeers().stream()
+              .anyMatch(peer -> peer.knownLength(incarnation) == 0)) {
         return false;
       }
     }

@@ -11,15 +11,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An acknowledgement's promise is true, and the acknowledgement comes as soon as that is known. */
+/**
+ * Tests that a client's item is acknowledged as soon as it is replicated as widely as the
+ * configured {@link Acknowledge} level requires, and no sooner.
+ */
 class AcknowledgementTest {
   private static final Duration LATENCY = Duration.ofMillis(10);
 
-  /** One more delay of an acknowledgement, and then some. */
+  /** A time long enough for replication plus one delayed ack from a peer. */
   private static final Duration SOON = Duration.ofSeconds(1);
 
-  /** Long enough to notice that a node does not answer, and to do without it. */
-  private static final Duration FAILOVER = Duration.ofSeconds(5);
+  /** A time long enough to suspect an unresponsive node and to continue without that node. */
+  private static final Duration FAILOVER_TIME = Duration.ofSeconds(5);
 
   private static GossipCluster cluster(Topology topology, Acknowledge acknowledge) {
     GossipCluster cluster =
@@ -28,7 +31,7 @@ class AcknowledgementTest {
     for (int node = 0; node < 3; node++) {
       cluster.add(node);
     }
-    cluster.run(FAILOVER);
+    cluster.run(FAILOVER_TIME);
     return cluster;
   }
 
@@ -38,7 +41,7 @@ class AcknowledgementTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatIsReceivedIsAcknowledgedAtOnce(Topology topology) {
+  void ackReceivedCompletesImmediately(Topology topology) {
     assertThat(add(cluster(topology, Acknowledge.RECEIVED), 1)).isDone();
   }
 
@@ -51,119 +54,119 @@ class AcknowledgementTest {
     "MESH, REACHABLE",
     "MESH, ALL"
   })
-  void inAWholeNetworkWhatIsPromisedComesSoon(Topology topology, Acknowledge acknowledge) {
+  void ackThatNeedsPeersCompletesWithinOneSecondOnHealthyNetwork(
+      Topology topology, Acknowledge acknowledge) {
     GossipCluster cluster = cluster(topology, acknowledge);
     for (int node = 0; node < 3; node++) {
-      CompletableFuture<Void> safe = add(cluster, node);
-      assertThat(safe).isNotDone();
+      CompletableFuture<Void> acknowledged = add(cluster, node);
+      assertThat(acknowledged).isNotDone();
       cluster.run(SOON);
-      assertThat(safe).isDone();
-      cluster.run(FAILOVER);
+      assertThat(acknowledged).isDone();
+      cluster.run(FAILOVER_TIME);
     }
     cluster.assertNoViolations();
   }
 
   @ParameterizedTest
   @CsvSource({"STAR, REPLICATED", "STAR, ALL", "MESH, REPLICATED", "MESH, ALL"})
-  void whatNobodyElseHasIsAcknowledgedOnlyOnceTheCutHeals(
-      Topology topology, Acknowledge acknowledge) {
+  void ackAtIsolatedNodeBlocksUntilPartitionHeals(Topology topology, Acknowledge acknowledge) {
     GossipCluster cluster = cluster(topology, acknowledge);
     cluster.cut(1, 0);
     cluster.cut(1, 2);
-    CompletableFuture<Void> safe = add(cluster, 1);
+    CompletableFuture<Void> acknowledged = add(cluster, 1);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(safe).isNotDone();
+    assertThat(acknowledged).isNotDone();
     cluster.heal();
-    cluster.run(FAILOVER);
-    assertThat(safe).isDone();
+    cluster.run(FAILOVER_TIME);
+    assertThat(acknowledged).isDone();
     cluster.assertNoViolations();
   }
 
   @ParameterizedTest
   @EnumSource
-  void oneOtherIsEnoughForWhatIsReplicated(Topology topology) {
+  void ackReplicatedNeedsOnlyOneOtherNode(Topology topology) {
     GossipCluster cluster = cluster(topology, Acknowledge.REPLICATED);
     cluster.node(2).pause();
-    CompletableFuture<Void> safe = add(cluster, 1);
+    CompletableFuture<Void> acknowledged = add(cluster, 1);
     cluster.run(SOON);
-    assertThat(safe).isDone();
+    assertThat(acknowledged).isDone();
   }
 
   @ParameterizedTest
   @EnumSource
-  void allIsAllThoughOneDoesNotAnswer(Topology topology) {
+  void ackAllBlocksWhileOneNodeIsPaused(Topology topology) {
     GossipCluster cluster = cluster(topology, Acknowledge.ALL);
     cluster.node(2).pause();
-    CompletableFuture<Void> safe = add(cluster, 1);
+    CompletableFuture<Void> acknowledged = add(cluster, 1);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(safe).isNotDone();
+    assertThat(acknowledged).isNotDone();
     cluster.node(2).resume();
-    cluster.run(FAILOVER);
-    assertThat(safe).isDone();
+    cluster.run(FAILOVER_TIME);
+    assertThat(acknowledged).isDone();
   }
 
   @ParameterizedTest
   @EnumSource
-  void oneThatDoesNotAnswerIsNotReachable(Topology topology) {
+  void ackReachableCompletesOncePausedNodeIsSuspected(Topology topology) {
     GossipCluster cluster = cluster(topology, Acknowledge.REACHABLE);
     cluster.node(2).pause();
-    CompletableFuture<Void> safe = add(cluster, 0);
+    CompletableFuture<Void> acknowledged = add(cluster, 0);
     cluster.run(Duration.ofMillis(200));
-    assertThat(safe).isNotDone();
-    cluster.run(FAILOVER);
-    assertThat(safe).isDone();
+    assertThat(acknowledged).isNotDone();
+    cluster.run(FAILOVER_TIME);
+    assertThat(acknowledged).isDone();
   }
 
   @ParameterizedTest
   @EnumSource
-  void oneThatAnswersAgainIsReachable(Topology topology) {
+  void ackReachableWaitsAgainForNodeThatHasResumed(Topology topology) {
     GossipCluster cluster = cluster(topology, Acknowledge.REACHABLE);
     cluster.node(2).pause();
-    add(cluster, 0);
+    cluster.add(0);
     cluster.run(Duration.ofMinutes(1));
     cluster.node(2).resume();
-    cluster.run(FAILOVER);
+    cluster.run(FAILOVER_TIME);
     long item = cluster.gossip(0).nextItem();
-    CompletableFuture<Boolean> all =
-        add(cluster, 0).thenApply(done -> cluster.nodes().allMatch(node -> node.holds(item)));
+    CompletableFuture<Boolean> allHoldItem =
+        add(cluster, 0).thenApply(unused -> cluster.nodes().allMatch(node -> node.holds(item)));
     cluster.run(SOON);
-    assertThat(all).isCompletedWithValue(true);
+    assertThat(allHoldItem).isCompletedWithValue(true);
   }
 
   @Test
-  void ackReachableAtALeafWaitsForTheHubButNotForOtherLeaves() {
+  void ackReachableAtLeafWaitsForHubButNotForOtherLeaves() {
     GossipCluster cluster = cluster(Topology.STAR, Acknowledge.REACHABLE);
     cluster.node(2).pause();
     long item = cluster.gossip(1).nextItem();
     CompletableFuture<Boolean> hubHoldsItem =
-        add(cluster, 1).thenApply(done -> cluster.gossip(0).holds(item));
+        add(cluster, 1).thenApply(unused -> cluster.gossip(0).holds(item));
     cluster.run(SOON);
     assertThat(hubHoldsItem).isCompletedWithValue(true);
   }
 
   @Test
-  void aLeafOfAClusterThatWasIdlePromises() {
+  void ackReachableCompletesAtLeafOfLongIdleCluster() {
     GossipCluster cluster =
         GossipCluster.of(3, 1, GossipCluster.config(Topology.STAR, 100, Acknowledge.REACHABLE));
     cluster.run(Duration.ofMinutes(1));
-    CompletableFuture<Void> safe = add(cluster, 1);
+    CompletableFuture<Void> acknowledged = add(cluster, 1);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(safe).isDone();
+    assertThat(acknowledged).isDone();
   }
 
   @ParameterizedTest
   @EnumSource
-  void whoeverAloneAnswersPromisesForItself(Topology topology) {
+  void ackReachableCompletesWhenAllPeersArePaused(Topology topology) {
     GossipCluster cluster = cluster(topology, Acknowledge.REACHABLE);
     cluster.node(1).pause();
     cluster.node(2).pause();
-    CompletableFuture<Void> safe = add(cluster, 0);
+    CompletableFuture<Void> acknowledged = add(cluster, 0);
     cluster.run(Duration.ofMinutes(1));
-    assertThat(safe).isDone();
+    assertThat(acknowledged).isDone();
   }
 
   @Test
-  void aNodeAloneIsAllThereIs() {
+  void everyAckLevelCompletesImmediatelyInSingleNodeCluster() {
     for (Acknowledge acknowledge : Acknowledge.values()) {
       GossipCluster alone =
           GossipCluster.of(1, 1, GossipCluster.config(Topology.STAR, 100, acknowledge));
@@ -172,14 +175,15 @@ class AcknowledgementTest {
   }
 
   @Test
-  void whatWasAddedBeforeIsAsSafeAsWhatIsAdded() {
+  void safeWaitsUntilEarlierItemsAreAcknowledged() {
     GossipCluster cluster = cluster(Topology.STAR, Acknowledge.REPLICATED);
-    CompletableFuture<Void> safe = add(cluster, 1);
-    CompletableFuture<Void> again = cluster.gossip(1).replication().safe().toCompletableFuture();
-    assertThat(again).isNotDone();
+    CompletableFuture<Void> acknowledged = add(cluster, 1);
+    CompletableFuture<Void> earlierItemsSafe =
+        cluster.gossip(1).replication().safe().toCompletableFuture();
+    assertThat(earlierItemsSafe).isNotDone();
     cluster.run(SOON);
-    assertThat(safe).isDone();
-    assertThat(again).isDone();
+    assertThat(acknowledged).isDone();
+    assertThat(earlierItemsSafe).isDone();
     assertThat(cluster.gossip(1).replication().safe().toCompletableFuture()).isDone();
   }
 }

@@ -9,10 +9,13 @@ import java.util.function.Supplier;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** However long messages take, nothing is lost, and hardly more is sent than if they took none. */
+/**
+ * Tests that timeouts adapt to the network. Each run has two phases, which may differ in latency.
+ * The cluster must converge with less than 1.5 times the messages that it needs at zero latency.
+ */
 class AdaptiveTimeoutsTest {
-  private static final Duration TIME = Duration.ofSeconds(15);
-  private static final int ITEMS = 60;
+  private static final Duration PHASE_DURATION = Duration.ofSeconds(15);
+  private static final int ITEMS_PER_PHASE = 60;
 
   @ParameterizedTest
   @CsvSource({
@@ -29,9 +32,10 @@ class AdaptiveTimeoutsTest {
     "STAR, 100, 5000, 10",
     "MESH, 100, 1000, 10",
   })
-  void whateverTheLatency(Topology topology, int intervalMs, int firstMs, int thenMs) {
-    assertFewAreRepeated(
-        topology, intervalMs, () -> Duration.ofMillis(firstMs), () -> Duration.ofMillis(thenMs));
+  void highOrChangingLatencyRaisesMessageCountByLessThanHalf(
+      Topology topology, int intervalMs, int firstMs, int secondMs) {
+    assertFewRetransmissions(
+        topology, intervalMs, () -> Duration.ofMillis(firstMs), () -> Duration.ofMillis(secondMs));
   }
 
   @ParameterizedTest
@@ -44,29 +48,38 @@ class AdaptiveTimeoutsTest {
     "STAR, 100, 100, 1000",
     "MESH, 100, 1000, 100",
   })
-  void howeverMuchItVaries(Topology topology, int intervalMs, int firstMs, int thenMs) {
+  void exponentiallyDistributedLatencyRaisesMessageCountByLessThanHalf(
+      Topology topology, int intervalMs, int firstMs, int secondMs) {
     SplittableRandom random = new SplittableRandom(1);
-    assertFewAreRepeated(
-        topology, intervalMs, exponential(random, firstMs), exponential(random, thenMs));
+    assertFewRetransmissions(
+        topology, intervalMs, exponential(random, firstMs), exponential(random, secondMs));
   }
 
   private static Supplier<Duration> exponential(SplittableRandom random, int meanMs) {
     return () -> Duration.ofNanos((long) (-Math.log(1 - random.nextDouble()) * meanMs * 1e6));
   }
 
-  private static void assertFewAreRepeated(
-      Topology topology, int intervalMs, Supplier<Duration> first, Supplier<Duration> then) {
-    int without = sent(topology, intervalMs, () -> Duration.ZERO, () -> Duration.ZERO);
-    assertThat(sent(topology, intervalMs, first, then)).isLessThan(without * 3 / 2);
+  private static void assertFewRetransmissions(
+      Topology topology,
+      int intervalMs,
+      Supplier<Duration> firstLatency,
+      Supplier<Duration> secondLatency) {
+    int atZeroLatency =
+        countMessages(topology, intervalMs, () -> Duration.ZERO, () -> Duration.ZERO);
+    assertThat(countMessages(topology, intervalMs, firstLatency, secondLatency))
+        .isLessThan(atZeroLatency * 3 / 2);
   }
 
-  private static int sent(
-      Topology topology, int intervalMs, Supplier<Duration> first, Supplier<Duration> then) {
+  private static int countMessages(
+      Topology topology,
+      int intervalMs,
+      Supplier<Duration> firstLatency,
+      Supplier<Duration> secondLatency) {
     GossipCluster cluster = GossipCluster.of(5, 1, GossipCluster.config(topology, intervalMs));
-    cluster.delay(first);
-    cluster.addItems(ITEMS, TIME);
-    cluster.delay(then);
-    cluster.addItems(ITEMS, TIME);
+    cluster.delay(firstLatency);
+    cluster.addItems(ITEMS_PER_PHASE, PHASE_DURATION);
+    cluster.delay(secondLatency);
+    cluster.addItems(ITEMS_PER_PHASE, PHASE_DURATION);
     cluster.run(Duration.ofMinutes(1));
     cluster.assertConverged();
     cluster.assertQuiescent();

@@ -12,43 +12,45 @@ import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.constraints.IntRange;
 
 /**
- * Under all faults each node takes each item once and in the order of its log, believes only true
- * things about others, and promises only what it can keep.
+ * Property tests under random faults. Each node must receive each item once and in log order, must
+ * never overestimate what its peers hold, and must not acknowledge an item too early.
  */
 class ConvergenceTest {
-  /** By then all is over, from the end of all faults, though some nodes were paused for long. */
-  private static final Duration SETTLED = Duration.ofMinutes(1);
+  /**
+   * The time after the last fault by which the cluster must have converged, even after long pauses.
+   */
+  private static final Duration SETTLE_TIME = Duration.ofMinutes(1);
 
   @Property(tries = 30, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-  void inTheEndAllHaveWhatAnyHasAndAreSilent(
+  void clusterConvergesAndFallsSilentAfterRandomFaults(
       @ForAll @IntRange(min = 2, max = 5) int nodes,
       @ForAll Topology topology,
-      @ForAll boolean gathers,
+      @ForAll boolean hasInterval,
       @ForAll Acknowledge acknowledge,
       @ForAll long seed) {
     GossipCluster cluster =
         GossipCluster.of(
-            nodes, seed, GossipCluster.config(topology, gathers ? 100 : 0, acknowledge));
+            nodes, seed, GossipCluster.config(topology, hasInterval ? 100 : 0, acknowledge));
     cluster.runWithRandomFaults(100);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.assertConverged();
-    // In a star a leaf does not know what is reachable.
+    // REACHABLE is exempt, because a leaf of a star cannot tell which nodes are reachable.
     assertThat(cluster.nodes())
         .allMatch(node -> node.pendingAcks() == 0 || acknowledge == Acknowledge.REACHABLE);
     cluster.assertQuiescent();
   }
 
   @Property(tries = 30, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-  void inTheEndAllIsStableEverywhereAndNothingTurnsUpBelow(
+  void allItemsBecomeStableAfterRandomFaultsAndNoneArrivesBelowAStableItem(
       @ForAll @IntRange(min = 2, max = 5) int nodes,
       @ForAll Topology topology,
-      @ForAll boolean gathers,
+      @ForAll boolean hasInterval,
       @ForAll long seed) {
     GossipCluster cluster =
         GossipCluster.trackingStability(
-            nodes, seed, GossipCluster.config(topology, gathers ? 100 : 0));
+            nodes, seed, GossipCluster.config(topology, hasInterval ? 100 : 0));
     cluster.runWithRandomFaults(100);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.assertConverged();
     assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
     cluster.assertQuiescent();

@@ -1,5 +1,6 @@
 package dev.glomers.gossip;
 
+import static dev.glomers.gossip.BatchBuilder.batchFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,8 +24,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests how the gossip engine is configured and started. */
 class GossipTest {
-  private static final Items NONE = (origin, end, item) -> {};
+  private static final Items IGNORE_ITEMS = (origin, end, item) -> {};
 
   private final TestScheduler scheduler = new TestScheduler();
   private final TestNode node = new TestNode(scheduler);
@@ -34,17 +36,17 @@ class GossipTest {
         .apply(new Collaborators(node.bus(), scheduler, Configs.NO_STORAGE));
   }
 
-  /** The replication once it has begun. */
-  private CompletableFuture<Replication> started(Gossip gossip) {
+  /** Starts gossip on the test node. The future completes once recovery has finished. */
+  private CompletableFuture<Replication> start(Gossip gossip) {
     CompletableFuture<Replication> started = new CompletableFuture<>();
     node.started(
         (cluster, on) ->
             gossip.start(
                 cluster,
                 on,
-                begun -> {
-                  started.complete(begun);
-                  return NONE;
+                replication -> {
+                  started.complete(replication);
+                  return IGNORE_ITEMS;
                 }));
     return started;
   }
@@ -57,48 +59,50 @@ class GossipTest {
     "seq-kv, stored, true",
     "lin-kv, all, true"
   })
-  void whoTellsOnlyWhatIsKeptIsDurable(String durability, String acknowledge, boolean durable) {
+  void gossipIsDurableOnlyIfItemsArePersistedBeforeTheyAreSent(
+      String durability, String acknowledge, boolean durable) {
     assertThat(gossip(durability, acknowledge).isDurable()).isEqualTo(durable);
   }
 
   @Test
-  void whereNothingIsKeptTheClockNumbersALife() {
+  void incarnationNumberComesFromWallClockWithoutPersistence() {
     scheduler.setWallClock(Instant.ofEpochMilli(5000));
-    String origin = started(gossip("memory", "received")).join().origin();
+    String origin = start(gossip("memory", "received")).join().origin();
     assertThat(Incarnations.numberOf(origin)).isBetween(5000L * 1024, 5001L * 1024 - 1);
   }
 
   @Test
-  void whoWantsNoStabilityAddsNothingOfItsOwnToALife() {
-    Replication begun = started(gossip("memory", "received")).join();
-    assertThat(begun.length(begun.origin())).isZero();
+  void newLogStartsEmptyWhenStabilityIsNotTracked() {
+    Replication replication = start(gossip("memory", "received")).join();
+    assertThat(replication.length(replication.origin())).isZero();
   }
 
   @Test
-  void whereNothingIsReplacedAGapIsAMistake() {
-    Replication begun = started(gossip("memory", "received")).join();
+  void gapInBatchFailsWhenApplicationNeverDropsItems() {
+    Replication replication = start(gossip("memory", "received")).join();
     List<Extent> log = List.of(new Extent("n2.1", 1, List.of(Json.of(2))));
-    Batch gap = new Batch("n2.1", "n1", begun.origin(), 0, 2, 1, 0, 0, 0, 0, log);
-    assertThatThrownBy(() -> begun.onBatch("n2", gap)).isInstanceOf(IllegalStateException.class);
+    Batch gap = batchFrom("n2.1").hub("n1").to(replication.origin()).end(2).at(1).log(log).build();
+    assertThatThrownBy(() -> replication.onBatch("n2", gap))
+        .isInstanceOf(IllegalStateException.class);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"seq-kv", "lin-kv"})
-  void itemsAreKeptInTheStoreThatIsNamed(String store) {
-    started(gossip(store, "stored"));
+  void recoveryContactsTheConfiguredKeyValueStore(String store) {
+    assertThat(start(gossip(store, "stored"))).isNotDone();
     scheduler.advance(Duration.ZERO);
     assertThat(node.sent()).singleElement().asString().contains("'dest':'" + store + "'");
   }
 
   @Test
-  void aNodeShowsWhatItHasOnceItHasBegun() {
-    started(gossip("memory", "received")).join().add(Json.of(1));
+  void startedNodeShowsItsLogLengthsToVisualizer() {
+    start(gossip("memory", "received")).join().add(Json.of(1));
     assertThat(node.node().shown()).containsKey("has");
   }
 
   @Test
-  void aNodeThatHasNotBegunShowsNothing() {
-    assertThat(started(gossip("lin-kv", "stored"))).isNotDone();
+  void nodeShowsNoStateUntilRecoveryCompletes() {
+    assertThat(start(gossip("lin-kv", "stored"))).isNotDone();
     assertThat(node.node().shown()).isEmpty();
   }
 
@@ -111,33 +115,34 @@ class GossipTest {
     "retry-interval, 0ms",
     "catch-up-delay, -1ms"
   })
-  void aTimeThatMakesNoSenseIsRefusedByName(String property, String time) {
+  void outOfRangeDurationIsRejectedWithPropertyName(String property, String time) {
     assertThatThrownBy(() -> GossipCluster.of(2, 1, Map.of(property, time)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("glomers.gossip." + property);
   }
 
   @Test
-  void aNodeClaimsOfEachPeerInTurnWhatThatHas() {
+  void invariantChecksCoverOnePeerPerCallInTurn() {
     GossipCluster cluster = GossipCluster.of(4, 1, GossipCluster.config(Topology.MESH, 0));
     cluster.add(0);
     cluster.run(Duration.ofSeconds(3));
-    TestInvariants claims = new TestInvariants();
+    TestInvariants invariants = new TestInvariants();
     for (int turn = 0; turn < 3; turn++) {
-      cluster.node(1).claim(claims);
+      cluster.node(1).claim(invariants);
     }
-    assertThat(claims.peers()).containsExactly("n0", "n2", "n3");
-    assertThat(claims.grown()).isEqualTo(Map.of("how much is here", 1L));
+    assertThat(invariants.peers()).containsExactly("n0", "n2", "n3");
+    assertThat(invariants.grown())
+        .isEqualTo(Map.of("the number of items and stability notices held", 1L));
   }
 
   @Test
-  void aNodeThatIsAloneHasCaughtUp() {
+  void catchUpCompletesAtOnceInSingleNodeCluster() {
     GossipCluster cluster = GossipCluster.of(1, 1, GossipCluster.config(Topology.STAR, 100));
     assertThat(cluster.gossip(0).replication().catchUp().toCompletableFuture()).isCompleted();
   }
 
   @Test
-  void catchingUpTakesTwoLatencies() {
+  void catchUpTakesOneRoundTrip() {
     GossipCluster cluster = GossipCluster.of(3, 1, GossipCluster.config(Topology.MESH, 100));
     cluster.delay(Duration.ofMillis(10));
     cluster.run(Duration.ofSeconds(10));

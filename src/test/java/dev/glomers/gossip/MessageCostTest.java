@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How many messages are sent, and what they carry. */
+/** Tests how many messages the gossip engine sends, and how many items those messages carry. */
 class MessageCostTest {
   private static final Duration INTERVAL = Duration.ofMillis(100);
   private static final Duration GUARD = Duration.ofMillis(20);
@@ -25,20 +25,24 @@ class MessageCostTest {
     return cluster;
   }
 
-  /** What is sent while so many items are added, once clocks and distances are known. */
-  private static List<Message> load(GossipCluster cluster, int items) {
+  /**
+   * Warms the cluster up so that the nodes measure round-trip times and clock offsets. Then adds
+   * the given number of items over 50 intervals, and returns the messages sent during those
+   * intervals.
+   */
+  private static List<Message> runUnderLoad(GossipCluster cluster, int items) {
     cluster.addItems(items / 2, INTERVAL.multipliedBy(INTERVALS / 2));
-    int before = cluster.sent().size();
+    int sentBefore = cluster.sent().size();
     cluster.addItems(items, INTERVAL.multipliedBy(INTERVALS));
-    return List.copyOf(cluster.sent().subList(before, cluster.sent().size()));
+    return List.copyOf(cluster.sent().subList(sentBefore, cluster.sent().size()));
   }
 
   @ParameterizedTest
   @CsvSource({
     "2, 0", "2, 10", "2, 40", "3, 10", "5, 0", "5, 10", "5, 40", "9, 10", "5, 100", "5, 300"
   })
-  void underLoadAStarSendsTwoMessagesForEachLeafInAnInterval(int nodes, int latencyMs) {
-    List<Message> sent = load(cluster(nodes, Topology.STAR, latencyMs), 40 * nodes * 5);
+  void busyStarSendsTwoMessagesPerLeafPerInterval(int nodes, int latencyMs) {
+    List<Message> sent = runUnderLoad(cluster(nodes, Topology.STAR, latencyMs), 40 * nodes * 5);
     assertThat(sent.size())
         .isBetween(INTERVALS * 18 / 10 * (nodes - 1), INTERVALS * 21 / 10 * (nodes - 1));
     assertThat(sent).allMatch(message -> "batch".equals(message.type()));
@@ -46,15 +50,15 @@ class MessageCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5})
-  void underLoadAMeshSendsOneMessageToEachOtherInAnInterval(int nodes) {
-    List<Message> sent = load(cluster(nodes, Topology.MESH, 10), 40 * nodes * 5);
+  void busyMeshNodeSendsAtMostOneMessagePerPeerPerInterval(int nodes) {
+    List<Message> sent = runUnderLoad(cluster(nodes, Topology.MESH, 10), 40 * nodes * 5);
     assertThat(sent).hasSizeLessThanOrEqualTo((INTERVALS + 1) * nodes * (nodes - 1));
     assertThat(sent).allMatch(message -> "batch".equals(message.type()));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5})
-  void inAStarALoneItemCostsAMessageToEachAndAnAcknowledgement(int nodes) {
+  void singleItemInIdleStarCostsOneBatchAndOneAckPerLeaf(int nodes) {
     for (int node : new int[] {0, nodes - 1}) {
       GossipCluster cluster = cluster(nodes, Topology.STAR, 10);
       cluster.add(node);
@@ -65,7 +69,7 @@ class MessageCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
-  void inAMeshEveryReceiverRelaysALoneItemToTheOtherReceivers(int nodes) {
+  void singleItemInIdleMeshIsRelayedByEveryReceiverToTheOtherReceivers(int nodes) {
     GossipCluster cluster = cluster(nodes, Topology.MESH, 10);
     cluster.add(0);
     cluster.run(Duration.ofMinutes(1));
@@ -74,44 +78,46 @@ class MessageCostTest {
 
   @ParameterizedTest
   @EnumSource
-  void aClusterThatHasNothingToSayIsSilent(Topology topology) {
+  void clusterWithoutItemsFallsSilentAfterStartupSyncs(Topology topology) {
     GossipCluster cluster = cluster(5, topology, 10);
     cluster.run(Duration.ofMinutes(1));
-    // After its start each asks each other once whether there is anything.
+    // After startup, each of the 5 nodes exchanges one sync request and reply with its 4 peers.
     assertThat(cluster.sent()).hasSize(2 * 5 * 4);
     cluster.assertQuiescent();
   }
 
   @Test
-  void noItemIsSentTwiceToOneWhoAcknowledges() {
+  void busyStarRarelySendsAnItemTwiceToTheSameNode() {
     GossipCluster cluster = cluster(5, Topology.STAR, 10);
-    List<Message> sent = load(cluster, 1000);
+    List<Message> sent = runUnderLoad(cluster, 1000);
     long items =
         sent.stream()
             .map(message -> message.body(Batch.class))
             .flatMap(batch -> batch.log().stream())
             .mapToLong(extent -> extent.items().size())
             .sum();
-    // To each of the other four once; what an acknowledgement comes too late for twice.
+    // Each item travels once to each of the 4 other nodes, and again only if an ack comes late.
     assertThat(items).isLessThan(4 * 1000 * 3 / 2);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 5, 10, 20, 35})
-  void aLeafsBatchArrivesJustBeforeTheHubsNext(int latencyMs) {
+  void leafBatchReachesHubWithinOneGuardOfHubsNextRound(int latencyMs) {
     GossipCluster cluster = cluster(3, Topology.STAR, latencyMs);
-    load(cluster, 500);
-    long first = cluster.gossip(1).nextItem();
+    runUnderLoad(cluster, 500);
+    long firstItem = cluster.gossip(1).nextItem();
     cluster.addItems(1000, INTERVAL.multipliedBy(INTERVALS));
     cluster.run(INTERVAL.multipliedBy(5));
     List<Long> items =
-        cluster.gossip(1).items().stream().filter(item -> item >= first && item % 3 == 1).toList();
+        cluster.gossip(1).items().stream()
+            .filter(item -> item >= firstItem && item % 3 == 1)
+            .toList();
     assertThat(items)
         .hasSizeGreaterThan(200)
         .allSatisfy(
             item -> {
-              Duration sent = cluster.gossip(2).arrivalTime(item).minusMillis(latencyMs);
-              assertThat(sent.minus(cluster.gossip(0).arrivalTime(item)))
+              Duration forwardedAt = cluster.gossip(2).arrivalTime(item).minusMillis(latencyMs);
+              assertThat(forwardedAt.minus(cluster.gossip(0).arrivalTime(item)))
                   .isBetween(Duration.ZERO, GUARD.plusMillis(2));
             });
   }

@@ -12,12 +12,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What nodes that keep their items have after a kill. */
+/** Tests what nodes with a disk or a key-value store recover after a crash. */
 class RestartTest {
-  private static final Duration SETTLED = Duration.ofSeconds(3);
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(3);
 
-  /** What a disk needs to be read, or written. */
-  private static final Duration SYNC = Duration.ofMillis(10);
+  /** A time long enough for one read or write of the simulated disk. */
+  private static final Duration DISK_TIME = Duration.ofMillis(10);
 
   @ParameterizedTest
   @CsvSource({
@@ -27,20 +27,20 @@ class RestartTest {
     "STAR, SEQ_KV, STORED",
     "MESH, LIN_KV, STORED"
   })
-  void allIsThereThoughAllWereKilledAtOnce(
+  void persistedItemsSurviveCrashOfAllNodes(
       Topology topology, Durability durability, Acknowledge acknowledge) {
     GossipCluster cluster = GossipCluster.persistent(topology, durability, acknowledge);
     List<Long> added = List.of(cluster.add(0), cluster.add(1), cluster.add(2), cluster.add(2));
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.gossip(2).pendingAcks()).isZero();
     for (int node = 0; node < 3; node++) {
       cluster.node(node).kill();
     }
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     for (int node = 0; node < 3; node++) {
       cluster.node(node).start();
     }
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     added.forEach(cluster::assertAllNodesHold);
     cluster.assertConverged();
     cluster.assertQuiescent();
@@ -48,57 +48,57 @@ class RestartTest {
 
   @ParameterizedTest
   @EnumSource
-  void aNodeHasAtOnceWhatItHadAndIsToldOnlyWhatIsNew(Topology topology) {
+  void restartedNodeReadsOldItemsFromDiskAndIsSentOnlyNewOnes(Topology topology) {
     GossipCluster cluster =
         GossipCluster.persistent(topology, Durability.DISK, Acknowledge.RECEIVED);
     long old = cluster.add(0);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.node(2).kill();
     long recent = cluster.add(1);
-    cluster.run(SYNC);
+    cluster.run(DISK_TIME);
     cluster.cut(0, 2);
     cluster.cut(1, 2);
     cluster.node(2).start();
-    cluster.run(SYNC);
+    cluster.run(DISK_TIME);
     assertThat(cluster.gossip(2).items()).containsExactly(old);
-    int before = cluster.sent().size();
+    int sentBefore = cluster.sent().size();
     cluster.heal();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.gossip(2).items()).containsExactly(old, recent);
-    assertThat(cluster.sent().stream().skip(before))
+    assertThat(cluster.sent().stream().skip(sentBefore))
         .noneMatch(message -> message.toString().contains("[" + old + "]"));
   }
 
   @Test
-  void whatALifeWasToldAndDidNotWriteIsNotTakenForTheNextLifesItems() {
+  void itemReachesAllNodesAfterEarlierIncarnationCrashedWithoutWriting() {
     GossipCluster cluster =
         GossipCluster.persistent(Topology.STAR, Durability.DISK, Acknowledge.ALL);
     cluster.add(0);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.node(0).restart();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.node(0).kill();
     cluster.cut(0, 2);
     cluster.node(0).start();
-    cluster.run(SYNC);
+    cluster.run(DISK_TIME);
     long item = cluster.add(0);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.heal();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.assertAllNodesHold(item);
     cluster.assertNoViolations();
   }
 
   @ParameterizedTest
   @EnumSource
-  void nothingIsPromisedThatIsNotOnDisk(Topology topology) {
+  void itemIsAcknowledgedOnlyAfterDiskWrite(Topology topology) {
     GossipCluster cluster =
         GossipCluster.persistent(topology, Durability.DISK, Acknowledge.RECEIVED);
     cluster.cut(0, 1);
     cluster.cut(0, 2);
     cluster.add(0);
     assertThat(cluster.gossip(0).pendingAcks()).isEqualTo(1);
-    cluster.run(SYNC);
+    cluster.run(DISK_TIME);
     assertThat(cluster.gossip(0).pendingAcks()).isZero();
   }
 }

@@ -9,9 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** When nodes know that all have an item, and what they may rely on then. */
+/**
+ * Tests when an item becomes stable at a node, which means that the node knows that every node
+ * holds the item.
+ */
 class StabilityTest {
-  private static final Duration SETTLED = Duration.ofSeconds(5);
+  private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
 
   private static GossipCluster cluster(int nodes, Topology topology) {
     GossipCluster cluster =
@@ -22,7 +25,7 @@ class StabilityTest {
 
   @ParameterizedTest
   @EnumSource
-  void underLoadAnItemIsStableEverywhereAfterAFewIntervals(Topology topology) {
+  void itemBecomesStableEverywhereWithinFiveIntervalsUnderLoad(Topology topology) {
     GossipCluster cluster = cluster(5, topology);
     cluster.addItems(200, Duration.ofSeconds(2));
     int end = cluster.gossip(4).replication().length(cluster.gossip(4).replication().origin());
@@ -34,54 +37,54 @@ class StabilityTest {
 
   @ParameterizedTest
   @EnumSource
-  void theLastItemIsStableEverywhereThoughNothingFollows(Topology topology) {
+  void lastItemsBecomeStableEverywhereWithoutFurtherAdds(Topology topology) {
     GossipCluster cluster = cluster(5, topology);
     IntStream.range(0, 5).forEach(cluster::add);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
     cluster.assertQuiescent();
   }
 
   @ParameterizedTest
   @EnumSource
-  void nothingIsStableThatOneLacks(Topology topology) {
+  void itemIsNotStableWhilePartitionedNodeLacksIt(Topology topology) {
     GossipCluster cluster = cluster(3, topology);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.cut(0, 2);
     cluster.cut(1, 2);
     cluster.add(0);
     cluster.run(Duration.ofMinutes(1));
     assertThat(cluster.nodes()).allMatch(node -> node.stableLength("n0.0") == 0);
     cluster.heal();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.nodes()).allMatch(node -> node.stableLength("n0.0") == 1);
   }
 
   @ParameterizedTest
   @EnumSource
-  void nothingIsStableWhileOneHasWhatIsNotHere(Topology topology) {
+  void itemBecomesStableOnlyAfterPeersEarlierItemHasArrived(Topology topology) {
     GossipCluster cluster = cluster(2, topology);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.cut(0, 1);
-    long unheard = cluster.add(1);
+    long peersItem = cluster.add(1);
     cluster.add(0);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.heal();
     while (cluster.gossip(0).stableLength("n0.0") == 0) {
       cluster.run(Duration.ofMillis(1));
     }
-    assertThat(cluster.gossip(0).holds(unheard)).isTrue();
+    assertThat(cluster.gossip(0).holds(peersItem)).isTrue();
   }
 
   @ParameterizedTest
   @EnumSource
-  void aNodeThatRestartsIsToldWhatIsStable(Topology topology) {
+  void restartedNodeLearnsWhichItemsAreStable(Topology topology) {
     GossipCluster cluster = cluster(3, topology);
     cluster.add(0);
     cluster.add(1);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.node(1).restart();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
     assertThat(cluster.gossip(1).stableLength("n0.0")).isEqualTo(1);
     assertThat(cluster.gossip(1).stableLength("n1.0")).isEqualTo(1);
@@ -90,28 +93,28 @@ class StabilityTest {
 
   @ParameterizedTest
   @EnumSource
-  void whatAFormerLifeSaidLateIsNotTakenIn(Topology topology) {
+  void delayedItemFromCrashedIncarnationIsNeverApplied(Topology topology) {
     GossipCluster cluster = cluster(3, topology);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.hold(0, 2);
     cluster.hold(1, 2);
-    long late = cluster.add(2);
+    long delayedItem = cluster.add(2);
     cluster.run(Duration.ofSeconds(1));
     cluster.node(2).restart();
     cluster.heal();
-    long soon = cluster.add(2);
+    long itemAfterRestart = cluster.add(2);
     cluster.run(Duration.ofSeconds(1));
     cluster.release();
     cluster.run(Duration.ofSeconds(10));
-    cluster.assertAllNodesHold(soon);
-    assertThat(cluster.nodes()).noneMatch(node -> node.holds(late));
+    cluster.assertAllNodesHold(itemAfterRestart);
+    assertThat(cluster.nodes()).noneMatch(node -> node.holds(delayedItem));
     assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
   }
 
   @Test
-  void aLifeThatOnlyOneHasHeardOfHoldsBackWhatIsStableThere() {
+  void itemIsNotStableWhileIsolatedNodeIsUnawareOfARestart() {
     GossipCluster cluster = cluster(3, Topology.MESH);
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     cluster.node(2).restart();
     cluster.cut(1, 2);
     cluster.cut(0, 1);
@@ -119,7 +122,7 @@ class StabilityTest {
     cluster.run(Duration.ofMinutes(1));
     assertThat(cluster.gossip(0).stableLength("n0.0")).isZero();
     cluster.heal();
-    cluster.run(SETTLED);
+    cluster.run(SETTLE_TIME);
     assertThat(cluster.nodes()).allMatch(GossipNode::isAllStable);
   }
 }

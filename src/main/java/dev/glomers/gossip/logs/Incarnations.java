@@ -8,17 +8,25 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's life, and the latest life of each node that it has heard of. A life's name has the
- * node and a number, {@code n3.k2f}, which is greater in a later life.
+ * Tracks this node's own incarnation and the latest known incarnation of every node. An incarnation
+ * is one run of a node's process, from start to crash.
+ *
+ * <p>An incarnation's name, such as {@code n3.k2f}, consists of the node's ID and a number in base
+ * 36. Of two incarnations of one node, the one with the greater number counts as newer.
  */
 public final class Incarnations {
   private static final int RADIX = 36;
 
-  /** Lives that begin in the same millisecond draw one of so many numbers. */
-  private static final int IN_A_MILLISECOND = 1024;
+  /**
+   * The range of the random part of an incarnation number. The random part makes it unlikely that
+   * two incarnations which start from the same clock reading choose the same number.
+   */
+  private static final int RANDOM_RANGE = 1024;
 
-  private final Map<String, String> latest = new HashMap<>();
+  /** The name of the highest-numbered incarnation seen so far, by node ID. */
+  private final Map<String, String> latestByNode = new HashMap<>();
 
+  /** The name of this node's incarnation. Only {@link #supersede} changes it. */
   private String own;
 
   public Incarnations(String own) {
@@ -26,62 +34,73 @@ public final class Incarnations {
     observe(own);
   }
 
-  /** A number for a life that begins now, where nothing remembers those of former lives. */
+  /** Derives an incarnation number from the wall clock, for a node without persistent state. */
   public static long numberFromClock(Instant now, RandomGenerator random) {
-    return now.toEpochMilli() * IN_A_MILLISECOND + random.nextInt(IN_A_MILLISECOND);
+    return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
   }
 
   public static String name(String node, long number) {
     return node + "." + Long.toString(number, RADIX);
   }
 
-  public static String nodeOf(String life) {
-    return life.substring(0, life.lastIndexOf('.'));
+  public static String nodeOf(String incarnation) {
+    return incarnation.substring(0, incarnation.lastIndexOf('.'));
   }
 
-  public static long numberOf(String life) {
-    return Long.parseLong(life.substring(life.lastIndexOf('.') + 1), RADIX);
+  public static long numberOf(String incarnation) {
+    return Long.parseLong(incarnation.substring(incarnation.lastIndexOf('.') + 1), RADIX);
   }
 
-  public static boolean isFirst(String life) {
-    return life.endsWith(".0");
+  /** Returns whether the incarnation has the number 0, and therefore has no predecessor. */
+  public static boolean isFirst(String incarnation) {
+    return incarnation.endsWith(".0");
   }
 
-  public static boolean isNewer(String life, String other) {
-    return !life.equals(other) && numberOf(life) > numberOf(other);
+  public static boolean isNewer(String incarnation, String other) {
+    return !incarnation.equals(other) && numberOf(incarnation) > numberOf(other);
   }
 
   public String own() {
     return own;
   }
 
+  /** Returns the node's latest known incarnation, or null if none is known. */
+  public @Nullable String latestOf(String node) {
+    return latestByNode.get(node);
+  }
+
+  /** Returns the latest known incarnation of each node, including this node. */
+  public Collection<String> latest() {
+    return latestByNode.values();
+  }
+
+  /** Records that an incarnation exists. */
+  public void observe(String incarnation) {
+    String node = nodeOf(incarnation);
+    String latest = latestByNode.get(node);
+    if (latest == null || isNewer(incarnation, latest)) {
+      latestByNode.put(node, incarnation);
+    }
+  }
+
   /**
-   * Takes a greater number if a peer knows of a life with a greater one, as {@code known} says,
-   * which is empty if it knows of none; returns whether it did.
+   * Renames this node's incarnation if a peer knows this node by a higher number, because the peer
+   * would otherwise ignore this node as outdated. That happens when the wall clock goes backward
+   * across a restart.
+   *
+   * @param knownToPeer the incarnation by which a peer addressed this node, or the empty string
+   * @return whether this node's incarnation was renamed
    */
-  public boolean supersede(String known, RandomGenerator random) {
-    boolean later =
-        !known.isEmpty()
-            && !known.equals(own)
-            && nodeOf(known).equals(nodeOf(own))
-            && isNewer(known, own);
-    if (later) {
-      // Any greater number will do, but two lives must not take the same.
-      own = name(nodeOf(own), numberOf(known) + 1 + random.nextInt(IN_A_MILLISECOND));
+  public boolean supersede(String knownToPeer, RandomGenerator random) {
+    boolean isOutnumbered =
+        !knownToPeer.isEmpty()
+            && nodeOf(knownToPeer).equals(nodeOf(own))
+            && isNewer(knownToPeer, own);
+    if (isOutnumbered) {
+      // Any greater number works. The random part keeps two incarnations from choosing the same.
+      own = name(nodeOf(own), numberOf(knownToPeer) + 1 + random.nextInt(RANDOM_RANGE));
       observe(own);
     }
-    return later;
-  }
-
-  public @Nullable String latestOf(String node) {
-    return latest.get(node);
-  }
-
-  public Collection<String> latest() {
-    return latest.values();
-  }
-
-  public void observe(String life) {
-    latest.merge(nodeOf(life), life, (known, told) -> isNewer(told, known) ? told : known);
+    return isOutnumbered;
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.gossip.logs;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toSet;
 
 import dev.glomers.gossip.logs.Arrival.Item;
@@ -17,231 +18,292 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Everything that a node has: a log for each life of a node, and how much of each log is stable.
- * Peers acknowledge it in the order in which it came, and are told only what is <i>durable</i>.
+ * One node's copy of the replicated data: a prefix of every log, and how much of each log is
+ * stable. The replica keeps all {@link Arrival}s in one list, in the order in which they reached
+ * this node. Only the durable prefix of that list is visible to peers.
+ *
+ * <pre>{@code
+ * index       0        1        2          3        4
+ * arrival   n1.0 #1  n2.0 #1  notice     n1.0 #2  n2.0 #2
+ *                             n1.0 #1
+ *           |------ durableCount = 3 --|
+ *           |------ arrivalCount = 5 ---------------------|
+ * }</pre>
  */
 public final class Replica {
   private final Incarnations incarnations;
 
-  /** Whether items are ever dropped. */
-  private final BooleanSupplier dropping;
+  /** Whether the application drops replaced items, in which case batches may contain gaps. */
+  private final BooleanSupplier dropsItems;
 
-  /** The first item and the first stability notice of each log, in their order. */
-  private final List<Arrival> firstArrivals = new ArrayList<>();
-
+  /** All arrivals, oldest first. An arrival never moves, and a dropped item keeps its slot. */
   private final List<Arrival> arrivals = new ArrayList<>();
 
-  /** For each log, the index in {@link #arrivals} of each of its items. */
-  private final Map<String, List<Integer>> indexes = new HashMap<>();
+  /** For each log, the indexes in {@link #arrivals} of the log's items, in log order. */
+  private final Map<String, List<Integer>> itemIndexes = new HashMap<>();
 
-  private final VersionVector present;
+  /**
+   * The first item and the first stability notice of each log, in arrival order. An encoded version
+   * vector lists its fields in this order.
+   */
+  private final List<Arrival> firstArrivals = new ArrayList<>();
 
-  /** What the first {@link #durableCount} arrivals brought; all, unless writes are awaited. */
-  private VersionVector durable;
+  /** The version vector of all arrivals, durable or not. */
+  private final VersionVector version = new VersionVector();
 
+  /**
+   * The version vector of the first {@link #durableCount} arrivals. Until {@link #trackDurability}
+   * is called, this is the same object as {@link #version}.
+   */
+  private VersionVector durableVersion = version;
+
+  /** Whether a new arrival must wait for {@link #markDurable}, instead of being durable at once. */
+  private boolean tracksDurability;
+
+  /** The number of durable arrivals, which always form a prefix of {@link #arrivals}. */
   private int durableCount;
 
-  /** Items to drop once their replacements are durable. */
-  private final Queue<Replaced> replaced = new ArrayDeque<>();
+  /** The items that will be dropped once their replacements are durable, oldest request first. */
+  private final Queue<PendingDrop> pendingDrops = new ArrayDeque<>();
 
-  private int claimed;
+  /** The number of arrivals that {@link #checkInvariants} has already checked. */
+  private int checkedCount;
 
-  private record Replaced(int index, int count) {}
+  /** A request to drop the arrival at {@code index} once {@code requiredCount} are durable. */
+  private record PendingDrop(int index, int requiredCount) {}
 
-  public Replica(Incarnations incarnations, BooleanSupplier dropping) {
+  public Replica(Incarnations incarnations, BooleanSupplier dropsItems) {
     this.incarnations = incarnations;
-    this.dropping = dropping;
-    present = new VersionVector();
-    durable = present;
-  }
-
-  /** What arrives from now on is not durable before {@link #markDurable(int)} says so. */
-  public Replica trackDurability() {
-    durable = new VersionVector();
-    durable.merge(present);
-    return this;
+    this.dropsItems = dropsItems;
   }
 
   public Incarnations incarnations() {
     return incarnations;
   }
 
+  /** Returns the name of the log to which this node appends its own items. */
   public String ownLog() {
     return incarnations.own();
   }
 
-  public Arrival appendOwn(Json item) {
-    append(ownLog(), item);
-    return arrival(arrivalCount() - 1);
-  }
-
-  public void append(String life, Json item) {
-    int end = length(life) + 1;
-    if (end == 1) {
-      incarnations.observe(life);
-    }
-    indexes.computeIfAbsent(life, unused -> new ArrayList<>()).add(arrivalCount());
-    arrive(new Item(life, end, item));
-  }
-
-  private void arrive(Arrival arrival) {
-    if (present.countFor(arrival) == 0) {
-      firstArrivals.add(arrival);
-    }
-    present.include(arrival);
-    arrivals.add(arrival);
-    if (durable == present) {
-      durableCount++;
-    }
-  }
-
-  /** Extends a log to a length, if it is shorter, by items that were dropped on their way. */
-  public void fillGap(String life, int length) {
-    while (length(life) < length) {
-      if (!dropping.getAsBoolean()) {
-        throw new IllegalStateException(life + ": items before " + length + " are missing");
-      }
-      append(life, Json.NULL);
-    }
-  }
-
-  /** Records that the first so many arrivals are durable; returns whether that is news. */
-  public boolean markDurable(int count) {
-    boolean news = durableCount < count;
-    for (; durableCount < count; durableCount++) {
-      raise(durable, durableCount);
-    }
-    dropReplaced();
-    return news;
-  }
-
-  /** Drops item number {@code end} of a log, because a later item that is here replaces it. */
-  public void drop(String life, int end) {
-    Objects.checkIndex(end - 1, length(life));
-    replaced.add(new Replaced(index(life, end), arrivalCount()));
-    dropReplaced();
-  }
-
-  private void dropReplaced() {
-    // Not sooner, or others would be told of neither the item nor its replacement.
-    while (!replaced.isEmpty() && replaced.element().count() <= durableCount) {
-      int index = replaced.remove().index();
-      arrivals.set(index, new Item(arrival(index).log(), arrival(index).end(), Json.NULL));
-    }
-  }
-
-  /** Records that all nodes have so much of a log; returns whether that is news. */
-  public boolean markStable(String life, int end) {
-    if (end <= stableLength(life)) {
-      return false;
-    }
-    arrive(new StabilityNotice(life, end));
-    return true;
-  }
-
-  public int stableLength(String life) {
-    return present.stableLength(life);
-  }
-
-  public int length(String life) {
-    return present.length(life);
-  }
-
+  /** Returns the names of all non-empty logs, in the order in which their first items arrived. */
   public Set<String> logNames() {
-    return present.lengths().keySet();
+    return version.lengths().keySet();
   }
 
-  /** What others may be told. */
-  public VersionVector durableVersion() {
-    return durable;
+  public int length(String log) {
+    return version.length(log);
   }
 
-  /** The same as messages have it: in the order of arrival. */
-  public Map<String, Integer> encodeDurableVersion() {
-    return Encoding.encodeVersion(durable, firstArrivals);
+  /** Returns how many items of a log every node is known to hold. */
+  public int stableLength(String log) {
+    return version.stableLength(log);
+  }
+
+  /** Returns the number of arrivals, durable or not. */
+  public int arrivalCount() {
+    return arrivals.size();
+  }
+
+  public Arrival arrival(int index) {
+    return arrivals.get(index);
   }
 
   public int durableCount() {
     return durableCount;
   }
 
-  /** How many arrivals there are, durable or not. */
-  public int arrivalCount() {
-    return arrivals.size();
+  public boolean isAllDurable() {
+    return durableCount == arrivals.size();
   }
 
-  Arrival arrival(int index) {
-    return arrivals.get(index);
+  /** Returns the version vector of the durable arrivals. Callers must not modify it. */
+  public VersionVector durableVersion() {
+    return durableVersion;
   }
 
-  private int index(String life, int end) {
-    return Objects.requireNonNull(indexes.get(life)).get(end - 1);
+  /** Returns the version vector of the durable arrivals in the form that a sync message carries. */
+  public Map<String, Integer> encodeDurableVersion() {
+    return Encoding.encodeVersion(durableVersion, firstArrivals);
   }
 
-  /** Whether a vector has the arrival of this index. */
-  public boolean isIn(VersionVector version, int index) {
-    return version.contains(arrival(index));
+  public Arrival appendOwn(Json value) {
+    return append(ownLog(), value);
   }
 
-  /** Makes it so. */
-  public void raise(VersionVector version, int index) {
-    version.include(arrival(index));
+  /** Appends an item at the next position of a log, and returns the new arrival. */
+  public Arrival append(String log, Json value) {
+    Item item = new Item(log, length(log) + 1, value);
+    if (item.end() == 1) {
+      incarnations.observe(log);
+      itemIndexes.put(log, new ArrayList<>());
+    }
+    requireNonNull(itemIndexes.get(log)).add(arrivals.size());
+    add(item);
+    return item;
   }
 
-  /** What came after the first so many arrivals, in its order. */
+  /**
+   * Pads a log to at least {@code length} with null items, which stand for the items that the
+   * sender had dropped.
+   *
+   * @throws IllegalStateException if there is a gap although the application never drops items
+   */
+  public void fillGap(String log, int length) {
+    while (length(log) < length) {
+      if (!dropsItems.getAsBoolean()) {
+        throw new IllegalStateException(
+            "gap in log "
+                + log
+                + ": items "
+                + (length(log) + 1)
+                + " to "
+                + length
+                + " are missing");
+      }
+      append(log, Json.NULL);
+    }
+  }
+
+  /**
+   * Adds a notice that every node holds the first {@code end} items of a log. Returns false, and
+   * adds nothing, if those items were stable already.
+   */
+  public boolean markStable(String log, int end) {
+    if (end <= stableLength(log)) {
+      return false;
+    }
+    add(new StabilityNotice(log, end));
+    return true;
+  }
+
+  private void add(Arrival arrival) {
+    if (version.countFor(arrival) == 0) {
+      firstArrivals.add(arrival);
+    }
+    version.include(arrival);
+    arrivals.add(arrival);
+    if (!tracksDurability) {
+      durableCount++;
+    }
+  }
+
+  /** Makes all later arrivals non-durable until {@link #markDurable} reports them as persisted. */
+  public void trackDurability() {
+    tracksDurability = true;
+    durableVersion = new VersionVector();
+    durableVersion.merge(version);
+  }
+
+  /** Records that the first {@code count} arrivals are persisted. Returns whether that is new. */
+  public boolean markDurable(int count) {
+    boolean advanced = durableCount < count;
+    while (durableCount < count) {
+      durableVersion.include(arrivals.get(durableCount));
+      durableCount++;
+    }
+    applyPendingDrops();
+    return advanced;
+  }
+
+  /**
+   * Replaces an item's value with null, because a later item that this node holds replaces it. The
+   * drop takes effect once all current arrivals are durable. An earlier drop would hide both the
+   * item and its replacement from peers.
+   *
+   * @param end the item's position in the log, counted from 1
+   */
+  public void drop(String log, int end) {
+    Objects.checkIndex(end - 1, length(log));
+    pendingDrops.add(new PendingDrop(indexOfItem(log, end), arrivals.size()));
+    applyPendingDrops();
+  }
+
+  private void applyPendingDrops() {
+    while (!pendingDrops.isEmpty() && pendingDrops.element().requiredCount() <= durableCount) {
+      int index = pendingDrops.remove().index();
+      Arrival dropped = arrivals.get(index);
+      arrivals.set(index, new Item(dropped.log(), dropped.end(), Json.NULL));
+    }
+  }
+
+  private int indexOfItem(String log, int position) {
+    return requireNonNull(itemIndexes.get(log)).get(position - 1);
+  }
+
+  /**
+   * Returns the durable arrivals that a peer lacks, in arrival order, without obsolete arrivals.
+   *
+   * @param matchCount how many of this node's arrivals the peer certainly holds, so that the search
+   *     can skip them
+   */
+  public List<Arrival> missingFrom(VersionVector peerVersion, int matchCount) {
+    List<Arrival> missing = new ArrayList<>();
+    for (Arrival arrival : arrivals.subList(matchCount, durableCount)) {
+      if (!peerVersion.contains(arrival) && !isObsolete(arrival, durableVersion)) {
+        missing.add(arrival);
+      }
+    }
+    return missing;
+  }
+
+  /** Returns the arrivals after the first {@code count}, durable or not, without obsolete ones. */
   public List<Arrival> arrivalsAfter(int count) {
-    return extents(count, arrivalCount(), new VersionVector(), present);
+    return arrivals.subList(count, arrivals.size()).stream()
+        .filter(arrival -> !isObsolete(arrival, version))
+        .toList();
   }
 
-  /** What a peer lacks that it may be told; it certainly has the first so many arrivals. */
-  public List<Arrival> missingFrom(VersionVector has, int confirmed) {
-    return extents(confirmed, durableCount, has, durable);
-  }
-
-  /** Own items after the first so many, without those to be dropped once these are stored. */
+  /**
+   * Returns the items of this node's own log after the first {@code count}, for a write to the
+   * key-value store. The result omits dropped items, and items that will be dropped as soon as that
+   * write completes. It always includes the last item, which preserves the log's length.
+   */
   public List<Arrival> ownItemsAfter(int count) {
-    Set<Integer> leaving = replaced.stream().map(Replaced::index).collect(toSet());
-    List<Arrival> extents = new ArrayList<>();
-    for (int end = count + 1; end <= length(ownLog()); end++) {
-      int index = index(ownLog(), end);
-      if (end == length(ownLog()) || !leaving.contains(index)) {
-        addUnlessSuperseded(extents, index, present);
+    Set<Integer> aboutToBeDropped = pendingDrops.stream().map(PendingDrop::index).collect(toSet());
+    int length = length(ownLog());
+    List<Arrival> items = new ArrayList<>();
+    for (int position = count + 1; position <= length; position++) {
+      int index = indexOfItem(ownLog(), position);
+      Arrival item = arrivals.get(index);
+      if (position == length || !(aboutToBeDropped.contains(index) || isObsolete(item, version))) {
+        items.add(item);
       }
     }
-    return extents;
+    return items;
   }
 
-  private List<Arrival> extents(int from, int to, VersionVector without, VersionVector until) {
-    List<Arrival> extents = new ArrayList<>();
-    for (int index = from; index < to; index++) {
-      if (!isIn(without, index)) {
-        addUnlessSuperseded(extents, index, until);
-      }
+  /**
+   * Returns whether a later arrival within {@code scope} makes this arrival unnecessary. A
+   * stability notice is obsolete after a later notice for the same log. A dropped item is obsolete
+   * after a later item of the same log, because the receiver fills the gap with nulls.
+   */
+  private boolean isObsolete(Arrival arrival, VersionVector scope) {
+    if (arrival instanceof Item item && !isDropped(item)) {
+      return false;
     }
-    return extents;
+    return arrival.end() < scope.countFor(arrival);
   }
 
-  /** Leaves out what a later arrival of a version makes needless: dropped items, less stable. */
-  private void addUnlessSuperseded(List<Arrival> extents, int index, VersionVector until) {
-    Arrival arrival = arrival(index);
-    if ((arrival instanceof Item item && !(item.value().isNull() && dropping.getAsBoolean()))
-        || arrival.end() == until.countFor(arrival)) {
-      extents.add(arrival);
-    }
+  private boolean isDropped(Item item) {
+    return item.value().isNull() && dropsItems.getAsBoolean();
   }
 
-  /** Items stay, and are the same on all nodes unless they are dropped. */
-  public void invariants(Invariants always) {
-    if (durable != present) {
-      always.reaches("something is not durable yet", () -> durableCount < arrivalCount());
+  /**
+   * Reports the arrivals since the last call to the simulator, which checks that all nodes agree on
+   * each log. If the application drops items, only the positions must agree, not the values.
+   */
+  public void checkInvariants(Invariants always) {
+    if (tracksDurability) {
+      always.reaches("an item or stability notice waits to be persisted", () -> !isAllDurable());
     }
-    always.grows("how much is here", arrivalCount());
-    for (; claimed < arrivalCount(); claimed++) {
-      if (arrival(claimed) instanceof Item item) {
-        always.has(item.log(), dropping.getAsBoolean() ? item.end() : item.value());
+    always.grows("the number of items and stability notices held", arrivals.size());
+    for (; checkedCount < arrivals.size(); checkedCount++) {
+      Arrival arrival = arrivals.get(checkedCount);
+      if (arrival instanceof Item item) {
+        always.has(item.log(), dropsItems.getAsBoolean() ? item.end() : item.value());
       } else {
-        Arrival next = arrival(claimed);
-        always.holds("what is stable is here", next.end() <= length(next.log()));
+        always.holds("the node holds every stable item", arrival.end() <= length(arrival.log()));
       }
     }
   }

@@ -1,79 +1,110 @@
 package dev.glomers.gossip.peers;
 
+import static dev.glomers.gossip.peers.Durations.isAfter;
+
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a peer answers. It is suspected when it leaves several questions in a row unanswered. */
+/**
+ * Decides whether one peer is suspected of being down or unreachable, based on its replies to sync
+ * requests. There are no heartbeats: a peer that was never sent a request counts as healthy.
+ *
+ * <pre>{@code
+ *            request                      second timeout in a row
+ * healthy ------------> awaiting reply ---------------------------> suspected
+ *    ^                        |                                         |
+ *    +-------- reply ---------+------------------- reply ---------------+
+ * }</pre>
+ *
+ * <p>Only a reply clears a suspicion. Any other message from the peer does not prove that the peer
+ * receives this node's messages.
+ */
 public final class FailureDetector {
-  private static final int MOST_UNANSWERED = 2;
+  /** The number of consecutive timeouts after which the peer is suspected. */
+  private static final int TIMEOUTS_UNTIL_SUSPECTED = 2;
 
-  /** The same as a time, for where no round trip is measured yet. */
-  private static final Duration LONGEST_UNANSWERED = Duration.ofSeconds(10);
+  /**
+   * How long requests may go unanswered before the peer is suspected, while no round-trip time has
+   * been measured. Until then a timeout says little, because the network may simply be slow.
+   */
+  private static final Duration UNMEASURED_GRACE_PERIOD = Duration.ofSeconds(10);
 
-  private final RttEstimator timing;
+  private final RttEstimator rtt;
 
-  /** When the open question was first asked; null if none is open. */
-  private @Nullable Duration askedAt;
+  /** When the outstanding request was first sent, or null if no request is outstanding. */
+  private @Nullable Duration requestedAt;
 
-  private Duration repeatedAt = Duration.ZERO;
+  /** When the outstanding request was most recently sent or retried. */
+  private Duration lastAttemptAt = Duration.ZERO;
+
+  /** When the last request before the current series of timeouts was sent. */
   private Duration unansweredSince = Duration.ZERO;
-  private int unanswered;
-  private boolean suspect;
 
-  FailureDetector(RttEstimator timing) {
-    this.timing = timing;
+  private int consecutiveTimeouts;
+  private boolean suspected;
+
+  FailureDetector(RttEstimator rtt) {
+    this.rtt = rtt;
   }
 
+  public boolean isSuspected() {
+    return suspected;
+  }
+
+  public boolean isAwaitingReply() {
+    return requestedAt != null;
+  }
+
+  /**
+   * Returns whether regular batches should be sent to the peer. A suspected peer gets none. Nor
+   * does a peer with an outstanding sync request, because its reply will show what it really lacks.
+   */
+  public boolean acceptsBatches() {
+    return !suspected && !isAwaitingReply();
+  }
+
+  /** Returns whether the outstanding request or its reply was probably lost, so a retry is due. */
+  public boolean isRetryDue(Duration now) {
+    return requestedAt != null && isAfter(now, lastAttemptAt.plus(rtt.retryTimeout()));
+  }
+
+  /** Returns whether the outstanding request has timed out. Retries do not restart the timeout. */
+  public boolean hasTimedOut(Duration now) {
+    return requestedAt != null && isAfter(now, requestedAt.plus(rtt.timeout()));
+  }
+
+  /** Records that this node sent the peer a sync request, or retried the outstanding request. */
   public void recordRequest(Duration now) {
-    askedAt = askedAt == null ? now : askedAt;
-    repeatedAt = now;
-    if (unanswered == 0) {
+    if (requestedAt == null) {
+      requestedAt = now;
+    }
+    lastAttemptAt = now;
+    if (consecutiveTimeouts == 0) {
       unansweredSince = now;
     }
   }
 
-  public boolean isAwaitingReply() {
-    return askedAt != null;
-  }
-
-  /** Records an answer; true if the peer was suspected. */
+  /** Records a reply, which clears any suspicion. Returns whether the peer had been suspected. */
   public boolean recordReply() {
-    boolean was = suspect;
-    askedAt = null;
-    unanswered = 0;
-    suspect = false;
-    return was;
+    boolean wasSuspected = suspected;
+    requestedAt = null;
+    consecutiveTimeouts = 0;
+    suspected = false;
+    return wasSuspected;
   }
 
-  public boolean hasTimedOut(Duration now) {
-    return askedAt != null && askedAt.plus(timing.timeout()).compareTo(now) < 0;
-  }
-
-  /** Whether to repeat the question, since it or its answer was probably lost. */
-  public boolean isRetryDue(Duration now) {
-    return askedAt != null && repeatedAt.plus(timing.likelyTimeout()).compareTo(now) < 0;
-  }
-
-  /** Records that no answer came in time; true if the peer is suspected from now on. */
+  /** Gives up on the outstanding request. Returns whether the peer has just become suspected. */
   public boolean recordTimeout(Duration now) {
-    askedAt = null;
-    unanswered++;
-    if (suspect) {
+    requestedAt = null;
+    consecutiveTimeouts++;
+    if (suspected) {
       return false;
     }
-    timing.expired();
-    suspect =
-        timing.isMeasured()
-            ? unanswered >= MOST_UNANSWERED
-            : unansweredSince.plus(LONGEST_UNANSWERED).compareTo(now) <= 0;
-    return suspect;
-  }
-
-  public boolean isSuspected() {
-    return suspect;
-  }
-
-  public boolean acceptsBatches() {
-    return !suspect && askedAt == null;
+    rtt.backOff();
+    suspected =
+        rtt.hasEstimate()
+            ? consecutiveTimeouts >= TIMEOUTS_UNTIL_SUSPECTED
+            : !isAfter(unansweredSince.plus(UNMEASURED_GRACE_PERIOD), now);
+    return suspected;
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.gossip.peers;
 
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
@@ -10,37 +11,63 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Another node: its name and life, what it has, how far away it is, and whether it answers. */
+/**
+ * This node's view of one other node. A peer reads the headers of that node's messages and builds
+ * the batches that go to that node.
+ *
+ * <p>The {@link PeerProgress} and the {@link PeerClock} describe a single incarnation, and start
+ * afresh when the peer restarts. The round-trip time and the failure detector outlast restarts.
+ */
 public final class Peer {
-  /** The nodes of a cluster start within this time. */
-  private static final Duration LONGEST_START = Duration.ofSeconds(3);
+  /** The assumed maximum difference between the start times of a cluster's nodes. */
+  private static final Duration MAX_START_SKEW = Duration.ofSeconds(3);
 
   private final String id;
-  private final Replica logs;
-  private final RttEstimator timing;
+  private final Replica replica;
+  private final RttEstimator rtt;
+  private final Traffic traffic;
   private final FailureDetector detector;
   private PeerProgress progress;
+  private PeerClock clock = new PeerClock();
 
-  /** The latest life that anybody has told of, the life that last spoke, and its hub. */
-  private @Nullable String life;
+  /**
+   * The incarnation that {@link #progress} and {@link #clock} describe, or null if none is known.
+   */
+  private @Nullable String incarnation;
 
-  private @Nullable String heard;
+  /**
+   * The incarnation that sent the peer's last message, or null if there was no message. It lags
+   * behind {@link #incarnation} when a third node reports the peer's restart.
+   */
+  private @Nullable String lastSender;
+
+  /** The ID of the hub that the peer named in its last message, or null if there was no message. */
   private @Nullable String hub;
 
-  public Peer(String id, Replica logs, RoundTrip common) {
+  /**
+   * Creates the view of a node about which nothing is known yet.
+   *
+   * @param sharedRtt the round-trip estimate over all peers, used until this peer has its own
+   */
+  public Peer(String id, Replica replica, RoundTrip sharedRtt) {
     this.id = id;
-    this.logs = logs;
-    timing = new RttEstimator(common);
-    detector = new FailureDetector(timing);
-    progress = new PeerProgress(logs);
+    this.replica = replica;
+    rtt = new RttEstimator(sharedRtt);
+    traffic = new Traffic(rtt);
+    detector = new FailureDetector(rtt);
+    progress = new PeerProgress(replica);
   }
 
   public String id() {
     return id;
   }
 
-  public RttEstimator timing() {
-    return timing;
+  public RttEstimator rtt() {
+    return rtt;
+  }
+
+  public Traffic traffic() {
+    return traffic;
   }
 
   public FailureDetector detector() {
@@ -51,97 +78,146 @@ public final class Peer {
     return progress;
   }
 
+  public PeerClock clock() {
+    return clock;
+  }
+
+  /** Returns whether the peer's last message named the given node as the peer's hub. */
   public boolean follows(String node) {
     return node.equals(hub);
   }
 
-  /** Whether a batch is a late one of a former life. */
+  /**
+   * Returns a lower bound on the number of items that the peer holds of a log. The peer holds at
+   * least as much of its own current log as this node does.
+   */
+  public int knownLength(String log) {
+    return log.equals(incarnation) ? replica.length(log) : progress.version().length(log);
+  }
+
+  /**
+   * Returns whether the batch was sent by an incarnation of the peer that has a known successor.
+   */
   public boolean isFromOldIncarnation(Batch batch) {
-    String latest = life();
+    String latest = replica.incarnations().latestOf(id);
     return latest != null && Incarnations.isNewer(latest, batch.origin());
   }
 
-  /** Forgets what a former life had, once anybody has told of a later one. */
-  private @Nullable String life() {
-    String latest = logs.incarnations().latestOf(id);
-    if (latest != null && !latest.equals(life)) {
-      if (life != null) {
-        progress = new PeerProgress(logs);
-        timing.reborn();
-      }
-      life = latest;
-    }
-    return life;
+  /**
+   * Updates this view with facts that reached this node through other peers: that this peer has
+   * restarted, or that this peer is no longer ahead of this node.
+   */
+  public void refresh() {
+    refreshIncarnation();
+    progress.clearAheadIfCaughtUp();
   }
 
-  /** Records who speaks; true if another life has spoken before. */
+  /** Discards the peer's progress and clock if a newer incarnation of the peer has become known. */
+  public void refreshIncarnation() {
+    String latest = replica.incarnations().latestOf(id);
+    if (latest == null || latest.equals(incarnation)) {
+      return;
+    }
+    if (incarnation != null) {
+      progress = new PeerProgress(replica);
+      clock = new PeerClock();
+    }
+    incarnation = latest;
+  }
+
+  /**
+   * Records the header of a message from the peer: its incarnation, hub, timestamps and ack.
+   *
+   * @return whether the peer has restarted since its previous message
+   */
   public boolean recordHeader(Batch batch, Duration now) {
-    boolean another = heard != null && !heard.equals(batch.origin());
-    if (!batch.origin().equals(heard)) {
-      heard = batch.origin();
-      logs.incarnations().observe(heard);
-    }
-    life();
+    boolean hasRestarted = lastSender != null && !lastSender.equals(batch.origin());
+    lastSender = batch.origin();
+    replica.incarnations().observe(batch.origin());
+    refreshIncarnation();
     hub = batch.hub();
-    timing.received(batch, now);
-    if (batch.to().equals(logs.ownLog())) {
+    clock.recordTimestamp(batch.at(), now);
+    traffic.recordReceived(batch, now);
+    // An ack or echo for an earlier incarnation of this node refers to other arrivals and times.
+    if (isForThisIncarnation(batch)) {
       progress.recordAck(batch.ack());
-      timing.compareClocks(batch);
+      clock.recordEcho(batch);
     }
-    return another;
+    return hasRestarted;
   }
 
-  /** How long a batch that has just come was under way, at the most. */
+  private boolean isForThisIncarnation(Batch batch) {
+    return batch.to().equals(replica.ownLog());
+  }
+
+  /** Returns an upper bound on the time that a batch which has just arrived spent in transit. */
   public Duration maxTransitTime(Batch batch, Duration now) {
-    if (batch.echo() > 0 && batch.to().equals(logs.ownLog())) {
+    if (batch.echo() > 0 && isForThisIncarnation(batch)) {
+      // The batch completes a round trip, and one leg cannot take longer than the whole trip.
       return now.minusMillis(batch.echo() + batch.waited());
     }
-    Optional<Duration> sent = timing.earliest(batch.at());
-    if (sent.isPresent() && batch.origin().equals(heard)) {
-      return now.minus(sent.get());
+    Optional<Duration> earliestSendTime = clock.earliestLocalTime(batch.at());
+    if (earliestSendTime.isPresent() && batch.origin().equals(lastSender)) {
+      return now.minus(earliestSendTime.get());
     }
-    // Two nodes that started with the cluster have nearly the same clock. After a restart of this
-    // one, its clock is behind, or the peer has heard of it before.
-    Duration way = now.minusMillis(batch.at());
-    return way.isNegative() || !batch.to().isEmpty() ? now : way.plus(LONGEST_START);
+    // Nodes that started together have nearly equal clocks. If this node has restarted instead,
+    // the peer's clock is ahead or the peer names an incarnation, and the only bound is the uptime.
+    Duration apparentDelay = now.minusMillis(batch.at());
+    boolean startedTogether = !apparentDelay.isNegative() && batch.to().isEmpty();
+    return startedTogether ? apparentDelay.plus(MAX_START_SKEW) : now;
   }
 
-  /** How much of a log this peer is known to have, as far as this node has it too. */
-  public int knownLength(String log) {
-    return log.equals(life()) ? logs.length(log) : progress.version().length(log);
-  }
-
-  public void claim(Invariants always) {
-    progress.version().lengths().forEach((log, length) -> always.knows(id, log, length));
-  }
-
-  public Batch prepareBatch(String itsHub, Duration now, Duration within, Duration next) {
-    life();
-    Batch batch = batch(itsHub, now, logs.durableCount(), within, next, progress.lacking());
-    timing.sent(now, progress.hasAckedAllSent());
+  /**
+   * Builds a batch with every durable arrival that the peer may lack, and records it as sent.
+   *
+   * @param ownHub the ID of the node that this node has chosen as its hub
+   * @param forwardingDelay how long the peer may hold the arrivals before forwarding them
+   * @param timeToNextRound the time until this node's next round if it is the hub, otherwise zero
+   */
+  public Batch prepareBatch(
+      String ownHub, Duration now, Duration forwardingDelay, Duration timeToNextRound) {
+    refreshIncarnation();
+    List<Extent> payload = Encoding.encode(progress.missingArrivals());
+    if (progress.hasAckedAllSent()) {
+      traffic.startAwaitingAck(now);
+    }
+    traffic.recordSent(now);
     progress.recordSent();
-    return batch;
+    return newBatch(ownHub, now, replica.durableCount(), forwardingDelay, timeToNextRound, payload);
   }
 
-  public Batch prepareSyncRequest(String itsHub, Duration now) {
-    life();
-    timing.sent(now, false);
-    return batch(itsHub, now, 0, Duration.ZERO, Duration.ZERO, List.of());
+  /** Builds the empty batch that supplies the header of a sync request, and records it as sent. */
+  public Batch prepareSyncRequest(String ownHub, Duration now) {
+    refreshIncarnation();
+    traffic.recordSent(now);
+    return newBatch(ownHub, now, 0, Duration.ZERO, Duration.ZERO, List.of());
   }
 
-  private Batch batch(
-      String itsHub, Duration now, int end, Duration within, Duration next, List<Extent> brought) {
+  private Batch newBatch(
+      String ownHub,
+      Duration now,
+      int end,
+      Duration forwardingDelay,
+      Duration timeToNextRound,
+      List<Extent> payload) {
     return new Batch(
-        logs.ownLog(),
-        itsHub,
-        life == null ? "" : life,
+        replica.ownLog(),
+        ownHub,
+        incarnation == null ? "" : incarnation,
         progress.ack(),
         end,
         now.toMillis(),
-        timing.clock(),
-        timing.waited(now).toMillis(),
-        within.toMillis(),
-        next.toMillis(),
-        brought);
+        clock.lastTimestamp(),
+        traffic.sinceLastReceived(now).toMillis(),
+        forwardingDelay.toMillis(),
+        timeToNextRound.toMillis(),
+        payload);
+  }
+
+  /**
+   * Has the simulator check that the peer really holds the items that this node believes it holds.
+   */
+  public void checkInvariants(Invariants always) {
+    progress.version().lengths().forEach((log, length) -> always.knows(id, log, length));
   }
 }

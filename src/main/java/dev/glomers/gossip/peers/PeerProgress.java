@@ -1,131 +1,211 @@
 package dev.glomers.gossip.peers;
 
-import dev.glomers.gossip.logs.Encoding;
-import dev.glomers.gossip.logs.Extent;
+import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** What a peer is known to have and what it was told, of everything that this node has. */
+/**
+ * The replication progress between this node and one incarnation of a peer, in both directions.
+ *
+ * <p>For the outgoing direction, two counts divide this node's list of arrivals:
+ *
+ * <pre>{@code
+ * 0              matchCount              sentCount           durableCount
+ * |-- the peer holds --|-- sent, not yet acked --|-- not yet sent --|-- not durable ...
+ *                      |----------- the next batch -----------------|
+ * }</pre>
+ *
+ * <p>A batch always starts at {@code matchCount}, so it repeats the unacknowledged arrivals. It
+ * skips any arrival that the peer is known to hold from elsewhere. If the peer got arrivals from
+ * elsewhere, {@code matchCount} can also exceed {@code sentCount}.
+ *
+ * <p>For the incoming direction, this class tracks the ack number that this node owes the peer.
+ */
 public final class PeerProgress {
-  private final Replica logs;
-  private final VersionVector has;
+  private final Replica replica;
 
-  /** The peer has the first so many of this node's arrivals. */
-  private int confirmed;
+  /**
+   * A lower bound on the peer's version vector, collected from the peer's acks, batches and sync
+   * messages. The bound may include arrivals that this node lacks.
+   */
+  private final VersionVector version = new VersionVector();
 
-  /** The same, unless the last message to the peer was lost. */
-  private int told;
+  /**
+   * The length of a prefix of this node's durable arrivals that {@link #version} contains. The
+   * count never decreases, so no search needs to look at that prefix again.
+   */
+  private int matchCount;
 
-  /** Whether to send the peer a batch although it was told everything. */
-  private boolean untold;
+  /** This node's number of durable arrivals when it last sent the peer a batch. */
+  private int sentCount;
 
+  /** Whether the peer needs a batch even if nothing is new: to carry an ack, or after a loss. */
+  private boolean batchRequested;
+
+  /** The time at which the peer was marked as ahead of this node, or null if it is not marked. */
   private @Nullable Duration aheadSince;
 
-  private boolean heard;
+  private boolean hasAppliedBatch;
 
-  /** The first so many of the peer's arrivals are durable here. */
-  private int taken;
+  /**
+   * The ack number for outgoing batches: this node durably holds that many of the peer's arrivals.
+   */
+  private int ack;
 
-  /** Batches of the peer that are not durable here yet. */
-  private final Deque<Taken> pending = new ArrayDeque<>();
+  /**
+   * The peer's batches that this node has applied but not yet counted in {@link #ack}, in order.
+   */
+  private final Queue<AppliedBatch> unackedBatches = new ArrayDeque<>();
 
-  private record Taken(int end, int count, boolean brought) {}
+  /**
+   * A batch from the peer that this node may acknowledge as soon as its contents are durable.
+   *
+   * @param end the batch's sequence number, which becomes the ack number
+   * @param requiredCount how many of this node's arrivals must be durable first
+   * @param hadArrivals false for a batch that only carried an ack, and so needs no ack in return
+   */
+  private record AppliedBatch(int end, int requiredCount, boolean hadArrivals) {}
 
-  PeerProgress(Replica logs) {
-    this.logs = logs;
-    has = new VersionVector();
+  PeerProgress(Replica replica) {
+    this.replica = replica;
   }
 
   VersionVector version() {
-    return has;
+    return version;
   }
 
-  /** Records what the peer says that it has: perhaps more than this node. */
-  public void recordVersion(VersionVector said, Duration now) {
-    has.merge(said);
-    aheadSince = aheadSince == null ? now : aheadSince;
+  /** Returns whether this node has a durable arrival that the peer is not known to hold. */
+  public boolean isBehind() {
+    return firstMissingIndex() < replica.durableCount();
   }
 
-  /** Records that the peer has what its batch brings, which this node may take in. */
-  public void sent(Batch batch, boolean isTaken, Duration now) {
-    Encoding.decode(batch.log()).forEach(has::include);
-    aheadSince = isTaken || aheadSince != null ? aheadSince : now;
+  /** Returns whether the peer is known to hold every arrival that this node has sent to it. */
+  public boolean hasAckedAllSent() {
+    return firstMissingIndex() >= sentCount;
   }
 
-  /** Since when the peer has something that this node lacks; empty if there is nothing. */
-  public Optional<Duration> aheadSince() {
-    if (aheadSince != null && logs.durableVersion().dominates(has)) {
+  /** Returns whether the next flush of the outbox must include a batch for this peer. */
+  public boolean needsBatch() {
+    return batchRequested || sentCount < replica.durableCount();
+  }
+
+  /** Returns the payload of the next batch: the durable arrivals that the peer may lack. */
+  List<Arrival> missingArrivals() {
+    return replica.missingFrom(version, matchCount);
+  }
+
+  /**
+   * Returns the index of the first durable arrival that the peer may lack, or the durable count.
+   */
+  private int firstMissingIndex() {
+    int index = matchCount;
+    while (index < replica.durableCount() && version.contains(replica.arrival(index))) {
+      index++;
+    }
+    return index;
+  }
+
+  /** Makes the next flush of the outbox send this peer a batch, even if no arrival is new. */
+  public void requestBatch() {
+    batchRequested = true;
+  }
+
+  /** Records that this node has just sent the peer a batch with all missing arrivals. */
+  void recordSent() {
+    matchCount = firstMissingIndex();
+    sentCount = replica.durableCount();
+    batchRequested = false;
+  }
+
+  /**
+   * Records the peer's ack, which says that the peer holds this node's first {@code count}
+   * arrivals.
+   */
+  void recordAck(int count) {
+    int ackedCount = Math.min(count, replica.durableCount());
+    while (matchCount < ackedCount) {
+      version.include(replica.arrival(matchCount));
+      matchCount++;
+    }
+  }
+
+  /** Records that the peer holds the given arrivals, because the peer has sent them. */
+  public void recordHeld(List<Arrival> arrivals) {
+    arrivals.forEach(version::include);
+  }
+
+  /**
+   * Records the version vector from the peer's sync message. The peer counts as ahead until {@link
+   * #clearAheadIfCaughtUp} finds that this node holds everything in that vector.
+   */
+  public void recordVersion(VersionVector reported, Duration now) {
+    version.merge(reported);
+    matchCount = firstMissingIndex();
+    markAhead(now);
+  }
+
+  /** Records that the peer may hold arrivals that this node lacks. An earlier mark stays. */
+  public void markAhead(Duration now) {
+    if (aheadSince == null) {
+      aheadSince = now;
+    }
+  }
+
+  /**
+   * Removes the ahead mark if this node durably holds everything that the peer is known to hold.
+   */
+  public void clearAheadIfCaughtUp() {
+    if (aheadSince != null && replica.durableVersion().dominates(version)) {
       aheadSince = null;
     }
+  }
+
+  /**
+   * Returns the time since which the peer may have held arrivals that this node lacks, or empty if
+   * the peer is not ahead. Call {@link #clearAheadIfCaughtUp} first for an up-to-date result.
+   */
+  public Optional<Duration> aheadSince() {
     return Optional.ofNullable(aheadSince);
   }
 
-  void recordAck(int count) {
-    for (; confirmed < Math.min(count, logs.durableCount()); confirmed++) {
-      logs.raise(has, confirmed);
-    }
-  }
-
+  /** Records that this node has just added the arrivals of the peer's batch to its replica. */
   public void recordApplied(Batch batch) {
-    heard = true;
-    pending.add(new Taken(batch.end(), logs.arrivalCount(), !batch.log().isEmpty()));
+    hasAppliedBatch = true;
+    unackedBatches.add(
+        new AppliedBatch(batch.end(), replica.arrivalCount(), !batch.log().isEmpty()));
   }
 
-  /** Counts batches that are durable by now; returns whether an acknowledgement is owed for one. */
-  public boolean advanceAck() {
-    boolean owed = false;
-    while (!pending.isEmpty() && pending.element().count() <= logs.durableCount()) {
-      owed |= pending.element().brought();
-      taken = Math.max(taken, pending.remove().end());
-    }
-    return owed;
-  }
-
-  /** Whether this node has ever taken in everything that the peer had. */
+  /**
+   * Returns whether this node has applied any batch from the peer's incarnation, and therefore
+   * holds everything that the peer held at some moment.
+   */
   public boolean hasAppliedBatch() {
-    return heard;
+    return hasAppliedBatch;
+  }
+
+  /**
+   * Raises the ack number to cover the peer's batches whose contents have become durable here.
+   * Returns whether any of those batches had arrivals, in which case the peer expects an ack.
+   */
+  public boolean advanceAck() {
+    boolean peerExpectsAck = false;
+    while (!unackedBatches.isEmpty()
+        && unackedBatches.element().requiredCount() <= replica.durableCount()) {
+      AppliedBatch batch = unackedBatches.remove();
+      peerExpectsAck |= batch.hadArrivals();
+      ack = Math.max(ack, batch.end());
+    }
+    matchCount = firstMissingIndex();
+    return peerExpectsAck;
   }
 
   int ack() {
-    return taken;
-  }
-
-  void recordSent() {
-    told = logs.durableCount();
-    untold = false;
-  }
-
-  public void requestBatch() {
-    untold = true;
-  }
-
-  public boolean needsBatch() {
-    return untold || told < logs.durableCount();
-  }
-
-  List<Extent> lacking() {
-    return Encoding.encode(logs.missingFrom(has, confirmed));
-  }
-
-  public boolean isBehind() {
-    return confirmed() < logs.durableCount();
-  }
-
-  /** Whether the peer has everything that it was told. */
-  public boolean hasAckedAllSent() {
-    return confirmed() >= told;
-  }
-
-  private int confirmed() {
-    while (confirmed < logs.durableCount() && logs.isIn(has, confirmed)) {
-      confirmed++;
-    }
-    return confirmed;
+    return ack;
   }
 }

@@ -1,204 +1,128 @@
 package dev.glomers.gossip.peers;
 
+import static dev.glomers.gossip.peers.Durations.max;
+import static dev.glomers.gossip.peers.Durations.min;
+import static dev.glomers.gossip.peers.Durations.scale;
+
 import dev.glomers.runtime.RoundTrip;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** When a peer was heard and sent something, what its clock shows, and how far away it is. */
+/**
+ * Estimates the round-trip time (RTT) to one peer, and derives two timeouts from it.
+ *
+ * <ul>
+ *   <li>The {@linkplain #retryTimeout retry timeout} is short, because a needless retry costs only
+ *       one more request and reply.
+ *   <li>The {@linkplain #timeout failure timeout} follows RFC 6298 and allows for variance, because
+ *       a false suspicion can change the hub.
+ * </ul>
+ *
+ * <p>Both timeouts are based on the median of the latest samples, so one straggler affects neither.
+ */
 public final class RttEstimator {
-  private static final int MOST_REMEMBERED = 5;
+  /** The number of recent samples from which the median is taken. */
+  private static final int WINDOW_SIZE = 5;
 
-  /** A busy machine may take so much longer than a round trip. */
-  private static final Duration MARGIN = Duration.ofMillis(150);
+  /** The minimum wait beyond the RTT, which allows for scheduling delays on a busy machine. */
+  private static final Duration MIN_MARGIN = Duration.ofMillis(150);
 
-  /** A cut may heal at any time, so a peer is asked at least so often. */
-  private static final Duration LONGEST_BACKOFF = Duration.ofSeconds(1);
+  /** The limit of the exponential backoff. It is low because a partition can heal at any moment. */
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
 
-  /** One question too many costs less than a longer wait for a lost message. */
-  private static final Duration IMPATIENCE = Duration.ofMillis(500);
+  /** The lowest value to which a single fast sample can pull down the retry timeout. */
+  private static final Duration FAST_SAMPLE_FLOOR = Duration.ofMillis(500);
 
-  /** No answer is waited for longer than so many times the usual round trip. */
-  private static final int MOST_TIMES_LIKELY = 3;
+  /** The limit of the failure timeout, as a multiple of the retry timeout. */
+  private static final int MAX_TIMEOUT_FACTOR = 3;
 
-  /** The longest wait for a peer that was never heard, since the other peers may be paused. */
-  private static final Duration LONGEST_UNKNOWN = RoundTrip.UNKNOWN.multipliedBy(4);
+  /**
+   * The limit of the failure timeout for a peer without samples. The shared estimate can be much
+   * too high for this peer, for example if it was measured while other peers were paused.
+   */
+  private static final Duration MAX_UNMEASURED_TIMEOUT = RoundTrip.UNKNOWN.multipliedBy(4);
 
-  private final RoundTrip roundTrip = roundTrip();
+  /** The RFC 6298 estimate from this peer's samples. */
+  private final RoundTrip peerEstimate = newEstimate();
 
-  /** All peers' round trips, used until this peer's is measured. */
-  private final RoundTrip common;
+  /** The RFC 6298 estimate from all peers' samples, which applies until this peer has a sample. */
+  private final RoundTrip sharedEstimate;
 
-  private Duration sentAt = Duration.ZERO;
-  private Duration receivedAt = Duration.ZERO;
+  /** The latest {@link #WINDOW_SIZE} samples, oldest first. */
+  private final Queue<Duration> samples = new ArrayDeque<>();
 
-  /** Since when the peer could have acknowledged something that it has not. */
-  private Duration waitingSince = Duration.ZERO;
+  /** The median of {@link #samples}, or null if there is no sample. */
+  private @Nullable Duration median;
 
-  /** The peer's clock, and this node's, as the peer's messages told them. */
-  private long clock;
+  /** The retry timeout that follows from {@link #samples}, or null if there is no sample. */
+  private @Nullable Duration retryTimeout;
 
-  private long echo;
-
-  /** The recent round trips, and their median: a straggler tells nothing of the rest. */
-  private final Deque<Duration> trips = new ArrayDeque<>();
-
-  private Optional<Duration> trip = Optional.empty();
-  private @Nullable Duration likely;
-
-  /** For each message of the peer: this node's clock on arrival less the peer's on sending. */
-  private final Deque<Duration> delays = new ArrayDeque<>();
-
-  /** How far the peer's clock is ahead of this node's, at the most; empty until it has answered. */
-  private Optional<Duration> lead = Optional.empty();
-
-  RttEstimator(RoundTrip common) {
-    this.common = common;
+  RttEstimator(RoundTrip sharedEstimate) {
+    this.sharedEstimate = sharedEstimate;
   }
 
-  public static RoundTrip roundTrip() {
-    return new RoundTrip(MARGIN, LONGEST_BACKOFF);
+  /** Returns an RFC 6298 estimate without samples, with the gossip engine's margin and backoff. */
+  public static RoundTrip newEstimate() {
+    return new RoundTrip(MIN_MARGIN, MAX_BACKOFF);
   }
 
-  void reborn() {
-    clock = 0;
-    delays.clear();
-    lead = Optional.empty();
+  void addSample(Duration sample) {
+    if (samples.size() == WINDOW_SIZE) {
+      samples.remove();
+    }
+    samples.add(sample);
+    List<Duration> sorted = new ArrayList<>(samples);
+    Collections.sort(sorted);
+    median = sorted.get(sorted.size() / 2);
+    // One fast sample among slow ones suggests that the slowdown has ended, for example because a
+    // paused peer has resumed. In that case a retry should not wait for the slow median.
+    Duration optimistic = max(FAST_SAMPLE_FLOOR, withMargin(sorted.get(0)));
+    retryTimeout = min(withMargin(median), optimistic);
+    peerEstimate.measured(median);
+    sharedEstimate.measured(median);
   }
 
-  public Optional<Duration> trip() {
-    return trip;
+  private static Duration withMargin(Duration rtt) {
+    return rtt.plus(max(MIN_MARGIN, scale(rtt, 1, 2)));
   }
 
-  /** How long to wait for an answer; a pause that inflates the variance counts for a while only. */
+  /** Returns the median of this peer's recent round-trip times, or empty if none was measured. */
+  public Optional<Duration> median() {
+    return Optional.ofNullable(median);
+  }
+
+  /** Returns whether a round-trip time has been measured to this peer or to any other peer. */
+  boolean hasEstimate() {
+    return estimate().smoothed().isPresent();
+  }
+
+  /** Returns the time within which most replies arrive. After that time, a request is retried. */
+  Duration retryTimeout() {
+    return retryTimeout == null ? timeout() : retryTimeout;
+  }
+
+  /**
+   * Returns how long to wait for a reply before the request counts as failed. The result is capped,
+   * because a long pause inflates the RFC 6298 variance for many samples after the pause has ended.
+   */
   public Duration timeout() {
-    Duration longest =
-        trips.isEmpty()
-            ? LONGEST_UNKNOWN
-            : Duration.ofNanos(MOST_TIMES_LIKELY * likelyTimeout().toNanos());
-    return earlier(known().timeout(), longest);
+    Duration limit =
+        retryTimeout == null ? MAX_UNMEASURED_TIMEOUT : scale(retryTimeout, MAX_TIMEOUT_FACTOR, 1);
+    return min(estimate().timeout(), limit);
   }
 
-  /** How long most answers take. */
-  Duration likelyTimeout() {
-    return likely == null ? timeout() : likely;
+  /** Doubles the failure timeout, up to a limit, after a request has timed out. */
+  void backOff() {
+    estimate().expired();
   }
 
-  private static Duration withMargin(Duration trip) {
-    return trip.plus(later(MARGIN, Duration.ofNanos(trip.toNanos() / 2)));
-  }
-
-  void expired() {
-    known().expired();
-  }
-
-  boolean isMeasured() {
-    return known().smoothed().isPresent();
-  }
-
-  private RoundTrip known() {
-    return roundTrip.smoothed().isPresent() ? roundTrip : common;
-  }
-
-  /**
-   * Reads the peer's clock, and measures the round trip. What is echoed says which message is
-   * answered, so that a late answer counts as well as any (RFC 7323, 4).
-   */
-  void received(Batch batch, Duration now) {
-    clock = batch.at();
-    receivedAt = now;
-    remember(now.minusMillis(batch.at()), delays);
-    Duration measured = now.minusMillis(batch.echo()).minusMillis(batch.waited());
-    // What is echoed may be the clock of a former life, which was ahead.
-    if (batch.echo() > echo && !measured.isNegative()) {
-      echo = batch.echo();
-      remember(measured, trips);
-      Duration[] sorted = trips.toArray(new Duration[0]);
-      Arrays.sort(sorted);
-      Duration median = sorted[sorted.length / 2];
-      // What makes most answers slow may be over if one of late was quick.
-      likely = earlier(withMargin(median), later(IMPATIENCE, withMargin(sorted[0])));
-      trip = Optional.of(median);
-      roundTrip.measured(median);
-      common.measured(median);
-    }
-  }
-
-  /** An answer was sent after what it answers, which bounds the difference between the clocks. */
-  void compareClocks(Batch answer) {
-    if (answer.echo() > 0) {
-      Duration most = Duration.ofMillis(answer.at() - answer.echo() - answer.waited());
-      lead = Optional.of(lead.map(known -> earlier(known, most)).orElse(most));
-    }
-  }
-
-  /** The earliest time here at which the peer's clock can have shown that; empty if unknown. */
-  Optional<Duration> earliest(long at) {
-    return lead.map(most -> Duration.ofMillis(at).minus(most));
-  }
-
-  private static void remember(Duration measured, Deque<Duration> late) {
-    if (late.size() == MOST_REMEMBERED) {
-      late.remove();
-    }
-    late.add(measured);
-  }
-
-  /**
-   * When a message arrives that the peer sends at that time of its clock, if it is as fast as the
-   * fastest recent one.
-   *
-   * @see <a href="https://doi.org/10.1007/BF01784024">Cristian, Probabilistic Clock Synchronization
-   *     (1989)</a>
-   */
-  public Duration arrival(long at) {
-    return Collections.min(delays).plusMillis(at);
-  }
-
-  void sent(Duration now, boolean confirmed) {
-    if (confirmed) {
-      waitingSince = now;
-    }
-    sentAt = now;
-  }
-
-  /** Whether the message that came now shows that the peer missed the last one sent to it. */
-  public boolean missed(Duration now, Duration margin) {
-    return echo < sentAt.toMillis()
-        && sentAt.plus(trip.orElseGet(this::timeout)).plus(margin).compareTo(now) < 0;
-  }
-
-  /** Whether the peer was silent for that long and a round trip, although it should have spoken. */
-  public boolean isSilent(Duration patience, Duration now) {
-    return hasPassed(later(receivedAt, waitingSince), patience, now);
-  }
-
-  /** Whether the peer was sent nothing for that long and a round trip. */
-  public boolean isQuiet(Duration patience, Duration now) {
-    return hasPassed(sentAt, patience, now);
-  }
-
-  private boolean hasPassed(Duration since, Duration patience, Duration now) {
-    return since.toNanos() + patience.toNanos() + likelyTimeout().toNanos() < now.toNanos();
-  }
-
-  long clock() {
-    return clock;
-  }
-
-  Duration waited(Duration now) {
-    return now.minus(receivedAt);
-  }
-
-  public static Duration earlier(Duration a, Duration b) {
-    return a.compareTo(b) <= 0 ? a : b;
-  }
-
-  public static Duration later(Duration a, Duration b) {
-    return a.compareTo(b) >= 0 ? a : b;
+  private RoundTrip estimate() {
+    return samples.isEmpty() ? sharedEstimate : peerEstimate;
   }
 }

@@ -3,7 +3,12 @@ package dev.glomers.gossip.peers;
 import java.util.Map;
 
 /**
- * Tells a peer that may know nothing of it what the sender has, by its version vector. If it asks,
- * the batch is empty, and the receiver answers with a {@code sync} at once.
+ * The anti-entropy message, with which two nodes exchange version vectors to find out which items
+ * each node lacks. The component names are the JSON field names.
+ *
+ * @param asks true in a request, to which the receiver replies at once; false in the reply
+ * @param have the sender's version vector, as {@link dev.glomers.gossip.logs.Encoding} encodes it
+ * @param batch in a reply, the arrivals that the requester lacks; in a request, a batch without
+ *     arrivals that only supplies the header fields
  */
 public record Sync(boolean asks, Map<String, Integer> have, Batch batch) {}

@@ -16,113 +16,131 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
-import java.util.stream.LongStream;
 
 /**
- * Keeps on disk everything that a node has, in the order in which it came. Items that come during a
- * write share the next write (group commit).
+ * A write-ahead log on the local disk that holds all of a node's arrivals, in arrival order.
+ * Arrivals that come during a write share the next write (group commit).
  *
- * <p>Compaction: a record is dead if its item was dropped, or if a later record says that more is
- * stable. When the journal has twice as many records as the last compaction left, its live records
- * replace it. So it stays within a small multiple of what is alive.
+ * <p>An incarnation begins its first write with a start marker, and the next incarnation takes a
+ * number above that of every marker. An incarnation that crashes before its first write has sent no
+ * new arrivals to any peer, so the next incarnation can safely reuse its number.
+ *
+ * <p>Dropped items and superseded stability notices are garbage. When the journal exceeds twice the
+ * size that the last compaction left, the next write replaces the journal with the live arrivals.
+ * The journal therefore stays within a small multiple of the live data. All sizes in this class
+ * count entries: an item, a stability notice and a start marker are one entry each.
  */
 public final class DiskJournal implements Persister {
-  /** A journal with fewer records is not worth compacting. */
-  private static final int FEW_RECORDS = 4096;
+  /** A journal with at most this many entries is not worth compacting. */
+  private static final int MIN_COMPACTION_THRESHOLD = 4096;
 
-  private final GroupCommit journal;
-  private final Replica logs;
-  private final IntConsumer durable;
+  private final GroupCommit groupCommit;
+  private final Replica replica;
+  private final IntConsumer onDurable;
 
-  /** A record that this life begins, which has no items, and whether the journal has it. */
-  private final Extent birth;
+  /** The record that reserves this incarnation's number. */
+  private final Extent startMarker;
 
-  private boolean born;
+  private boolean isStartMarkerWritten;
 
-  /** How many arrivals are in the journal. */
-  private int kept;
+  /** The number of the replica's arrivals that completed writes have covered. */
+  private int writtenCount;
 
-  private int records;
-  private int mostRecords;
+  /** The number of entries in the journal, including garbage. */
+  private int size;
+
+  /** The size above which the next write compacts the journal. The first write initializes it. */
+  private int compactionThreshold;
 
   private DiskJournal(
-      Storage storage, Scheduler scheduler, int records, Replica logs, IntConsumer durable) {
-    journal = new GroupCommit(storage, scheduler, this::changes);
-    this.records = records;
-    this.logs = logs;
-    this.durable = durable;
-    birth = Encoding.startMarker(logs.ownLog());
-    kept = logs.arrivalCount();
+      Storage storage, Scheduler scheduler, int size, Replica replica, IntConsumer onDurable) {
+    groupCommit = new GroupCommit(storage, scheduler, this::prepareWrite);
+    this.size = size;
+    this.replica = replica;
+    this.onDurable = onDurable;
+    startMarker = Encoding.startMarker(replica.ownLog());
+    writtenCount = replica.arrivalCount();
   }
 
-  /** Begins a life and reads what former lives kept. */
-  public static CompletionStage<Recovery> open(Storage storage, Scheduler scheduler, String node) {
-    List<Extent> found = new ArrayList<>();
+  /** Reads the node's journal, and chooses the number of the new incarnation. */
+  public static CompletionStage<Recovery> recover(
+      Storage storage, Scheduler scheduler, String node) {
+    List<Extent> records = new ArrayList<>();
     return storage
-        .open(node, record -> found.add(record.as(Extent.class)))
-        .thenApply(
-            read -> {
-              int records = Extent.totalSize(found);
-              LongStream former =
-                  found.stream()
-                      .filter(Encoding::isStartMarker)
-                      .mapToLong(e -> Incarnations.numberOf(e.name()));
-              long life = former.max().orElse(-1) + 1;
-              found.removeIf(Encoding::isStartMarker);
-              return new Recovery(
-                  life,
-                  found,
-                  (logs, durable) -> new DiskJournal(storage, scheduler, records, logs, durable));
-            });
+        .open(node, record -> records.add(record.as(Extent.class)))
+        .thenApply(unused -> recoveryFrom(records, storage, scheduler));
+  }
+
+  private static Recovery recoveryFrom(List<Extent> records, Storage storage, Scheduler scheduler) {
+    long nextIncarnation = 0;
+    List<Extent> data = new ArrayList<>();
+    for (Extent record : records) {
+      if (Encoding.isStartMarker(record)) {
+        nextIncarnation = Math.max(nextIncarnation, Incarnations.numberOf(record.name()) + 1);
+      } else {
+        data.add(record);
+      }
+    }
+    int size = Extent.totalSize(records);
+    return new Recovery(
+        nextIncarnation,
+        data,
+        (replica, onDurable) -> new DiskJournal(storage, scheduler, size, replica, onDurable));
+  }
+
+  @Override
+  public void persist() {
+    if (!replica.isAllDurable()) {
+      groupCommit.write();
+    }
   }
 
   @Override
   public void requireRoom() {
-    if (journal.isFull()) {
+    if (groupCommit.isFull()) {
       throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "the disk is full");
     }
   }
 
   @Override
   public void coveragePoints(Invariants always) {
-    always.reaches("nothing can be kept", journal::isFull);
+    always.reaches("a full disk blocks the gossip journal", groupCommit::isFull);
   }
 
-  @Override
-  public void persist() {
-    if (logs.durableCount() < logs.arrivalCount()) {
-      journal.write();
+  /** Chooses the records of the next write: the new arrivals, or all live arrivals to compact. */
+  private GroupCommit.Changes prepareWrite() {
+    int arrivalCount = replica.arrivalCount();
+    List<Arrival> unwritten = replica.arrivalsAfter(writtenCount);
+    if (isStartMarkerWritten && unwritten.stream().noneMatch(Item.class::isInstance)) {
+      // A restarted node can work out stability again, so stability notices count as durable
+      // without a write of their own. They reach the disk together with the next item.
+      return new GroupCommit.Changes(false, List.of(), () -> onDurable.accept(arrivalCount));
     }
-  }
-
-  private GroupCommit.Changes changes() {
-    int count = logs.arrivalCount();
-    List<Arrival> fresh = logs.arrivalsAfter(kept);
-    if (born && fresh.stream().noneMatch(arrival -> arrival instanceof Item)) {
-      // A later life can find out again what is stable, so that record waits for an item's write.
-      return new GroupCommit.Changes(false, List.of(), () -> durable.accept(count));
+    if (!isStartMarkerWritten) {
+      compactionThreshold = thresholdFor(replica.arrivalsAfter(0).size());
     }
-    mostRecords = born ? mostRecords : most(logs.arrivalsAfter(0).size());
-    boolean replaces = records > mostRecords;
-    List<Extent> written = new ArrayList<>();
-    if (replaces || !born) {
-      // A life that wrote nothing has only what its journal had, so the next may have its number.
-      written.add(birth);
+    boolean compacts = size > compactionThreshold;
+    List<Extent> records = new ArrayList<>();
+    if (compacts || !isStartMarkerWritten) {
+      records.add(startMarker);
     }
-    written.addAll(Encoding.encode(replaces ? logs.arrivalsAfter(0) : fresh));
-    return new GroupCommit.Changes(
-        replaces,
-        written,
+    records.addAll(Encoding.encode(compacts ? replica.arrivalsAfter(0) : unwritten));
+    Runnable onWritten =
         () -> {
-          records = Extent.totalSize(written) + (replaces ? 0 : records);
-          mostRecords = replaces ? most(records) : mostRecords;
-          born = true;
-          kept = count;
-          durable.accept(count);
-        });
+          if (compacts) {
+            size = Extent.totalSize(records);
+            compactionThreshold = thresholdFor(size);
+          } else {
+            size += Extent.totalSize(records);
+          }
+          isStartMarkerWritten = true;
+          writtenCount = arrivalCount;
+          onDurable.accept(arrivalCount);
+        };
+    return new GroupCommit.Changes(compacts, records, onWritten);
   }
 
-  private static int most(int alive) {
-    return Math.max(FEW_RECORDS, 2 * alive);
+  private static int thresholdFor(int liveSize) {
+    return Math.max(MIN_COMPACTION_THRESHOLD, 2 * liveSize);
   }
 }

@@ -3,6 +3,7 @@ package dev.glomers.gossip.persistence;
 import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Replica;
+import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
@@ -17,151 +18,212 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Keeps in a key-value store the items that this node adds, in all its lives: in chunks under keys
- * of its own, of which only the last changes. Items that come during a write share the next write.
+ * Persists the items that this node adds in a key-value store. Every node stores only its own
+ * items, and a restarted node reads the items of all nodes.
  *
- * <p>Each write is a cas from the value that the last write left. A life begins with a cas that
- * claims the last chunk, so a late write of a former life fails. From then on only this life
- * writes, so a cas that fails on its precondition was carried out before. On a sequentially
- * consistent store the reads that follow the claim find everything that was stored before it.
+ * <p>A node's items are divided into chunks under the keys {@code log/<node>/0}, {@code
+ * log/<node>/1} and so on. Only the last chunk ever changes. Items that are added during a write
+ * share the next write.
+ *
+ * <p>The writes are safe despite crashes and retries, for these reasons:
+ *
+ * <ol>
+ *   <li>Every write is a compare-and-set (CAS) that expects the value of the previous write.
+ *   <li>A new incarnation first claims the last chunk, with a CAS that puts its own number into the
+ *       chunk. The claim fences off earlier incarnations: their delayed writes fail.
+ *   <li>After the claim, only this incarnation writes. If a retried CAS finds an unexpected value,
+ *       an earlier attempt of the same CAS must therefore have succeeded.
+ *   <li>The reads of the other nodes' chunks follow the claim. Even on a store that is only
+ *       sequentially consistent, those reads see everything that was stored before the claim.
+ * </ol>
  */
 public final class KvPersister {
-  /** A chunk with so many items is the last no more. Each write carries the last chunk twice. */
-  private static final int CHUNK_ITEMS = 64;
+  /**
+   * A chunk is closed once the writing incarnation has this many items in it. Chunks are small
+   * because each CAS carries the last chunk twice, as the expected value and as the new value.
+   */
+  private static final int ITEMS_PER_CHUNK = 64;
 
   private final KvClient kv;
   private final Scheduler scheduler;
 
-  /** How long an item waits for others that share its write. */
-  private final Duration delay;
+  /** How long a new item waits so that later items can share its write. */
+  private final Duration writeDelay;
 
   private final Cluster cluster;
-  private final List<Extent> found = new ArrayList<>();
-  private long life = -1;
 
-  /** The number of the last chunk, and what former lives left in it. */
-  private int number;
+  /** The items that recovery has read from the store so far. */
+  private final List<Extent> recovered = new ArrayList<>();
 
-  private List<Extent> former = List.of();
+  /** This incarnation's number. Until the claim succeeds, the highest number seen or attempted. */
+  private long incarnationNumber = -1;
 
-  /** A value in the store, and the life that wrote it. If it is full, another one follows. */
+  /** The index of this node's last chunk, which is the only chunk that can still change. */
+  private int lastChunkIndex;
+
+  /** The items of earlier incarnations in the last chunk, which every write must preserve. */
+  private List<Extent> inheritedItems = List.of();
+
+  /**
+   * A value in the key-value store. The component names are the stored JSON field names.
+   *
+   * @param life the number of the incarnation that wrote the chunk, which acts as a fencing token
+   * @param log the items in the chunk
+   * @param full whether the chunk is closed, in which case later items go under the next key
+   */
   record Chunk(long life, List<Extent> log, boolean full) {}
 
-  public KvPersister(KvClient kv, Scheduler scheduler, Duration delay, Cluster cluster) {
+  public KvPersister(KvClient kv, Scheduler scheduler, Duration writeDelay, Cluster cluster) {
     this.kv = kv.untilAnswered();
     this.scheduler = scheduler;
-    this.delay = delay;
+    this.writeDelay = writeDelay;
     this.cluster = cluster;
   }
 
-  /** Begins a life and reads what former lives kept, of all nodes. */
-  public CompletionStage<Persister.Recovery> open() {
-    // Claims the first chunk if there is none, so that a first life is ready after one round trip.
-    return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(0, former, false))
-        .thenRun(() -> life = 0)
-        .exceptionallyCompose(another -> kv.insist(this::claim).thenCompose(done -> readOthers()))
-        .thenApply(done -> new Persister.Recovery(life, found, Writer::new));
+  /**
+   * Claims an incarnation number and, if this node has run before, reads the items of all nodes.
+   */
+  public CompletionStage<Recovery> recover() {
+    // Try to create the first chunk, so that a node's first start needs only one round trip. If the
+    // chunk exists already, treat this start as a restart.
+    return kv.casOrCreate(key(cluster.self(), 0), Json.NULL, new Chunk(0, List.of(), false))
+        .thenRun(() -> incarnationNumber = 0)
+        .exceptionallyCompose(failure -> recoverAfterRestart())
+        .thenApply(unused -> new Recovery(incarnationNumber, recovered, Writer::new));
   }
 
-  private CompletionStage<Void> claim() {
-    return kv.read(key(cluster.self(), number), Json.class)
+  private CompletionStage<Void> recoverAfterRestart() {
+    return kv.insist(this::claimLastChunk).thenCompose(unused -> readAllPeers());
+  }
+
+  /**
+   * Reads this node's chunks up to the last chunk, and writes the next incarnation number to it.
+   */
+  private CompletionStage<Void> claimLastChunk() {
+    return kv.read(lastChunkKey(), Json.class)
         .thenCompose(
-            present -> {
-              Chunk none = new Chunk(life, List.of(), false);
-              Chunk chunk = present.map(json -> json.as(Chunk.class)).orElse(none);
-              life = chunk.life();
+            stored -> {
+              Chunk emptyChunk = new Chunk(incarnationNumber, List.of(), false);
+              Chunk chunk = stored.map(json -> json.as(Chunk.class)).orElse(emptyChunk);
               if (chunk.full()) {
-                found.addAll(chunk.log());
-                number++;
-                return claim();
+                incarnationNumber = chunk.life();
+                recovered.addAll(chunk.log());
+                lastChunkIndex++;
+                return claimLastChunk();
               }
-              life++;
-              former = chunk.log();
-              Chunk claimed = new Chunk(life, former, false);
-              return kv.casOrCreate(key(cluster.self(), number), present.orElse(Json.NULL), claimed)
-                  .thenRun(() -> found.addAll(former));
+              incarnationNumber = chunk.life() + 1;
+              inheritedItems = chunk.log();
+              return kv.casOrCreate(lastChunkKey(), stored.orElse(Json.NULL), claimedChunk())
+                  .thenRun(() -> recovered.addAll(inheritedItems));
             });
   }
 
-  private CompletionStage<Void> readOthers() {
+  /** Returns the last chunk as this incarnation's claim leaves it. */
+  private Chunk claimedChunk() {
+    return new Chunk(incarnationNumber, inheritedItems, false);
+  }
+
+  private CompletionStage<Void> readAllPeers() {
     return CompletableFuture.allOf(
         cluster.peers().stream()
-            .map(peer -> read(peer, 0).toCompletableFuture())
+            .map(peer -> readChunksFrom(peer, 0).toCompletableFuture())
             .toArray(CompletableFuture<?>[]::new));
   }
 
-  private CompletionStage<Void> read(String peer, int place) {
-    return kv.insist(() -> kv.read(key(peer, place), Chunk.class))
+  private CompletionStage<Void> readChunksFrom(String peer, int chunkIndex) {
+    return kv.insist(() -> kv.read(key(peer, chunkIndex), Chunk.class))
         .thenCompose(
-            chunk -> {
-              chunk.ifPresent(present -> found.addAll(present.log()));
-              return chunk.filter(Chunk::full).isPresent()
-                  ? read(peer, place + 1)
+            stored -> {
+              stored.ifPresent(chunk -> recovered.addAll(chunk.log()));
+              return stored.filter(Chunk::full).isPresent()
+                  ? readChunksFrom(peer, chunkIndex + 1)
                   : CompletableFuture.completedStage(null);
             });
   }
 
-  private static String key(String node, int number) {
-    return "log/" + node + "/" + number;
+  private String lastChunkKey() {
+    return key(cluster.self(), lastChunkIndex);
   }
 
+  private static String key(String node, int chunkIndex) {
+    return "log/" + node + "/" + chunkIndex;
+  }
+
+  /** Adds this incarnation's new items to the last chunk, with one write in flight at a time. */
   private final class Writer implements Persister {
-    private final Replica logs;
-    private final IntConsumer durable;
+    private final Replica replica;
+    private final IntConsumer onDurable;
 
-    /** The last chunk as the store has it. */
-    private Json value = Json.of(new Chunk(life, former, false));
+    /**
+     * The last chunk's value in the store, which the next CAS expects; JSON null if it is absent.
+     */
+    private Json storedValue = Json.of(claimedChunk());
 
-    /** How many items of this life are in earlier chunks, and how many in all chunks. */
-    private int before;
+    /** The number of this incarnation's items that are in closed chunks. */
+    private int lengthInClosedChunks;
 
-    private int stored;
+    /** The number of this incarnation's items that are in the store, in any chunk. */
+    private int storedLength;
 
-    private boolean busy;
+    /** Whether a write is scheduled or in flight. */
+    private boolean isWriting;
 
-    Writer(Replica logs, IntConsumer durable) {
-      this.logs = logs;
-      this.durable = durable;
+    Writer(Replica replica, IntConsumer onDurable) {
+      this.replica = replica;
+      this.onDurable = onDurable;
     }
 
     @Override
     public void persist() {
-      if (busy) {
+      if (isWriting) {
         return;
       }
-      if (logs.length(logs.ownLog()) > stored) {
-        busy = true;
-        scheduler.after(delay, this::put);
+      if (replica.length(replica.ownLog()) > storedLength) {
+        isWriting = true;
+        scheduler.after(writeDelay, this::writeLastChunk);
       } else {
-        durable.accept(logs.arrivalCount());
+        // Other nodes store their own items, so arrivals from peers need no write here.
+        onDurable.accept(replica.arrivalCount());
       }
     }
 
-    private void put() {
-      int count = logs.arrivalCount();
-      int end = logs.length(logs.ownLog());
-      List<Extent> own = Encoding.encode(logs.ownItemsAfter(before));
-      List<Extent> log = Stream.concat(former.stream(), own.stream()).toList();
-      Chunk chunk = new Chunk(life, log, Extent.totalSize(own) >= CHUNK_ITEMS);
-      Json from = value;
-      value = Json.of(chunk);
-      kv.repeat(
-              () -> kv.casOrCreate(key(cluster.self(), number), from, value),
-              failure -> !failure.is(ErrorCode.PRECONDITION_FAILED))
-          .exceptionally(carriedOut -> null)
+    private void writeLastChunk() {
+      int arrivalCount = replica.arrivalCount();
+      int ownLength = replica.length(replica.ownLog());
+      List<Extent> ownItems = Encoding.encode(replica.ownItemsAfter(lengthInClosedChunks));
+      List<Extent> allItems = Stream.concat(inheritedItems.stream(), ownItems.stream()).toList();
+      boolean isFull = Extent.totalSize(ownItems) >= ITEMS_PER_CHUNK;
+      Json newValue = Json.of(new Chunk(incarnationNumber, allItems, isFull));
+      compareAndSet(storedValue, newValue)
           .thenRun(
               () -> {
-                if (chunk.full()) {
-                  number++;
-                  value = Json.NULL;
-                  former = List.of();
-                  before = end;
+                storedValue = newValue;
+                storedLength = ownLength;
+                if (isFull) {
+                  startNextChunk();
                 }
-                busy = false;
-                stored = end;
-                durable.accept(count);
+                isWriting = false;
+                onDurable.accept(arrivalCount);
                 persist();
               });
+    }
+
+    /**
+     * Retries a CAS on the last chunk until it has taken effect. A failed precondition counts as
+     * success, because it means that an earlier attempt has already changed the value.
+     */
+    private CompletionStage<?> compareAndSet(Json expected, Json newValue) {
+      return kv.repeat(
+              () -> kv.casOrCreate(lastChunkKey(), expected, newValue),
+              failure -> !failure.is(ErrorCode.PRECONDITION_FAILED))
+          .exceptionally(preconditionFailed -> null);
+    }
+
+    private void startNextChunk() {
+      lastChunkIndex++;
+      storedValue = Json.NULL;
+      inheritedItems = List.of();
+      lengthInClosedChunks = storedLength;
     }
   }
 }

@@ -4,30 +4,41 @@ import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.runtime.Invariants;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 
-/** Keeps a node's items for its later lives. */
+/** Writes a node's items to durable storage, from which the node recovers them after a restart. */
 public interface Persister {
   /**
-   * What a life begins with: its number, and what is kept.
+   * The state with which a node starts.
    *
-   * @param found what former lives kept, each log in its order
-   * @param backup makes the backup of this life, given its logs, which have what was found, and who
-   *     is told how many arrivals are {@linkplain Replica#markDurable(int) durable}
+   * @param incarnationNumber the number for the new run of the node's process
+   * @param extents the data that earlier runs persisted, with the items of each log in order
+   * @param persisterFactory creates the persister for the new run
    */
-  record Recovery(
-      long life, List<Extent> found, BiFunction<Replica, IntConsumer, Persister> backup) {
-    /** Nothing is found, and nothing is kept. */
-    public Recovery(long life) {
-      this(life, List.of(), (logs, durable) -> () -> {});
+  record Recovery(long incarnationNumber, List<Extent> extents, Factory persisterFactory) {
+    /** Returns the starting state of a node that has recovered nothing and persists nothing. */
+    public static Recovery inMemory(long incarnationNumber) {
+      Persister noOp = () -> {};
+      return new Recovery(incarnationNumber, List.of(), (replica, onDurable) -> noOp);
     }
   }
 
+  /** Creates the persister once the recovered data has been loaded into the replica. */
+  interface Factory {
+    /**
+     * Creates a persister that saves the replica's later arrivals.
+     *
+     * @param onDurable receives the number of the replica's arrivals that have become durable
+     */
+    Persister create(Replica replica, IntConsumer onDurable);
+  }
+
+  /** Starts writing the replica's new arrivals, after any write that is already in progress. */
   void persist();
 
-  /** Fails while nothing can be written. */
+  /** Throws an exception while the storage is full, so that the node can refuse new items. */
   default void requireRoom() {}
 
+  /** Declares the states of this persister that a sweep of simulated runs should reach. */
   default void coveragePoints(Invariants always) {}
 }

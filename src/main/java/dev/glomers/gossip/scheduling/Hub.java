@@ -1,46 +1,62 @@
 package dev.glomers.gossip.scheduling;
 
+import static dev.glomers.gossip.peers.Durations.isAfter;
+
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Gathers the leaves' items and sends them to all leaves, once an interval. */
+/**
+ * The role of the center of a star. The hub collects the leaves' items, and sends a round of
+ * batches to all leaves once per interval. An idle hub starts a round as soon as an item arrives.
+ */
 final class Hub extends Role {
-  private Duration last;
+  /** When the next round is due. While the hub is idle, this time lies in the past. */
+  private Duration nextRoundAt;
 
-  /** The leaves that have answered a batch, and whether one has done so first in this interval. */
-  private final Set<Peer> answering = new HashSet<>();
+  /** The leaves that have responded to a message from this hub at least once. */
+  private final Set<Peer> respondingLeaves = new HashSet<>();
 
-  private boolean guessed;
+  /**
+   * Whether a leaf has responded for the first time since the last round. That leaf timed its batch
+   * with an assumed round-trip time; see {@link #compensatesForAssumedRtt}.
+   */
+  private boolean shortenNextInterval;
 
   Hub(String self, SchedulingConfig config, Duration now) {
     super(self, config);
-    last = now.minus(config.interval());
+    nextRoundAt = now;
   }
 
   @Override
   Duration sendTime(Duration deadline, Duration now) {
-    return unlessLate(last.plus(config.interval()), deadline);
-  }
-
-  @Override
-  public void onBatch(Peer from, Batch batch, Duration now) {
-    guessed |= shortensAfterGuess() && batch.echo() > 0 && answering.add(from);
+    return regularTimeUnlessTooLate(nextRoundAt, deadline);
   }
 
   @Override
   Duration timeToNextRound(Duration now) {
-    return last.plus(config.interval()).minus(now);
+    return nextRoundAt.minus(now);
   }
 
-  /** What came too late for the last batch is sent between, which must not shift the next. */
+  @Override
+  public void onBatch(Peer sender, Batch batch) {
+    if (compensatesForAssumedRtt() && batch.echo() > 0 && respondingLeaves.add(sender)) {
+      shortenNextInterval = true;
+    }
+  }
+
   @Override
   void onFlush(Duration now) {
-    if (timeToNextRound(now).compareTo(Duration.ZERO) <= 0) {
-      last = guessed ? now.minus(UNKNOWN_TRIP) : now;
-      guessed = false;
+    if (isAfter(nextRoundAt, now)) {
+      // Extra batches between rounds must not move the round that the leaves are aiming for.
+      return;
+    }
+    nextRoundAt = now.plus(config.interval());
+    if (shortenNextInterval) {
+      nextRoundAt = nextRoundAt.minus(ASSUMED_RTT);
+      shortenNextInterval = false;
     }
   }
 }

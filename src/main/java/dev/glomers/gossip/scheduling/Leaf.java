@@ -1,7 +1,9 @@
 package dev.glomers.gossip.scheduling;
 
-import static dev.glomers.gossip.peers.RttEstimator.earlier;
-import static dev.glomers.gossip.peers.RttEstimator.later;
+import static dev.glomers.gossip.peers.Durations.isAfter;
+import static dev.glomers.gossip.peers.Durations.max;
+import static dev.glomers.gossip.peers.Durations.min;
+import static dev.glomers.gossip.peers.Durations.scale;
 
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
@@ -10,40 +12,44 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends to the hub so that the batch arrives just before the hub sends. So no item waits at the
- * hub, and all items of an interval share a message.
+ * The role of every node in a star except the hub. A leaf sends its batch at the last moment that
+ * still catches the hub's next round. That moment is called the <i>slot</i>. All items of an
+ * interval then share one message, and no item waits a second time at the hub.
+ *
+ * <pre>{@code
+ *                    |guard|
+ * hub  --------------+-----R--------------->  time      R: the hub sends its round
+ *                   /       \
+ * leaf ------------S---------A------------->            S: the slot
+ *                  |RTT+guard|                          A: the round arrives here
+ * }</pre>
+ *
+ * <p>The leaf predicts A from the hub's last batch, and subtracts the round-trip time (RTT) and the
+ * guard to get S. This needs no synchronized clocks.
  */
 final class Leaf extends Role {
-
   private final Peer hub;
 
-  /** The hub sends once an interval if there is something to acknowledge, or late by a half. */
-  private final Duration longestSilence;
+  /** When the hub's next round should arrive here, or null before the hub's first batch. */
+  private @Nullable Duration nextRoundArrival;
 
-  /** When the hub's next batch should arrive; null if the hub has not told. */
-  private @Nullable Duration next;
+  /** When this leaf last sent its pending batches, or null if it never has. */
+  private @Nullable Duration lastFlushAt;
 
-  private @Nullable Duration last;
-
-  /** When this leaf first sent since it last heard the hub; null if it has not. */
+  /** The time of the first flush since the hub's last batch, or null if there was no such flush. */
   private @Nullable Duration unansweredSince;
 
   /**
-   * The round trip until one is measured: a guess, less with each batch, so that few of the items
-   * that come before the hub sends are late, however far away it is.
+   * The round-trip time to the hub that applies until one is measured. The value starts high and
+   * shrinks by a quarter with each flush, so each flush yields a later slot for the same round. One
+   * of those slots is close to the true slot, however far away the hub is.
    */
-  private Duration assumed;
+  private Duration assumedRtt;
 
   Leaf(String self, Peer hub, SchedulingConfig config) {
     super(self, config);
     this.hub = hub;
-    longestSilence = quarters(6, config.interval());
-    assumed = earlier(UNKNOWN_TRIP, quarters(3, config.interval()));
-  }
-
-  /** In nanoseconds: Duration multiplies and divides with slow BigDecimals. */
-  private static Duration quarters(int count, Duration time) {
-    return Duration.ofNanos(time.toNanos() * count / 4);
+    assumedRtt = min(ASSUMED_RTT, scale(config.interval(), 3, 4));
   }
 
   @Override
@@ -51,90 +57,121 @@ final class Leaf extends Role {
     return hub.id();
   }
 
-  /** A node that cannot reach the hub may have chosen this leaf as its hub. */
+  /**
+   * Returns true for the hub, and for a peer that has chosen this leaf as its own hub because that
+   * peer cannot reach the real hub.
+   */
   @Override
   boolean isTarget(Peer peer) {
-    return peer == hub || peer.follows(self());
-  }
-
-  @Override
-  public void onBatch(Peer from, Batch batch, Duration now) {
-    if (from == hub) {
-      unansweredSince = null;
-      next = hub.timing().arrival(batch.at() + batch.next());
-    }
-  }
-
-  @Override
-  boolean needsRttSample(Peer peer) {
-    return peer == hub && shortensAfterGuess() && hub.timing().trip().isEmpty();
+    return peer.equals(hub) || peer.follows(self);
   }
 
   @Override
   Duration sendTime(Duration deadline, Duration now) {
-    Duration latest = deadline.plus(config.guard());
-    if (latest.compareTo(now) <= 0) {
+    Duration latestAcceptable = deadline.plus(config.guard());
+    if (!isAfter(latestAcceptable, now)) {
       return now;
     }
-    Optional<Duration> trip = hub.timing().trip();
-    Duration lead = trip.orElse(assumed).plus(config.guard());
-    // A hub that owes an acknowledgement is cut off, not idle: sooner batches would not help.
-    if (next == null || (now.compareTo(next.plus(lead)) > 0 && hub.progress().hasAckedAllSent())) {
-      // The hub is idle and sends as soon as it has something, or it is not there.
-      return soonest(deadline, now);
+    Optional<Duration> measuredRtt = hub.rtt().median();
+    Duration leadTime = measuredRtt.orElse(assumedRtt).plus(config.guard());
+    if (nextRoundArrival == null || isHubIdle(nextRoundArrival.plus(leadTime), now)) {
+      // There is no round to aim for. An idle hub starts a round as soon as this batch arrives.
+      return earliestSendTime(deadline, now);
     }
-    Duration slot = next.minus(lead);
-    if (now.compareTo(slot) <= 0) {
-      return unlessLate(slot, deadline);
+    Duration slot = nextRoundArrival.minus(leadTime);
+    if (!isAfter(now, slot)) {
+      return regularTimeUnlessTooLate(slot, deadline);
     }
     if (needsRttSample(hub) && unansweredSince != null) {
-      // The hub's next batch will name a slot that is early enough.
+      // The hub will shorten its next interval, and so announce a slot before the deadline.
       return deadline;
     }
-    // The items can wait for the next slot, if the round trip that the slot rests on is measured.
-    Duration following = after(slot, now);
-    return trip.isPresent() && following.compareTo(latest) <= 0
-        ? following
-        : soonest(deadline, now);
+    // The slot has passed. Wait for a later slot only if that slot is reliable and soon enough.
+    Duration laterSlot = firstSlotAfter(slot, now);
+    return measuredRtt.isPresent() && !isAfter(laterSlot, latestAcceptable)
+        ? laterSlot
+        : earliestSendTime(deadline, now);
   }
 
-  /** At once; but a hub that does not answer is sent messages ever more rarely. */
-  private Duration soonest(Duration deadline, Duration now) {
-    if (last == null) {
+  /**
+   * Returns whether the hub has skipped its announced round because it had nothing to send. A
+   * silent hub that still owes an ack is more likely unreachable, and sending early would not help.
+   */
+  private boolean isHubIdle(Duration roundExpectedBy, Duration now) {
+    return isAfter(now, roundExpectedBy) && hub.progress().hasAckedAllSent();
+  }
+
+  /**
+   * Returns the send time when there is no slot to wait for. The first batch leaves at once, and
+   * later batches are at least a quarter of an interval apart. While the hub does not respond, the
+   * gaps grow exponentially, but never delay a batch past the deadline.
+   */
+  private Duration earliestSendTime(Duration deadline, Duration now) {
+    if (lastFlushAt == null) {
       return now;
     }
-    Duration silence = unansweredSince == null ? Duration.ZERO : last.minus(unansweredSince);
-    Duration pause =
-        later(quarters(1, config.interval()), silence.plus(silence).minus(UNKNOWN_TRIP));
-    return earlier(deadline, later(now, last.plus(pause)));
+    Duration silence = unansweredSince == null ? Duration.ZERO : lastFlushAt.minus(unansweredSince);
+    // A short silence is normal while a round trip is in progress, so it causes no backoff.
+    Duration backoff = scale(silence, 2, 1).minus(ASSUMED_RTT);
+    Duration gap = max(scale(config.interval(), 1, 4), backoff);
+    return min(deadline, max(now, lastFlushAt.plus(gap)));
+  }
+
+  /**
+   * Returns the first slot after {@code now}, given that slots repeat every interval. If the round
+   * trip is longer than an interval, several slots have passed since the announced one.
+   */
+  private Duration firstSlotAfter(Duration pastSlot, Duration now) {
+    long intervalNanos = config.interval().toNanos();
+    if (intervalNanos == 0) {
+      return now;
+    }
+    long passedIntervals = now.minus(pastSlot).toNanos() / intervalNanos;
+    return pastSlot.plusNanos((passedIntervals + 1) * intervalNanos);
+  }
+
+  /**
+   * Lets the hub use the time that is left until the deadline, plus the guard by which the batch
+   * arrives early. Any other peer may wait for one interval.
+   */
+  @Override
+  Duration forwardingDelay(Peer peer, Duration deadline, Duration now) {
+    return peer.equals(hub)
+        ? max(deadline.minus(now), Duration.ZERO).plus(config.guard())
+        : config.interval();
+  }
+
+  /**
+   * Returns true after a silence of one and a half intervals, because a hub with anything to
+   * acknowledge sends a round every interval. The same limit applies to a peer that chose this leaf
+   * as its hub, because that peer may have returned to the real hub without saying so.
+   */
+  @Override
+  boolean isAckOverdue(Peer peer, Duration now) {
+    return peer.traffic().receivedNothingFor(scale(config.interval(), 3, 2), now);
+  }
+
+  @Override
+  boolean needsRttSample(Peer peer) {
+    return peer.equals(hub) && compensatesForAssumedRtt() && hub.rtt().median().isEmpty();
+  }
+
+  @Override
+  public void onBatch(Peer sender, Batch batch) {
+    if (sender.equals(hub)) {
+      unansweredSince = null;
+      nextRoundArrival = hub.clock().predictArrival(batch.at() + batch.next());
+    }
   }
 
   @Override
   void onFlush(Duration now) {
-    last = now;
-    unansweredSince = unansweredSince == null ? now : unansweredSince;
-    assumed = next == null || shortensAfterGuess() ? assumed : quarters(3, assumed);
-  }
-
-  /** The first slot that is not over. A leaf far from the hub skips several intervals. */
-  private Duration after(Duration slot, Duration now) {
-    long intervalNanos = config.interval().toNanos();
-    return intervalNanos == 0
-        ? now
-        : slot.plusNanos(intervalNanos * (now.minus(slot).toNanos() / intervalNanos + 1));
-  }
-
-  /** Until the deadline, and the guard that the batch may be early by. */
-  @Override
-  Duration forwardingDelay(Peer peer, Duration deadline, Duration now) {
-    return peer == hub
-        ? later(deadline.minus(now), Duration.ZERO).plus(config.guard())
-        : config.interval();
-  }
-
-  /** A node that this leaf serves may have found another hub and say no more here. */
-  @Override
-  boolean isAckOverdue(Peer peer, Duration now) {
-    return peer.timing().isSilent(longestSilence, now);
+    lastFlushAt = now;
+    if (unansweredSince == null) {
+      unansweredSince = now;
+    }
+    if (nextRoundArrival != null && !compensatesForAssumedRtt()) {
+      assumedRtt = scale(assumedRtt, 3, 4);
+    }
   }
 }

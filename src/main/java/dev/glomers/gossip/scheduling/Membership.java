@@ -9,156 +9,184 @@ import dev.glomers.runtime.RoundTrip;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The other nodes, and this node's role among them. */
+/**
+ * The other nodes of the cluster, and this node's {@link Role} among them.
+ *
+ * <p>The state for a peer is created when this node first <i>meets</i> the peer, by sending to it
+ * or receiving from it. A leaf usually meets only its hub, so the state of a whole star grows
+ * linearly with the number of nodes instead of quadratically.
+ */
 public final class Membership {
   private final Cluster cluster;
   private final SchedulingConfig config;
-  private final boolean star;
-  private final Replica logs;
+  private final Replica replica;
+  private final boolean isStar;
+  private final Map<String, Peer> peersById = new HashMap<>();
 
-  /** The peers that this node has dealt with: a leaf of a thousand nodes knows a few. */
-  private final Map<String, Peer> met = new HashMap<>();
+  /** The values of {@link #peersById}, in the order in which this node met them. */
+  private final List<Peer> knownPeers = new ArrayList<>();
 
-  private final List<Peer> inOrder = new ArrayList<>();
-  private final RoundTrip common = RttEstimator.roundTrip();
+  /** The round-trip estimate over all peers, which applies to a peer without its own samples. */
+  private final RoundTrip sharedRtt = RttEstimator.newEstimate();
+
   private Role role;
-  private int turn;
 
-  public Membership(
-      Cluster cluster, SchedulingConfig config, boolean star, Replica logs, Duration now) {
+  /** The round-robin counter that selects the peer for the next invariant check. */
+  private int invariantChecks;
+
+  private Membership(
+      Cluster cluster, SchedulingConfig config, Replica replica, boolean isStar, Duration now) {
     this.cluster = cluster;
     this.config = config;
-    this.star = star;
-    this.logs = logs;
-    role = chosen(now);
+    this.replica = replica;
+    this.isStar = isStar;
+    role = createRole(now);
+  }
+
+  public static Membership star(
+      Cluster cluster, SchedulingConfig config, Replica replica, Duration now) {
+    return new Membership(cluster, config, replica, /* isStar= */ true, now);
+  }
+
+  public static Membership mesh(
+      Cluster cluster, SchedulingConfig config, Replica replica, Duration now) {
+    return new Membership(cluster, config, replica, /* isStar= */ false, now);
   }
 
   public Role role() {
     return role;
   }
 
-  /** Whether this node passes on what peers bring, because nobody else does. */
-  public boolean relays() {
-    return star;
+  /**
+   * Returns whether the cluster is a star. In a star, a node must forward the items that it
+   * receives. In a mesh, the node that added an item sends it to all nodes itself.
+   */
+  public boolean isStar() {
+    return isStar;
   }
 
-  /** Another node of the cluster; null if that is none. */
-  public @Nullable Peer peer(String id) {
-    Peer known = met.get(id);
-    return known == null && !id.equals(cluster.self()) && cluster.nodes().contains(id)
-        ? meet(id)
-        : known;
-  }
-
-  private Peer meet(String id) {
-    Peer peer = met.computeIfAbsent(id, any -> new Peer(id, logs, common));
-    if (met.size() > inOrder.size()) {
-      inOrder.add(peer);
-    }
-    return peer;
-  }
-
-  /** In the order in which they were met. */
-  public List<Peer> met() {
-    return inOrder;
-  }
-
-  /** The peers that this node brings everything that it has. */
-  public List<Peer> targets() {
-    return those(role::isTarget);
-  }
-
-  /** Whether a guarded peer lacks something; {@code except} does not count. */
-  public boolean anyLacks(@Nullable Peer except) {
-    for (Peer peer : inOrder) {
-      if (peer != except && role.isTarget(peer) && peer.progress().isBehind()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  List<Peer> suspects() {
-    return those(peer -> peer.detector().isSuspected());
-  }
-
-  /** No stream: this is asked after every event. */
-  private boolean anyIsSuspect() {
-    for (Peer peer : inOrder) {
-      if (peer.detector().isSuspected()) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private List<Peer> those(Predicate<Peer> which) {
-    List<Peer> those = new ArrayList<>();
-    for (Peer peer : inOrder) {
-      if (which.test(peer)) {
-        those.add(peer);
-      }
-    }
-    return those;
-  }
-
-  /** Peers have what they are known to have; checks one at a time, since a thousand are many. */
-  public void invariants(Invariants always) {
-    if (always.inFull() && !met.isEmpty()) {
-      inOrder.get(turn++ % met.size()).claim(always);
-    }
-    if (role instanceof Hub) {
-      always.reaches("another node than the first is the hub", () -> cluster.index() > 0);
-    }
-    always.reaches("a node is suspected", this::anyIsSuspect);
-    always.reaches("a node does not have all", () -> anyLacks(null));
-  }
-
-  public void show(Map<String, Object> shown) {
-    shown.put("role", !star ? "one of a mesh" : role.isHub() ? "hub" : "leaf of " + role.hub());
-    shown.put("suspects", suspects().stream().map(Peer::id).toList());
-  }
-
+  /** Returns the number of other nodes in the cluster, whether or not this node has met them. */
   public int peerCount() {
     return cluster.size() - 1;
   }
 
-  /** The other nodes in turn, from 0. */
-  Peer other(int turn) {
-    return meet(cluster.peers().get(turn % peerCount()));
+  /** Returns a live list of the peers that this node has met, in the order of meeting. */
+  public List<Peer> knownPeers() {
+    return knownPeers;
   }
 
-  /** The nodes before this one in the order of hubs that are not suspected. */
-  Stream<Peer> before() {
+  /** Returns the peers to which this node must send all of its arrivals. */
+  public List<Peer> targets() {
+    return knownPeers.stream().filter(role::isTarget).toList();
+  }
+
+  /** Returns the {@link #targets} that are not suspected of having failed. */
+  public List<Peer> responsiveTargets() {
+    return targets().stream().filter(peer -> !peer.detector().isSuspected()).toList();
+  }
+
+  List<Peer> suspects() {
+    return knownPeers.stream().filter(peer -> peer.detector().isSuspected()).toList();
+  }
+
+  /** Returns whether any of the {@link #targets} may lack one of this node's durable arrivals. */
+  public boolean isAnyTargetBehind() {
+    return knownPeers.stream().anyMatch(this::isTargetAndBehind);
+  }
+
+  /** Returns whether a target other than the excluded peer may lack a durable arrival. */
+  public boolean isAnyTargetBehindExcept(Peer excluded) {
+    return knownPeers.stream().anyMatch(peer -> !peer.equals(excluded) && isTargetAndBehind(peer));
+  }
+
+  private boolean isTargetAndBehind(Peer peer) {
+    return role.isTarget(peer) && peer.progress().isBehind();
+  }
+
+  /**
+   * Returns the peer with the given ID, creating its state if necessary. Returns null if the ID is
+   * this node's own or does not belong to the cluster.
+   */
+  public @Nullable Peer meetIfPeer(String id) {
+    boolean isPeer =
+        peersById.containsKey(id) || (!id.equals(cluster.self()) && cluster.nodes().contains(id));
+    return isPeer ? meet(id) : null;
+  }
+
+  /** Returns the peer with the given ID, creating its state if necessary. */
+  Peer meet(String id) {
+    Peer peer = peersById.get(id);
+    if (peer == null) {
+      peer = new Peer(id, replica, sharedRtt);
+      peersById.put(id, peer);
+      knownPeers.add(peer);
+    }
+    return peer;
+  }
+
+  /** Meets and returns the peer at an index into the list of other nodes, wrapping at the end. */
+  Peer meetPeerAt(int index) {
+    return meet(cluster.peers().get(index % peerCount()));
+  }
+
+  /**
+   * Returns the unsuspected nodes that precede this node in the cluster's node list, in order. The
+   * stream is lazy, and meets only the nodes that the caller consumes.
+   */
+  Stream<Peer> meetHubCandidates() {
     return cluster.nodes().stream()
         .limit(cluster.index())
         .map(this::meet)
         .filter(peer -> !peer.detector().isSuspected());
   }
 
-  /** Chooses the hub again, the first node that is not suspected; true if it changed. */
+  /** Chooses the first unsuspected node as the hub of a star. Returns whether the hub changed. */
   boolean electHub(Duration now) {
-    Role next = chosen(now);
-    if (next.hub().equals(role.hub())) {
+    Role elected = createRole(now);
+    if (elected.hub().equals(role.hub())) {
       return false;
     }
-    role = next;
+    role = elected;
     return true;
   }
 
-  private Role chosen(Duration now) {
-    Optional<Peer> hub = star ? before().findFirst() : Optional.empty();
+  private Role createRole(Duration now) {
+    Optional<Peer> hub = isStar ? meetHubCandidates().findFirst() : Optional.empty();
     if (hub.isPresent()) {
       return new Leaf(cluster.self(), hub.get(), config);
     }
     cluster.peers().forEach(this::meet);
-    return star ? new Hub(cluster.self(), config, now) : new Role(cluster.self(), config);
+    return isStar ? new Hub(cluster.self(), config, now) : new MeshNode(cluster.self(), config);
+  }
+
+  /** Returns this node's role and the IDs of its suspects, for display in the visualizer. */
+  public Map<String, Object> describe() {
+    String roleInStar = role.isOwnHub() ? "hub" : "leaf of " + role.hub();
+    Map<String, Object> description = new LinkedHashMap<>();
+    description.put("role", isStar ? roleInStar : "mesh node");
+    description.put("suspects", suspects().stream().map(Peer::id).toList());
+    return description;
+  }
+
+  /**
+   * Declares this class's coverage points, and has the simulator check this node's beliefs about
+   * one peer. Peers take turns, because checking all peers at once is slow in a large cluster.
+   */
+  public void checkInvariants(Invariants always) {
+    if (always.inFull() && !knownPeers.isEmpty()) {
+      knownPeers.get(invariantChecks++ % knownPeers.size()).checkInvariants(always);
+    }
+    if (role instanceof Hub) {
+      always.reaches("a node other than the first acts as the hub", () -> cluster.index() > 0);
+    }
+    always.reaches("a node suspects a peer of having failed", () -> !suspects().isEmpty());
+    always.reaches("a peer has not acknowledged all items", this::isAnyTargetBehind);
   }
 }

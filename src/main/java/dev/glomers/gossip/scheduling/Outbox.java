@@ -1,7 +1,7 @@
 package dev.glomers.gossip.scheduling;
 
-import static dev.glomers.gossip.peers.RttEstimator.earlier;
-import static dev.glomers.gossip.peers.RttEstimator.later;
+import static dev.glomers.gossip.peers.Durations.max;
+import static dev.glomers.gossip.peers.Durations.min;
 
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Batch;
@@ -12,118 +12,149 @@ import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Decides when to send, and sends. */
+/**
+ * Sends all of a node's gossip messages. New arrivals and acks are not sent at once. They wait for
+ * a single timer, and the resulting <i>flush</i> sends one batch to each peer that needs one.
+ * Messages for repair bypass the timer.
+ *
+ * <p>The outbox queues no messages. It computes each batch at send time, from the replica and the
+ * peer's progress.
+ */
 public final class Outbox {
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final SchedulingConfig config;
-  private final Replica logs;
-  private final Membership members;
+  private final Replica replica;
+  private final Membership membership;
 
-  /** The latest time to send the new items; null if there are none. */
-  private @Nullable Duration deadline;
+  /** The time by which new arrivals should be sent, or null if no arrivals are waiting. */
+  private @Nullable Duration batchDeadline;
 
-  /** The latest time to send acknowledgements, and since when they are owed; null if none is. */
-  private @Nullable Duration acknowledgeBy;
+  /** The time by which pending acks must be sent, or null if no ack is pending. */
+  private @Nullable Duration ackDeadline;
 
-  private @Nullable Duration owingSince;
-  private Scheduler.@Nullable Timer flush;
+  /** When the oldest pending ack became due, or null if no ack is pending. */
+  private @Nullable Duration ackPendingSince;
+
+  private Scheduler.@Nullable Timer flushTimer;
 
   public Outbox(
       MessageBus bus,
       Scheduler scheduler,
       SchedulingConfig config,
-      Replica logs,
-      Membership members) {
+      Replica replica,
+      Membership membership) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
-    this.logs = logs;
-    this.members = members;
+    this.replica = replica;
+    this.membership = membership;
   }
 
-  public void offer() {
-    offer(now().plus(config.interval()));
+  /** Schedules a flush of the new arrivals, with a deadline of one interval from now. */
+  public void scheduleBatches() {
+    scheduleBatches(now().plus(config.interval()));
   }
 
-  /** Sends the new items, by then at the latest. */
-  public void offer(Duration by) {
-    deadline = deadline == null ? by : earlier(deadline, by);
-    plan();
+  /** Schedules a flush of the new arrivals. The node's role picks the time, given the deadline. */
+  public void scheduleBatches(Duration deadline) {
+    batchDeadline = batchDeadline == null ? deadline : min(batchDeadline, deadline);
+    resetFlushTimer();
   }
 
   /**
-   * Acknowledges what a peer brought, if more of that is durable now: with the next batch if there
-   * is one, and within an interval if it is urgent.
+   * Schedules an ack if more of the peer's batches have become durable here. The ack travels with
+   * the next batch to the peer, or alone after the ack delay. Each new batch restarts that delay,
+   * up to a limit.
+   *
+   * @param urgent whether to send the ack within one interval, because stability depends on it
    */
-  public void acknowledge(Peer peer, boolean urgent) {
+  public void scheduleAck(Peer peer, boolean urgent) {
     if (peer.progress().advanceAck()) {
       peer.progress().requestBatch();
-      owingSince = owingSince == null ? now() : owingSince;
-      acknowledgeBy =
-          earlier(now().plus(config.ackDelay()), owingSince.plus(members.role().longestAckDelay));
-      if (urgent || members.role().needsRttSample(peer)) {
-        offer();
+      if (ackPendingSince == null) {
+        ackPendingSince = now();
+      }
+      Role role = membership.role();
+      ackDeadline = min(now().plus(config.ackDelay()), ackPendingSince.plus(role.maxAckDelay()));
+      if (urgent || role.needsRttSample(peer)) {
+        scheduleBatches();
       }
     }
-    plan();
+    // Even without an ack to send, a batch from the hub may have announced a new round.
+    resetFlushTimer();
   }
 
-  /** Sets the timer anew, for the role may have learnt something. */
-  private void plan() {
-    if (flush != null) {
-      flush.cancel();
-      flush = null;
+  private void resetFlushTimer() {
+    if (flushTimer != null) {
+      flushTimer.cancel();
+      flushTimer = null;
     }
-    Duration due = deadline == null ? null : members.role().sendTime(deadline, now());
-    if (acknowledgeBy != null) {
-      due = due == null ? acknowledgeBy : earlier(due, acknowledgeBy);
+    Duration flushAt = nextFlushTime();
+    if (flushAt != null) {
+      flushTimer = scheduler.after(max(flushAt.minus(now()), Duration.ZERO), this::flush);
     }
-    if (due != null) {
-      flush = scheduler.after(later(due.minus(now()), Duration.ZERO), this::flush);
+  }
+
+  /** Returns when the next flush is due, or null if neither arrivals nor acks are waiting. */
+  private @Nullable Duration nextFlushTime() {
+    if (batchDeadline == null) {
+      return ackDeadline;
     }
+    Duration sendTime = membership.role().sendTime(batchDeadline, now());
+    return ackDeadline == null ? sendTime : min(sendTime, ackDeadline);
   }
 
   private void flush() {
-    String due = config.interval().isZero() ? "it has something new" : "an interval is over";
-    bus.because(deadline == null ? "an acknowledgement found no batch to ride on" : due);
-    Duration by = deadline == null ? now().plus(config.interval()) : deadline;
-    deadline = null;
-    acknowledgeBy = null;
-    owingSince = null;
-    members.role().onFlush(now());
-    for (Peer peer : members.targets()) {
+    bus.because(flushReason());
+    Duration deadline = batchDeadline == null ? now().plus(config.interval()) : batchDeadline;
+    batchDeadline = null;
+    ackDeadline = null;
+    ackPendingSince = null;
+    membership.role().onFlush(now());
+    for (Peer peer : membership.targets()) {
       if (peer.detector().acceptsBatches() && peer.progress().needsBatch()) {
-        bus.send(peer.id(), batch(peer, by));
+        bus.send(peer.id(), prepareBatch(peer, deadline));
       }
     }
   }
 
-  private Batch batch(Peer peer, Duration by) {
-    Role role = members.role();
-    return peer.prepareBatch(
-        role.hub(), now(), role.forwardingDelay(peer, by, now()), role.timeToNextRound(now()));
+  private String flushReason() {
+    if (batchDeadline == null) {
+      return "a delayed acknowledgement is due";
+    }
+    return config.interval().isZero() ? "it has an update to send" : "an interval is over";
   }
 
-  void send(Peer peer) {
-    bus.because("the peer's answer shows that it lacks something");
-    bus.send(peer.id(), batch(peer, now()));
+  /** Sends the peer its missing arrivals at once, after a sync reply has revealed them. */
+  void sendBatchNow(Peer peer) {
+    bus.because("the peer's sync reply shows that the peer is behind");
+    bus.send(peer.id(), prepareBatch(peer, now()));
   }
 
-  /** Asks a peer what it has, and for the items that this node lacks. */
-  void ask(Peer peer, String reason) {
+  /**
+   * Asks the peer for its version vector and for the arrivals that this node lacks, even if an
+   * earlier request is still outstanding.
+   *
+   * @param reason why the request is sent, which the visualizer shows after the word "because"
+   */
+  void sendSyncRequest(Peer peer, String reason) {
     bus.because(reason);
     peer.detector().recordRequest(now());
-    sync(peer, true, peer.prepareSyncRequest(members.role().hub(), now()));
+    Batch header = peer.prepareSyncRequest(membership.role().hub(), now());
+    bus.send(peer.id(), new Sync(/* asks= */ true, replica.encodeDurableVersion(), header));
   }
 
-  public void answer(Peer peer) {
-    bus.because("it was asked what it has");
-    sync(peer, false, batch(peer, now()));
+  public void sendSyncReply(Peer peer) {
+    bus.because("the peer sent a sync request");
+    Batch batch = prepareBatch(peer, now());
+    bus.send(peer.id(), new Sync(/* asks= */ false, replica.encodeDurableVersion(), batch));
   }
 
-  private void sync(Peer peer, boolean asks, Batch batch) {
-    bus.send(peer.id(), new Sync(asks, logs.encodeDurableVersion(), batch));
+  private Batch prepareBatch(Peer peer, Duration deadline) {
+    Role role = membership.role();
+    Duration forwardingDelay = role.forwardingDelay(peer, deadline, now());
+    return peer.prepareBatch(role.hub(), now(), forwardingDelay, role.timeToNextRound(now()));
   }
 
   private Duration now() {

@@ -1,222 +1,303 @@
 package dev.glomers.gossip.scheduling;
 
+import static dev.glomers.gossip.peers.Durations.isAfter;
+import static dev.glomers.gossip.peers.Durations.scale;
+
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Batch;
+import dev.glomers.gossip.peers.FailureDetector;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which messages were lost and which nodes are silent, and does without those nodes. */
+/**
+ * Recovers from lost messages, unreachable peers and restarts. The remedy is nearly always a sync
+ * request: the reply shows which arrivals each side lacks, and a missing reply drives the peer's
+ * {@link FailureDetector}. When a peer becomes suspected or recovers, the hub is elected again.
+ *
+ * <p>Two timers drive the repairs. {@link #checkTimeouts} runs often and looks for overdue
+ * messages. {@link #probe} runs once per retry interval and contacts peers that are silent.
+ */
 public final class Repair {
-  public static final Duration REVIEW_INTERVAL = Duration.ofMillis(80);
+  /** The period at which {@link #checkTimeouts} must be called. */
+  public static final Duration CHECK_INTERVAL = Duration.ofMillis(80);
+
+  /** The peers from which a {@linkplain #catchUp catch-up} needs a batch before it completes. */
+  public enum CatchUpFrom {
+    /** Every peer that this node sends batches to, however long that takes. */
+    ALL_TARGETS,
+    /** Every unsuspected peer that this node sends batches to, and at least one peer. */
+    RESPONSIVE_TARGETS
+  }
+
+  private record CatchUp(CatchUpFrom from, CompletableFuture<Void> done) {}
 
   private final Scheduler scheduler;
   private final SchedulingConfig config;
-  private final Replica logs;
-  private final Membership members;
+  private final Replica replica;
+  private final Membership membership;
   private final Outbox outbox;
 
-  /** Whether this node has just started and has heard of no items. */
-  private boolean newborn = true;
+  /**
+   * Whether this node has received no batch since its start, and so cannot tell whether the cluster
+   * has items. The phase also ends with a catch-up, or once every peer has been sent a request.
+   */
+  private boolean bootstrapping = true;
 
-  /** When to start asking for items if no peer is heard until then. */
-  private final Duration catchUpAt;
+  /** When a node that is still {@link #bootstrapping} begins to ask its peers for items. */
+  private final Duration bootstrapRequestsAt;
 
-  /** Done when {@link #catchUp} is; null if nothing waits for that. */
-  private @Nullable CompletableFuture<Void> caughtUp;
+  /** The catch-up that is in progress, or null if there is none. */
+  private @Nullable CatchUp catchUp;
 
-  private boolean ofThoseThere;
-  private int turn;
+  /** The round-robin counter that selects the peer for the next probe. */
+  private int probeCount;
 
   public Repair(
       Scheduler scheduler,
       SchedulingConfig config,
-      Replica logs,
-      Membership members,
+      Replica replica,
+      Membership membership,
       Outbox outbox) {
     this.scheduler = scheduler;
     this.config = config;
-    this.logs = logs;
-    this.members = members;
+    this.replica = replica;
+    this.membership = membership;
     this.outbox = outbox;
-    catchUpAt = scheduler.now().plus(config.catchUpDelay());
+    bootstrapRequestsAt = scheduler.now().plus(config.catchUpDelay());
     scheduler.every(config.retryInterval(), this::probe);
   }
 
   /**
-   * Asks the guarded peers what they have; done once they have answered. With {@code thoseThere},
-   * suspects need not answer if at least one peer does.
+   * Sends the peer a sync request, unless a request to that peer is already outstanding.
+   *
+   * @param reason why the request is sent, which the visualizer shows after the word "because"
    */
-  public CompletionStage<Void> catchUp(boolean thoseThere) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    caughtUp = done;
-    ofThoseThere = thoseThere;
-    members.targets().forEach(each -> ask(each, "it catches up"));
-    checkCaughtUp();
-    return done;
-  }
-
-  public void checkCaughtUp() {
-    if (caughtUp != null && haveTold(members.targets())) {
-      newborn = false;
-      caughtUp.complete(null);
-      caughtUp = null;
+  public void requestSync(Peer peer, String reason) {
+    if (!peer.detector().isAwaitingReply()) {
+      outbox.sendSyncRequest(peer, reason);
     }
   }
 
-  public void situations(Invariants always) {
-    always.reaches("a node knows of nothing", () -> newborn);
-  }
-
-  private boolean haveTold(List<Peer> peers) {
-    List<Peer> silent = peers.stream().filter(peer -> !peer.progress().hasAppliedBatch()).toList();
-    return silent.isEmpty()
-        || (ofThoseThere
-            && silent.size() < peers.size()
-            && silent.stream().allMatch(peer -> peer.detector().isSuspected()));
-  }
-
-  /** Records who speaks; false if that is a former life. */
-  public boolean hear(Peer peer, Batch batch) {
+  /**
+   * Records the header of a message from a peer, and reacts if the header reveals a restart, a
+   * recovery or a change of hub. Returns false if an outdated incarnation sent the message.
+   */
+  public boolean acceptHeader(Peer peer, Batch batch) {
+    peer.refreshIncarnation();
     if (peer.isFromOldIncarnation(batch)) {
-      // The batch is late, or the peer's clock went back before it named its life: tell it.
-      ask(peer, "a former life of the peer spoke");
+      // The message may just be delayed. But if the peer restarted with a clock that went backward,
+      // the peer needs this request to learn which incarnation number it has to exceed.
+      requestSync(peer, "a message came from an outdated incarnation of the peer");
       return false;
     }
-    Role role = members.role();
-    boolean followed = peer.follows(role.self());
-    if (peer.recordHeader(batch, scheduler.now())) {
-      // A question to the former life gets no answer.
-      outbox.ask(peer, "the peer has restarted");
+    Role role = membership.role();
+    boolean followedThisNode = peer.follows(role.self);
+    boolean hasRestarted = peer.recordHeader(batch, scheduler.now());
+    if (hasRestarted) {
+      // An outstanding request may have gone to the crashed incarnation, so always send a new one.
+      outbox.sendSyncRequest(peer, "the peer has restarted");
     } else if (peer.detector().isSuspected()) {
-      // Only an answer proves that the peer hears this node.
-      ask(peer, "a suspected peer spoke again");
+      // The link may work in one direction only. Only a reply proves that it works in both.
+      requestSync(peer, "the suspected peer has sent a message");
     }
-    if (!followed && peer.follows(role.self()) && !role.isHub()) {
-      // The peer has lost the hub; has this node lost it too?
-      ask(Objects.requireNonNull(members.peer(role.hub())), "another node has lost the hub");
+    if (!followedThisNode && peer.follows(role.self) && !role.isOwnHub()) {
+      // The peer has given up on this node's hub, so check whether that hub has failed.
+      requestSync(membership.meet(role.hub()), "another node cannot reach the hub");
     }
     return true;
   }
 
-  /** A batch from a peer was taken in: has the peer missed the last one to it? */
-  public void heard(Peer peer) {
-    newborn = false;
-    if (members.role().isTarget(peer)
+  /** Schedules a retransmission if the peer's batch shows that the last batch to it was lost. */
+  public void onBatch(Peer peer) {
+    bootstrapping = false;
+    if (membership.role().isTarget(peer)
         && !peer.progress().hasAckedAllSent()
-        && peer.timing().missed(scheduler.now(), config.guard())) {
+        && peer.traffic().peerMissedLastMessage(scheduler.now(), config.guard())) {
       peer.progress().requestBatch();
-      outbox.offer();
+      outbox.scheduleBatches();
     }
   }
 
-  /** Asks the peers whose acknowledgement is overdue, and for items that are. */
-  public void review() {
+  /**
+   * Clears any suspicion of the peer, and sends the peer the arrivals that it lacks. The caller
+   * must have applied the reply's version vector and batch already.
+   */
+  public void onSyncReply(Peer peer) {
+    if (replica.durableCount() > 0) {
+      bootstrapping = false;
+    }
+    boolean wasSuspected = peer.detector().recordReply();
+    if (wasSuspected) {
+      electHub();
+      // The partition that has just healed may have hidden the other suspects too.
+      membership.suspects().forEach(other -> requestSync(other, "another suspected peer is back"));
+    }
+    completeCatchUpIfDone();
+    if (membership.role().isTarget(peer) && peer.progress().isBehind()) {
+      outbox.sendBatchNow(peer);
+    }
+  }
+
+  /** Sends a sync request to each peer whose reply, ack or items are overdue. */
+  public void checkTimeouts() {
     Duration now = scheduler.now();
-    boolean missing = true;
-    // Peers that are met meanwhile wait for the next review.
-    for (int i = 0, count = members.met().size(); i < count; i++) {
-      Peer peer = members.met().get(i);
-      if (peer.detector().hasTimedOut(now)) {
-        silent(peer);
-      } else if (!peer.detector().isSuspected()) {
-        if (peer.detector().isRetryDue(now)) {
-          outbox.ask(peer, "the peer's answer is overdue");
-        } else if (members.role().isTarget(peer) && (isAwaited(peer) || isOverdue(peer, now))) {
-          ask(peer, isAwaited(peer) ? "it catches up" : "the peer's acknowledgement is overdue");
-        } else if (missing && isMissing(peer, now)) {
-          // As a rule several peers have the missing items, and one of them is enough.
-          ask(peer, "the peer has something that has not come");
-          missing = false;
-        }
+    boolean requestedMissingItems = false;
+    // Iterate over a copy, because a change of hub can add peers.
+    for (Peer peer : List.copyOf(membership.knownPeers())) {
+      FailureDetector detector = peer.detector();
+      if (detector.hasTimedOut(now)) {
+        onTimeout(peer);
+        continue;
+      }
+      if (detector.isSuspected()) {
+        // Only probe() contacts a suspect, at the slower retry interval.
+        continue;
+      }
+      boolean isTarget = membership.role().isTarget(peer);
+      if (detector.isRetryDue(now)) {
+        outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
+      } else if (isTarget && isAwaitedByCatchUp(peer)) {
+        requestSync(peer, "it is catching up");
+      } else if (isTarget && isAckOverdue(peer, now)) {
+        requestSync(peer, "the peer's acknowledgement is overdue");
+      } else if (!requestedMissingItems) {
+        // Several peers usually hold the same missing items, so one request per check is enough.
+        requestedMissingItems = requestMissingItemsIfOverdue(peer, now);
       }
     }
   }
 
-  private boolean isOverdue(Peer peer, Duration now) {
-    return !peer.progress().hasAckedAllSent() && members.role().isAckOverdue(peer, now);
+  private boolean isAckOverdue(Peer peer, Duration now) {
+    return !peer.progress().hasAckedAllSent() && membership.role().isAckOverdue(peer, now);
   }
 
-  /** Whether {@link #catchUp} waits for the peer. */
-  private boolean isAwaited(Peer peer) {
-    return caughtUp != null && !peer.progress().hasAppliedBatch();
-  }
-
-  /** Whether an item that the peer has should have come by now, from any peer. */
-  private boolean isMissing(Peer peer, Duration now) {
-    Optional<Duration> since = peer.progress().aheadSince();
-    return since.isPresent()
-        && now.minus(since.get()).minus(peer.timing().timeout()).toNanos()
-            > 2 * config.interval().toNanos();
-  }
-
-  public void ask(Peer peer, String reason) {
-    if (!peer.detector().isAwaitingReply()) {
-      outbox.ask(peer, reason);
+  /**
+   * Sends a sync request if the peer has been ahead of this node for longer than regular batches
+   * need to deliver an item over two hops. Returns whether the items were overdue.
+   */
+  private boolean requestMissingItemsIfOverdue(Peer peer, Duration now) {
+    peer.progress().clearAheadIfCaughtUp();
+    Optional<Duration> aheadSince = peer.progress().aheadSince();
+    if (aheadSince.isEmpty()) {
+      return false;
     }
+    Duration deliveryTime = scale(config.interval(), 2, 1).plus(peer.rtt().timeout());
+    boolean isOverdue = isAfter(now, aheadSince.get().plus(deliveryTime));
+    if (isOverdue) {
+      requestSync(peer, "the peer holds items that have not arrived");
+    }
+    return isOverdue;
   }
 
-  /** A peer has answered, and this node has taken in the answer. */
-  public void answered(Peer peer) {
-    newborn &= logs.durableCount() == 0;
-    if (peer.detector().recordReply()) {
-      choose();
-      // The fault that cut this peer off may have cut off others.
-      members.suspects().forEach(each -> ask(each, "another suspect is back"));
-    }
-    checkCaughtUp();
-    if (members.role().isTarget(peer) && peer.progress().isBehind()) {
-      outbox.send(peer);
-    }
-  }
-
-  private void silent(Peer peer) {
-    if (peer.detector().recordTimeout(scheduler.now())) {
-      if (peer.id().equals(members.role().hub())) {
-        // Finds out at once which of the nodes before this one answer.
-        members.before().forEach(each -> ask(each, "the hub is silent"));
+  private void onTimeout(Peer peer) {
+    boolean becameSuspected = peer.detector().recordTimeout(scheduler.now());
+    if (becameSuspected) {
+      if (peer.id().equals(membership.role().hub())) {
+        // Probe all candidates in parallel, instead of waiting for their timeouts one by one.
+        membership
+            .meetHubCandidates()
+            .forEach(candidate -> requestSync(candidate, "the hub does not respond"));
       }
-      choose();
-      checkCaughtUp();
+      electHub();
+      completeCatchUpIfDone();
     } else if (!peer.detector().isSuspected()) {
-      ask(peer, "the peer's answer is overdue");
+      requestSync(peer, "the peer's sync reply is overdue");
     }
   }
 
-  private void choose() {
-    if (members.electHub(scheduler.now())) {
-      members.targets().stream()
-          .filter(peer -> !peer.detector().isSuspected())
-          .forEach(each -> ask(each, "the hub has changed"));
-      outbox.offer(scheduler.now());
+  /** Elects the hub again. If the hub changes, syncs with the peers that this node must serve. */
+  private void electHub() {
+    if (membership.electHub(scheduler.now())) {
+      membership.responsiveTargets().forEach(peer -> requestSync(peer, "the hub has changed"));
+      outbox.scheduleBatches(scheduler.now());
     }
   }
 
-  /** Asks a peer for items if none was heard; while a peer is cut off, asks whether it is back. */
   private void probe() {
-    if (newborn && scheduler.now().compareTo(catchUpAt) >= 0 && members.peerCount() > 0) {
-      ask(members.other(turn++), "it has heard of no item since its start");
-      newborn = turn < members.peerCount();
-    }
-    List<Peer> suspects = members.suspects();
-    if (members.role().isHub()
-        && suspects.stream().anyMatch(peer -> peer.progress().isBehind() || isAwaited(peer))) {
-      next(suspects);
-      next(members.met().stream().filter(peer -> !peer.detector().isSuspected()).toList());
+    probeForFirstItems();
+    probeSuspects();
+  }
+
+  /** Asks the next peer for items if this node has received nothing long after its start. */
+  private void probeForFirstItems() {
+    boolean isDue = !isAfter(bootstrapRequestsAt, scheduler.now());
+    if (bootstrapping && isDue && membership.peerCount() > 0) {
+      requestSync(membership.meetPeerAt(probeCount++), "it has received no items since its start");
+      bootstrapping = probeCount < membership.peerCount();
     }
   }
 
-  /** Asks the next of them in turn, even if a question is open: that one may be lost. */
-  private void next(List<Peer> ones) {
-    if (!ones.isEmpty()) {
-      outbox.ask(ones.get(turn++ % ones.size()), "a suspect may be back");
+  /**
+   * Probes one suspect and one responsive peer, as long as this node needs to reach any suspect.
+   * The responsive peer may be able to reach the suspects, and so may hold their items. A leaf does
+   * not probe, because it leaves the suspects to its hub.
+   */
+  private void probeSuspects() {
+    List<Peer> suspects = membership.suspects();
+    if (membership.role().isOwnHub() && suspects.stream().anyMatch(this::mustReach)) {
+      probeNextOf(suspects, "the suspected peer may be reachable again");
+      // All peers are targets here, because this node is its own hub.
+      probeNextOf(membership.responsiveTargets(), "the peer may hold items of an unreachable node");
     }
+  }
+
+  private boolean mustReach(Peer suspect) {
+    return suspect.progress().isBehind() || isAwaitedByCatchUp(suspect);
+  }
+
+  /** Probes one of the peers in turn, even if a request is outstanding, since that may be lost. */
+  private void probeNextOf(List<Peer> peers, String reason) {
+    if (!peers.isEmpty()) {
+      outbox.sendSyncRequest(peers.get(probeCount++ % peers.size()), reason);
+    }
+  }
+
+  /**
+   * Sends a sync request to every peer that this node sends batches to. This call replaces a
+   * catch-up that is still in progress, whose stage then never completes.
+   *
+   * @return a stage that completes once this node has applied a batch from the required peers
+   */
+  public CompletionStage<Void> catchUp(CatchUpFrom from) {
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    catchUp = new CatchUp(from, done);
+    membership.targets().forEach(peer -> requestSync(peer, "it is catching up"));
+    completeCatchUpIfDone();
+    return done;
+  }
+
+  public void completeCatchUpIfDone() {
+    if (catchUp != null && hasCaughtUp(catchUp.from())) {
+      bootstrapping = false;
+      catchUp.done().complete(null);
+      catchUp = null;
+    }
+  }
+
+  private boolean hasCaughtUp(CatchUpFrom from) {
+    List<Peer> targets = membership.targets();
+    List<Peer> awaited = targets.stream().filter(this::isAwaitedByCatchUp).toList();
+    if (awaited.isEmpty()) {
+      return true;
+    }
+    boolean anyTargetResponded = awaited.size() < targets.size();
+    return from == CatchUpFrom.RESPONSIVE_TARGETS
+        && anyTargetResponded
+        && awaited.stream().allMatch(peer -> peer.detector().isSuspected());
+  }
+
+  private boolean isAwaitedByCatchUp(Peer peer) {
+    return catchUp != null && !peer.progress().hasAppliedBatch();
+  }
+
+  public void coveragePoints(Invariants always) {
+    always.reaches("a node has received no items since its start", () -> bootstrapping);
   }
 }

@@ -1,91 +1,113 @@
 package dev.glomers.gossip.scheduling;
 
+import static dev.glomers.gossip.peers.Durations.isAfter;
+import static dev.glomers.gossip.peers.Durations.scale;
+
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import java.time.Duration;
 
 /**
- * A node's role at the moment: to whom it brings everything, and when it sends. This one is that of
- * a node in a mesh, which sends its clients' items straight to all others: each takes one hop.
+ * The rules for which peers a node sends batches to, and when. A node is a {@link MeshNode}, or the
+ * {@link Hub} or a {@link Leaf} of a star. In a star, the role changes when the hub changes.
  */
-public class Role {
-  /** While batches keep coming, an acknowledgement waits at most so many delays. */
-  private static final int LONGEST_ACK_DELAYS = 4;
+public abstract class Role {
+  /** The limit, in multiples of the ack delay, to which a stream of batches can postpone an ack. */
+  private static final int MAX_ACK_DELAYS = 4;
 
-  /** What a leaf takes for the round trip to its hub until it has measured one. */
-  static final Duration UNKNOWN_TRIP = Duration.ofMillis(500);
+  /**
+   * How far, in multiples of the guard, an item may overrun its deadline to save an extra batch.
+   */
+  private static final int MAX_LATENESS_IN_GUARDS = 4;
+
+  /** The highest round-trip time to the hub that a leaf assumes before it has measured one. */
+  static final Duration ASSUMED_RTT = Duration.ofMillis(500);
 
   final SchedulingConfig config;
-  final Duration longestAckDelay;
-  private final String self;
+
+  /** This node's ID. */
+  final String self;
 
   Role(String self, SchedulingConfig config) {
     this.self = self;
     this.config = config;
-    longestAckDelay = config.ackDelay().multipliedBy(LONGEST_ACK_DELAYS);
   }
 
-  String self() {
-    return self;
-  }
-
-  boolean isHub() {
-    return hub().equals(self);
-  }
-
+  /** Returns the ID of this node's hub. A hub and a mesh node return their own ID. */
   String hub() {
     return self;
   }
 
-  /** Whether this node brings the peer everything that it has. */
+  /** Returns whether this node replicates to all peers itself, instead of relying on a hub. */
+  final boolean isOwnHub() {
+    return hub().equals(self);
+  }
+
+  /** Returns whether this node is responsible for sending all of its arrivals to the peer. */
   boolean isTarget(Peer peer) {
     return true;
   }
 
+  /** Returns when to send new arrivals that are due by the deadline. A past time means at once. */
+  abstract Duration sendTime(Duration deadline, Duration now);
+
   /**
-   * A leaf that guesses the round trip sends early, so its next items would be late. Where
-   * intervals are long enough, the hub makes up for that by a shorter one, which costs no extra
-   * batches.
+   * Returns how long the peer may hold the arrivals of a batch before forwarding them.
+   *
+   * @param deadline the time by which this node had to send the arrivals
    */
-  final boolean shortensAfterGuess() {
-    return config.interval().toNanos() >= 3 * UNKNOWN_TRIP.toNanos();
-  }
-
-  /** Whether to send this peer the next batch even without items, to measure the round trip. */
-  boolean needsRttSample(Peer peer) {
-    return false;
-  }
-
-  /** An item that is late by a little can wait for the interval's batch. */
-  final Duration unlessLate(Duration regular, Duration deadline) {
-    return deadline.plusNanos(4 * config.guard().toNanos()).compareTo(regular) < 0
-        ? deadline
-        : regular;
-  }
-
-  /** When to send the new items, which should not wait beyond the deadline. */
-  Duration sendTime(Duration deadline, Duration now) {
-    return deadline;
-  }
-
-  /** How long the receiver of a batch may wait before it passes the items on. */
   Duration forwardingDelay(Peer peer, Duration deadline, Duration now) {
     return Duration.ZERO;
   }
 
-  /** How long until this node sends again; zero if its peers need not know. */
+  /** Returns the time until the next round of batches if this node is a hub, otherwise zero. */
   Duration timeToNextRound(Duration now) {
     return Duration.ZERO;
   }
 
-  /** Whether the acknowledgement of a peer that has not acknowledged everything is overdue. */
+  /**
+   * Returns whether an outstanding ack from the peer should have arrived by now. A peer acks within
+   * the ack delay after the last batch that it received, and within the maximum ack delay even if
+   * batches keep coming.
+   */
   boolean isAckOverdue(Peer peer, Duration now) {
     Duration interval = config.interval();
-    return peer.timing().isQuiet(interval.plus(config.ackDelay()), now)
-        || peer.timing().isSilent(interval.plus(longestAckDelay), now);
+    return peer.traffic().sentNothingFor(interval.plus(config.ackDelay()), now)
+        || peer.traffic().receivedNothingFor(interval.plus(maxAckDelay()), now);
   }
 
-  public void onBatch(Peer from, Batch batch, Duration now) {}
+  /** Returns whether to ack the peer's batch within an interval, to measure the round-trip time. */
+  boolean needsRttSample(Peer peer) {
+    return false;
+  }
 
+  /** Called for each batch and each sync reply that this node receives. */
+  public void onBatch(Peer sender, Batch batch) {}
+
+  /** Called just before the outbox sends the pending batches. */
   void onFlush(Duration now) {}
+
+  /** Returns the longest time for which a node withholds an ack while batches keep arriving. */
+  final Duration maxAckDelay() {
+    return scale(config.ackDelay(), MAX_ACK_DELAYS, 1);
+  }
+
+  /**
+   * Returns the regular send time, unless that time would overrun the deadline by more than four
+   * guards. In that case an extra batch is worth its cost, and the deadline is returned.
+   */
+  final Duration regularTimeUnlessTooLate(Duration regularTime, Duration deadline) {
+    Duration maxLateness = scale(config.guard(), MAX_LATENESS_IN_GUARDS, 1);
+    return isAfter(regularTime, deadline.plus(maxLateness)) ? deadline : regularTime;
+  }
+
+  /**
+   * Returns whether the interval is long enough for the hub to shorten one round by {@link
+   * #ASSUMED_RTT}. A leaf that has not measured its round-trip time sends its batch up to that much
+   * too early, so the items that it gets next would wait longer than an interval. Shortening the
+   * following round keeps those items on time without an extra batch.
+   */
+  final boolean compensatesForAssumedRtt() {
+    return config.interval().compareTo(scale(ASSUMED_RTT, 3, 1)) >= 0;
+  }
 }

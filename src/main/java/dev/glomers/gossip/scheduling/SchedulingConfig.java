@@ -3,33 +3,39 @@ package dev.glomers.gossip.scheduling;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** The properties of gossip that say when to send. */
+/** The {@code glomers.gossip.*} properties that determine when a node sends its messages. */
 public interface SchedulingConfig {
   /**
-   * How long an item waits for others that share its batches, at most. In a star an item reaches
-   * all nodes within this, a guard and two latencies, in a mesh within this and one latency.
+   * The longest time that a new item waits so that later items can share its batch. In a mesh, an
+   * item reaches all nodes within this interval plus one network latency. In a star, it takes at
+   * most this interval plus the {@link #guard} plus two latencies.
    */
   @WithDefault("0s")
   Duration interval();
 
-  /** How long before the hub's next batch the leaves' batches should arrive, at the least. */
+  /**
+   * The safety margin for jitter in a star. Each leaf sends its batch so that the batch reaches the
+   * hub this long before the hub sends its next round of batches.
+   */
   @WithDefault("20ms")
   Duration guard();
 
   /**
-   * How long an acknowledgement waits for a batch to ride on, counted from the last batch received.
-   * More than an interval, so that a cluster under load sends no separate acknowledgements.
+   * How long a node delays an ack to a peer, counted from the last batch received, in the hope of
+   * piggybacking the ack on a batch. The delay should exceed the {@link #interval}, so that a
+   * cluster under load sends no separate acks.
    */
   @WithDefault("600ms")
   Duration ackDelay();
 
-  /** How often to ask a suspected node whether it answers again. */
+  /** The time between the probes that check whether a suspected node responds again. */
   @WithDefault("700ms")
   Duration retryInterval();
 
   /**
-   * How long a node that has started waits to hear from a peer before it asks for what there is.
-   * More than a whole cluster takes to start. Where nobody has anything, all ask in vain, once.
+   * How long a newly started node waits for a batch before it asks its peers for their items. The
+   * delay should exceed the time that a whole cluster needs to start. In a cluster without any
+   * items, each node asks each peer once.
    */
   @WithDefault("5s")
   Duration catchUpDelay();

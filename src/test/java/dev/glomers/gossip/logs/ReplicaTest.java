@@ -16,189 +16,198 @@ class ReplicaTest {
   private static final Json B = Json.of("b");
   private static final Json C = Json.of("c");
 
-  private final Replica logs = new Replica(new Incarnations("n1.1"), () -> false);
+  private final Replica replica = new Replica(new Incarnations("n1.1"), () -> false);
+
+  /** A replica whose application drops items that later items replace. */
   private final Replica dropping = new Replica(new Incarnations("n1.1"), () -> true);
 
-  @Test
-  void whatIsAddedAndTakenIsHereInTheOrderInWhichItCame() {
-    assertThat(logs.appendOwn(A)).isEqualTo(new Item("n1.1", 1, A));
-    logs.append("n2.1", B);
-    assertThat(logs.appendOwn(C)).isEqualTo(new Item("n1.1", 2, C));
-    assertThat(logs.durableCount()).isEqualTo(3);
-    assertThat(List.of(logs.arrival(0), logs.arrival(1), logs.arrival(2)))
-        .containsExactly(new Item("n1.1", 1, A), new Item("n2.1", 1, B), new Item("n1.1", 2, C));
-    assertThat(logs.length("n1.1")).isEqualTo(2);
-    assertThat(logs.length("n3.1")).isZero();
-    assertThat(logs.encodeDurableVersion()).isEqualTo(Map.of("n1.1", 2, "n2.1", 1));
-    assertThat(logs.logNames()).containsExactly("n1.1", "n2.1");
+  /** Returns the payload of a batch from the replica to a peer with the given version vector. */
+  private static List<Extent> missing(Replica source, VersionVector peerVersion) {
+    return Encoding.encode(source.missingFrom(peerVersion, 0));
   }
 
   @Test
-  void sinceAVersionThereIsWhatIsBeyondIt() {
-    logs.appendOwn(A);
-    logs.appendOwn(B);
-    logs.append("n2.1", C);
-    assertThat(Encoding.encode(logs.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+  void ownAndReceivedItemsAreListedInArrivalOrder() {
+    assertThat(replica.appendOwn(A)).isEqualTo(new Item("n1.1", 1, A));
+    replica.append("n2.1", B);
+    assertThat(replica.appendOwn(C)).isEqualTo(new Item("n1.1", 2, C));
+    assertThat(replica.durableCount()).isEqualTo(3);
+    assertThat(List.of(replica.arrival(0), replica.arrival(1), replica.arrival(2)))
+        .containsExactly(new Item("n1.1", 1, A), new Item("n2.1", 1, B), new Item("n1.1", 2, C));
+    assertThat(replica.length("n1.1")).isEqualTo(2);
+    assertThat(replica.length("n3.1")).isZero();
+    assertThat(replica.encodeDurableVersion()).isEqualTo(Map.of("n1.1", 2, "n2.1", 1));
+    assertThat(replica.logNames()).containsExactly("n1.1", "n2.1");
+  }
+
+  @Test
+  void missingFromReturnsItemsBeyondPeersVersionVector() {
+    replica.appendOwn(A);
+    replica.appendOwn(B);
+    replica.append("n2.1", C);
+    assertThat(missing(replica, new VersionVector()))
         .containsExactly(new Extent("n1.1", 0, List.of(A, B)), new Extent("n2.1", 0, List.of(C)));
     assertThat(
             Encoding.encode(
-                logs.missingFrom(Encoding.decodeVersion(Map.of("n1.1", 1, "n2.1", 1)), 0)))
+                replica.missingFrom(Encoding.decodeVersion(Map.of("n1.1", 1, "n2.1", 1)), 0)))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
     assertThat(
             Encoding.encode(
-                logs.missingFrom(Encoding.decodeVersion(Map.of("n1.1", 2, "n2.1", 7)), 0)))
+                replica.missingFrom(Encoding.decodeVersion(Map.of("n1.1", 2, "n2.1", 7)), 0)))
         .isEmpty();
   }
 
   @Test
-  void whatIsAskedForAgainHasWhatCameMeanwhile() {
-    logs.appendOwn(A);
-    VersionVector none = Encoding.decodeVersion(Map.of());
-    assertThat(Encoding.encode(logs.missingFrom(none, 0)))
+  void missingFromIncludesItemsAddedSincePreviousCall() {
+    replica.appendOwn(A);
+    VersionVector emptyVersion = new VersionVector();
+    assertThat(missing(replica, emptyVersion))
         .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
-    logs.appendOwn(B);
-    assertThat(Encoding.encode(logs.missingFrom(none, 0)))
+    replica.appendOwn(B);
+    assertThat(missing(replica, emptyVersion))
         .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A, B))));
-    assertThat(Encoding.encode(logs.missingFrom(Encoding.decodeVersion(Map.of("n1.1", 1)), 0)))
+    assertThat(missing(replica, Encoding.decodeVersion(Map.of("n1.1", 1))))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
   }
 
   @Test
-  void whatIsDroppedKeepsItsPlaceAndIsLeftOutAtTheBeginning() {
+  void droppedItemsAreOmittedUnlessLastInTheirLog() {
     List.of(A, B, C).forEach(dropping::appendOwn);
-    dropping.missingFrom(Encoding.decodeVersion(Map.of()), 0);
+    dropping.missingFrom(new VersionVector(), 0);
     dropping.drop("n1.1", 2);
-    assertThat(Encoding.encode(dropping.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+    assertThat(missing(dropping, new VersionVector()))
         .containsExactly(new Extent("n1.1", 0, List.of(A)), new Extent("n1.1", 2, List.of(C)));
     dropping.drop("n1.1", 1);
-    assertThat(Encoding.encode(dropping.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+    assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n1.1", 2, List.of(C))));
     dropping.drop("n1.1", 3);
-    assertThat(Encoding.encode(dropping.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+    assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n1.1", 2, List.of(Json.NULL))));
     assertThat(dropping.length("n1.1")).isEqualTo(3);
     assertThat(dropping.durableCount()).isEqualTo(3);
   }
 
   @Test
-  void whatIsLeftOutIsSkippedOnlyWhereItemsAreDropped() {
-    assertThatThrownBy(() -> logs.fillGap("n2.1", 1)).hasMessageContaining("n2.1: items before 1");
+  void gapsAreFilledOnlyIfApplicationDropsItems() {
+    assertThatThrownBy(() -> replica.fillGap("n2.1", 1))
+        .hasMessageContaining("gap in log n2.1: items 1 to 1");
     dropping.fillGap("n2.1", 2);
     dropping.fillGap("n2.1", 1);
     assertThat(dropping.length("n2.1")).isEqualTo(2);
     dropping.append("n2.1", A);
-    assertThat(Encoding.encode(dropping.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+    assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n2.1", 2, List.of(A))));
   }
 
   @Test
-  void othersAreToldNothingThatIsNotDurable() {
-    Replica written = new Replica(new Incarnations("n1.1"), () -> false).trackDurability();
-    written.append("n2.1", A);
-    written.appendOwn(A);
-    written.append("n2.1", B);
-    assertThat(written.encodeDurableVersion()).isEmpty();
-    assertThat(written.markDurable(2)).isTrue();
-    assertThat(written.markDurable(2)).isFalse();
-    assertThat(written.markDurable(1)).isFalse();
-    assertThat(written.encodeDurableVersion()).isEqualTo(Map.of("n2.1", 1, "n1.1", 1));
-    assertThat(Encoding.encode(written.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+  void peersSeeOnlyDurableArrivals() {
+    replica.trackDurability();
+    replica.append("n2.1", A);
+    replica.appendOwn(A);
+    replica.append("n2.1", B);
+    assertThat(replica.encodeDurableVersion()).isEmpty();
+    assertThat(replica.markDurable(2)).isTrue();
+    assertThat(replica.markDurable(2)).isFalse();
+    assertThat(replica.markDurable(1)).isFalse();
+    assertThat(replica.encodeDurableVersion()).isEqualTo(Map.of("n2.1", 1, "n1.1", 1));
+    assertThat(missing(replica, new VersionVector()))
         .containsExactly(new Extent("n2.1", 0, List.of(A)), new Extent("n1.1", 0, List.of(A)));
-    assertThat(written.durableCount()).isEqualTo(2);
-    assertThat(written.arrivalCount()).isEqualTo(3);
-    assertThat(written.length("n2.1")).isEqualTo(2);
+    assertThat(replica.durableCount()).isEqualTo(2);
+    assertThat(replica.arrivalCount()).isEqualTo(3);
+    assertThat(replica.length("n2.1")).isEqualTo(2);
   }
 
   @Test
-  void whatIsReplacedIsToldUntilWhatReplacesItIsDurable() {
-    Replica written = new Replica(new Incarnations("n1.1"), () -> true).trackDurability();
-    written.appendOwn(A);
-    written.markDurable(1);
-    written.appendOwn(B);
-    written.drop("n1.1", 1);
-    assertThat(Encoding.encode(written.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+  void droppedItemStaysVisibleToPeersUntilItsReplacementIsDurable() {
+    dropping.trackDurability();
+    dropping.appendOwn(A);
+    dropping.markDurable(1);
+    dropping.appendOwn(B);
+    dropping.drop("n1.1", 1);
+    assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n1.1", 0, List.of(A))));
-    assertThat(Encoding.encode(written.ownItemsAfter(0)))
+    assertThat(Encoding.encode(dropping.ownItemsAfter(0)))
         .containsExactly(new Extent("n1.1", 1, List.of(B)));
-    written.markDurable(2);
-    assertThat(Encoding.encode(written.missingFrom(Encoding.decodeVersion(Map.of()), 0)))
+    dropping.markDurable(2);
+    assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n1.1", 1, List.of(B))));
   }
 
   @Test
-  void whatIsStableIsNewsOnce() {
-    logs.appendOwn(A);
-    logs.appendOwn(B);
-    assertThat(logs.stableLength("n1.1")).isZero();
-    assertThat(logs.markStable("n1.1", 2)).isTrue();
-    assertThat(logs.markStable("n1.1", 2)).isFalse();
-    assertThat(logs.markStable("n1.1", 1)).isFalse();
-    assertThat(logs.stableLength("n1.1")).isEqualTo(2);
-    assertThat(logs.durableCount()).isEqualTo(3);
-    assertThat(logs.arrival(1)).isInstanceOf(Item.class);
-    assertThat(logs.arrival(2)).isEqualTo(new StabilityNotice("n1.1", 2));
+  void markStableAddsNoticeOnlyWhenStableLengthGrows() {
+    replica.appendOwn(A);
+    replica.appendOwn(B);
+    assertThat(replica.stableLength("n1.1")).isZero();
+    assertThat(replica.markStable("n1.1", 2)).isTrue();
+    assertThat(replica.markStable("n1.1", 2)).isFalse();
+    assertThat(replica.markStable("n1.1", 1)).isFalse();
+    assertThat(replica.stableLength("n1.1")).isEqualTo(2);
+    assertThat(replica.durableCount()).isEqualTo(3);
+    assertThat(replica.arrival(1)).isInstanceOf(Item.class);
+    assertThat(replica.arrival(2)).isEqualTo(new StabilityNotice("n1.1", 2));
   }
 
   @Test
-  void whatIsStableBeyondAVersionIsToldUntilItIsKnown() {
-    logs.appendOwn(A);
-    logs.append("n2.1", B);
-    logs.markStable("n1.1", 1);
-    logs.markStable("n2.1", 1);
-    VersionVector has = Encoding.decodeVersion(Map.of("n1.1", 1));
+  void stabilityNoticeIsMissingUntilPeersVersionVectorContainsIt() {
+    replica.appendOwn(A);
+    replica.append("n2.1", B);
+    replica.markStable("n1.1", 1);
+    replica.markStable("n2.1", 1);
+    VersionVector peerVersion = Encoding.decodeVersion(Map.of("n1.1", 1));
     Extent item = new Extent("n2.1", 0, List.of(B));
-    Extent stable = new Extent("=n2.1", 1, List.of());
-    assertThat(Encoding.encode(logs.missingFrom(has, 0)))
-        .containsExactly(item, new Extent("=n1.1", 1, List.of()), stable);
-    has.include(new StabilityNotice("n1.1", 1));
-    assertThat(Encoding.encode(logs.missingFrom(has, 0))).containsExactly(item, stable);
+    Extent notice = new Extent("=n2.1", 1, List.of());
+    assertThat(missing(replica, peerVersion))
+        .containsExactly(item, new Extent("=n1.1", 1, List.of()), notice);
+    peerVersion.include(new StabilityNotice("n1.1", 1));
+    assertThat(missing(replica, peerVersion)).containsExactly(item, notice);
   }
 
   @Test
-  void whatIsHereTellsOfTheLifeThatAddedIt() {
-    logs.append("n2.5", A);
-    assertThat(logs.incarnations().latestOf("n2")).isEqualTo("n2.5");
+  void firstItemOfLogRevealsItsIncarnation() {
+    replica.append("n2.5", A);
+    assertThat(replica.incarnations().latestOf("n2")).isEqualTo("n2.5");
   }
 
   @Test
-  void whatAnotherReplacesIsNoneOfThisNodes() {
-    Replica written = new Replica(new Incarnations("n1.1"), () -> true).trackDurability();
-    written.appendOwn(A);
-    written.append("n2.1", B);
-    written.append("n2.1", C);
-    written.drop("n2.1", 1);
-    assertThat(Encoding.encode(written.ownItemsAfter(0)))
+  void pendingDropInAnotherLogDoesNotAffectOwnItems() {
+    dropping.trackDurability();
+    dropping.appendOwn(A);
+    dropping.append("n2.1", B);
+    dropping.append("n2.1", C);
+    dropping.drop("n2.1", 1);
+    assertThat(Encoding.encode(dropping.ownItemsAfter(0)))
         .containsExactly(new Extent("n1.1", 0, List.of(A)));
   }
 
   @Test
-  void eachItemIsClaimedOnceToBeTheSameOnAllNodes() {
-    TestInvariants claims = new TestInvariants();
-    logs.appendOwn(A);
-    logs.markStable("n1.1", 1);
-    logs.invariants(claims);
-    logs.append("n2.1", B);
-    logs.invariants(claims);
-    assertThat(claims.items()).containsExactly("n1.1: \"a\"", "n2.1: \"b\"");
-    assertThat(claims.broken()).isEmpty();
-    assertThat(claims.grown()).isEqualTo(Map.of("how much is here", 3L));
+  void eachItemIsReportedToInvariantCheckerOnce() {
+    TestInvariants invariants = new TestInvariants();
+    replica.appendOwn(A);
+    replica.markStable("n1.1", 1);
+    replica.checkInvariants(invariants);
+    replica.append("n2.1", B);
+    replica.checkInvariants(invariants);
+    assertThat(invariants.items()).containsExactly("n1.1: \"a\"", "n2.1: \"b\"");
+    assertThat(invariants.broken()).isEmpty();
+    assertThat(invariants.grown())
+        .isEqualTo(Map.of("the number of items and stability notices held", 3L));
   }
 
   @Test
-  void whereItemsAreDroppedOnlyTheirPlacesAreTheSame() {
-    TestInvariants claims = new TestInvariants();
+  void onlyPositionsAreReportedToInvariantCheckerIfItemsCanBeDropped() {
+    TestInvariants invariants = new TestInvariants();
     dropping.appendOwn(A);
     dropping.appendOwn(B);
-    dropping.invariants(claims);
-    assertThat(claims.items()).containsExactly("n1.1: 1", "n1.1: 2");
+    dropping.checkInvariants(invariants);
+    assertThat(invariants.items()).containsExactly("n1.1: 1", "n1.1: 2");
   }
 
   @Test
-  void whatIsStableAndNotHereIsAMistake() {
-    TestInvariants claims = new TestInvariants();
-    logs.appendOwn(A);
-    logs.markStable("n1.1", 2);
-    logs.invariants(claims);
-    assertThat(claims.broken()).contains("what is stable is here");
+  void stabilityNoticeBeyondEndOfLogViolatesInvariant() {
+    TestInvariants invariants = new TestInvariants();
+    replica.appendOwn(A);
+    replica.markStable("n1.1", 2);
+    replica.checkInvariants(invariants);
+    assertThat(invariants.broken()).contains("the node holds every stable item");
   }
 }

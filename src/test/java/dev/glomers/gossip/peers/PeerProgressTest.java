@@ -1,5 +1,6 @@
 package dev.glomers.gossip.peers;
 
+import static dev.glomers.gossip.BatchBuilder.batchFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.gossip.logs.Encoding;
@@ -16,141 +17,148 @@ import org.junit.jupiter.api.Test;
 class PeerProgressTest {
   private static final Duration NOW = Duration.ofSeconds(1);
 
-  private final Replica logs = new Replica(new Incarnations("n1.1"), () -> false);
-  private final PeerProgress knowledge = new PeerProgress(logs);
+  private final Replica replica = new Replica(new Incarnations("n1.1"), () -> false);
+  private final PeerProgress progress = new PeerProgress(replica);
 
   @BeforeEach
-  void twoOfThisNodeAndOneOfAnotherAreHere() {
-    logs.appendOwn(Json.of("a"));
-    logs.append("n3.1", Json.of("b"));
-    logs.appendOwn(Json.of("c"));
+  void addTwoOwnItemsAndOneItemFromN3() {
+    replica.appendOwn(Json.of("a"));
+    replica.append("n3.1", Json.of("b"));
+    replica.appendOwn(Json.of("c"));
   }
 
-  private static Batch bringing(Extent... log) {
-    return new Batch("n2.1", "n1", "n1.1", 0, 9, 1, 0, 0, 0, 0, List.of(log));
+  private void recordPeerSent(Extent... extents) {
+    progress.recordHeld(Encoding.decode(List.of(extents)));
   }
 
-  private static Batch ending(int end) {
-    return new Batch("n2.1", "n1", "n1.1", 0, end, 1, 0, 0, 0, 0, List.of());
-  }
-
-  private static Extent run(String origin, int count) {
-    return new Extent(origin, 0, List.of(Json.of(1), Json.of(2), Json.of(3)).subList(0, count));
+  private static Extent firstItems(String log, int count) {
+    return new Extent(log, 0, List.of(Json.of(1), Json.of(2), Json.of(3)).subList(0, count));
   }
 
   @Test
-  void whoHasSaidNothingLacksAll() {
-    assertThat(knowledge.isBehind()).isTrue();
-    assertThat(knowledge.needsBatch()).isTrue();
-    assertThat(knowledge.aheadSince()).isEmpty();
-    assertThat(knowledge.hasAckedAllSent()).isTrue();
+  void newPeerIsBehindAndNeedsBatchButOwesNoAck() {
+    assertThat(progress.isBehind()).isTrue();
+    assertThat(progress.needsBatch()).isTrue();
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isEmpty();
+    assertThat(progress.hasAckedAllSent()).isTrue();
   }
 
   @Test
-  void anAcknowledgementIsANumberInTheOrderInWhichThingsCame() {
-    knowledge.recordAck(2);
-    assertThat(knowledge.version().lengths()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
-    assertThat(knowledge.isBehind()).isTrue();
-    knowledge.recordAck(1);
-    assertThat(knowledge.version().lengths()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
-    knowledge.recordAck(3);
-    assertThat(knowledge.version().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
-    assertThat(knowledge.isBehind()).isFalse();
+  void ackCountsArrivalsAcrossLogsAndNeverMovesBackward() {
+    progress.recordAck(2);
+    assertThat(progress.version().lengths()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
+    assertThat(progress.isBehind()).isTrue();
+    progress.recordAck(1);
+    assertThat(progress.version().lengths()).isEqualTo(Map.of("n1.1", 1, "n3.1", 1));
+    progress.recordAck(3);
+    assertThat(progress.version().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
+    assertThat(progress.isBehind()).isFalse();
   }
 
   @Test
-  void nobodyAcknowledgesMoreThanThereIs() {
-    knowledge.recordAck(99);
-    assertThat(knowledge.isBehind()).isFalse();
-    logs.appendOwn(Json.of("d"));
-    assertThat(knowledge.isBehind()).isTrue();
+  void ackBeyondLastArrivalDoesNotCoverLaterItems() {
+    progress.recordAck(99);
+    assertThat(progress.isBehind()).isFalse();
+    replica.appendOwn(Json.of("d"));
+    assertThat(progress.isBehind()).isTrue();
   }
 
   @Test
-  void whoIsToldAllIsToldNoMoreUntilThereIsMore() {
-    knowledge.recordSent();
-    assertThat(knowledge.needsBatch()).isFalse();
-    assertThat(knowledge.hasAckedAllSent()).isFalse();
-    knowledge.recordAck(3);
-    assertThat(knowledge.hasAckedAllSent()).isTrue();
-    logs.appendOwn(Json.of("d"));
-    assertThat(knowledge.needsBatch()).isTrue();
-    assertThat(knowledge.hasAckedAllSent()).isTrue();
+  void peerNeedsNoFurtherBatchUntilNewItemArrives() {
+    progress.recordSent();
+    assertThat(progress.needsBatch()).isFalse();
+    assertThat(progress.hasAckedAllSent()).isFalse();
+    progress.recordAck(3);
+    assertThat(progress.hasAckedAllSent()).isTrue();
+    replica.appendOwn(Json.of("d"));
+    assertThat(progress.needsBatch()).isTrue();
+    assertThat(progress.hasAckedAllSent()).isTrue();
   }
 
   @Test
-  void whoIsToTellAgainIsUntold() {
-    knowledge.recordSent();
-    knowledge.requestBatch();
-    assertThat(knowledge.needsBatch()).isTrue();
-    knowledge.recordSent();
-    assertThat(knowledge.needsBatch()).isFalse();
+  void requestBatchForcesOneBatchWithoutNewItems() {
+    progress.recordSent();
+    progress.requestBatch();
+    assertThat(progress.needsBatch()).isTrue();
+    progress.recordSent();
+    assertThat(progress.needsBatch()).isFalse();
   }
 
   @Test
-  void whatOneSendsItHas() {
-    knowledge.sent(bringing(run("n1.1", 2), run("n3.1", 1)), true, NOW);
-    assertThat(knowledge.version().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
-    assertThat(knowledge.isBehind()).isFalse();
-    assertThat(knowledge.aheadSince()).isEmpty();
+  void peerIsKnownToHoldTheItemsItSent() {
+    recordPeerSent(firstItems("n1.1", 2), firstItems("n3.1", 1));
+    assertThat(progress.version().lengths()).isEqualTo(Map.of("n1.1", 2, "n3.1", 1));
+    assertThat(progress.isBehind()).isFalse();
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isEmpty();
   }
 
   @Test
-  void whatOneSaysToBeStableItNeedNotBeTold() {
-    logs.markStable("n3.1", 1);
-    knowledge.recordAck(3);
-    assertThat(knowledge.isBehind()).isTrue();
-    knowledge.sent(bringing(new Extent("=n3.1", 1, List.of())), true, NOW);
-    assertThat(knowledge.isBehind()).isFalse();
+  void peerIsKnownToHoldTheStabilityNoticesItSent() {
+    replica.markStable("n3.1", 1);
+    progress.recordAck(3);
+    assertThat(progress.isBehind()).isTrue();
+    recordPeerSent(new Extent("=n3.1", 1, List.of()));
+    assertThat(progress.isBehind()).isFalse();
   }
 
   @Test
-  void whoIsAheadIsNotCoveredUntilAllIsHere() {
-    knowledge.recordVersion(Encoding.decodeVersion(Map.of("n1.1", 1, "n3.1", 2)), NOW);
-    assertThat(knowledge.version().length("n3.1")).isEqualTo(2);
-    assertThat(knowledge.aheadSince()).isPresent();
-    logs.append("n3.1", Json.of("d"));
-    assertThat(knowledge.aheadSince()).isEmpty();
+  void peerIsAheadUntilThisNodeHoldsItsWholeVersionVector() {
+    progress.recordVersion(Encoding.decodeVersion(Map.of("n1.1", 1, "n3.1", 2)), NOW);
+    assertThat(progress.version().length("n3.1")).isEqualTo(2);
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isPresent();
+    replica.append("n3.1", Json.of("d"));
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isEmpty();
   }
 
   @Test
-  void whatIsSentAndNotTakenInMakesOneAhead() {
-    knowledge.sent(bringing(run("n2.1", 3)), false, NOW);
-    assertThat(knowledge.aheadSince()).isPresent();
+  void senderOfDiscardedBatchIsAheadUntilItsItemsArrive() {
+    recordPeerSent(firstItems("n2.1", 3));
+    progress.markAhead(NOW);
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isPresent();
     for (int i = 0; i < 3; i++) {
-      logs.append("n2.1", Json.of(i));
+      replica.append("n2.1", Json.of(i));
     }
-    assertThat(knowledge.aheadSince()).isEmpty();
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isEmpty();
   }
 
   @Test
-  void howMuchIsTakenOfWhatOneHasDoesNotFall() {
-    knowledge.recordApplied(ending(5));
-    knowledge.recordApplied(ending(3));
-    assertThat(knowledge.advanceAck()).isFalse();
-    assertThat(knowledge.ack()).isEqualTo(5);
+  void reorderedBatchDoesNotLowerOutgoingAck() {
+    progress.recordApplied(batchFrom("n2.1").end(5).build());
+    progress.recordApplied(batchFrom("n2.1").end(3).build());
+    assertThat(progress.advanceAck()).isFalse();
+    assertThat(progress.ack()).isEqualTo(5);
   }
 
   @Test
-  void whatItBroughtIsAcknowledgedOnceThatIsDurable() {
-    Replica written = new Replica(new Incarnations("n1.1"), () -> false).trackDurability();
-    PeerProgress of = new PeerProgress(written);
-    written.append("n2.1", Json.of(2));
-    of.recordApplied(bringing(run("n2.1", 1)));
-    assertThat(of.advanceAck()).isFalse();
-    assertThat(of.ack()).isZero();
-    written.markDurable(1);
-    assertThat(of.advanceAck()).isTrue();
-    assertThat(of.advanceAck()).isFalse();
-    assertThat(of.ack()).isEqualTo(9);
+  void batchIsAcknowledgedOnceAndOnlyAfterItsItemsAreDurable() {
+    Replica persistent = new Replica(new Incarnations("n1.1"), () -> false);
+    persistent.trackDurability();
+    PeerProgress persistentProgress = new PeerProgress(persistent);
+    persistent.append("n2.1", Json.of(2));
+    persistentProgress.recordApplied(
+        batchFrom("n2.1").end(9).log(List.of(firstItems("n2.1", 1))).build());
+    assertThat(persistentProgress.advanceAck()).isFalse();
+    assertThat(persistentProgress.ack()).isZero();
+    persistent.markDurable(1);
+    assertThat(persistentProgress.advanceAck()).isTrue();
+    assertThat(persistentProgress.advanceAck()).isFalse();
+    assertThat(persistentProgress.ack()).isEqualTo(9);
   }
 
   @Test
-  void whatItIsSaidToHaveIsMissingFromThenOnUntilItIsHere() {
-    knowledge.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW);
-    knowledge.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW.plusSeconds(1));
-    assertThat(knowledge.aheadSince()).contains(NOW);
-    logs.append("n9.1", Json.of(1));
-    assertThat(knowledge.aheadSince()).isEmpty();
+  void aheadSinceKeepsTimeOfFirstReportUntilItemArrives() {
+    progress.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW);
+    progress.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW.plusSeconds(1));
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).contains(NOW);
+    replica.append("n9.1", Json.of(1));
+    progress.clearAheadIfCaughtUp();
+    assertThat(progress.aheadSince()).isEmpty();
   }
 }

@@ -26,21 +26,24 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DiskJournalTest {
-  private static final Duration RETRY = Duration.ofSeconds(1);
+  private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
   private final TestScheduler scheduler = new TestScheduler();
   private final ManualDisk disk = new ManualDisk();
 
-  /** Storage that gets one write at a time, which is done when the test says so. */
+  /**
+   * An in-memory disk that accepts one write at a time. A write stays pending until the test
+   * completes or refuses it.
+   */
   private static final class ManualDisk implements Storage {
     private final List<Json> records = new ArrayList<>();
-    private List<Json> written = List.of();
+    private List<Json> pendingRecords = List.of();
     private boolean replaces;
-    private Optional<CompletableFuture<Void>> write = Optional.empty();
+    private Optional<CompletableFuture<Void>> pendingWrite = Optional.empty();
 
     @Override
     public CompletionStage<Void> open(String node, Consumer<Json> record) {
-      write = Optional.empty();
+      pendingWrite = Optional.empty();
       records.forEach(record);
       return CompletableFuture.completedStage(null);
     }
@@ -51,78 +54,86 @@ class DiskJournalTest {
     }
 
     @Override
-    public CompletionStage<Void> replace(List<?> all) {
-      return begin(all, true);
+    public CompletionStage<Void> replace(List<?> replacement) {
+      return begin(replacement, true);
     }
 
-    private CompletionStage<Void> begin(List<?> values, boolean instead) {
-      assertThat(write).isEmpty();
-      written = values.stream().map(Json::of).toList();
-      replaces = instead;
-      write = Optional.of(new CompletableFuture<>());
-      return write.get();
+    private CompletionStage<Void> begin(List<?> values, boolean isReplacement) {
+      assertThat(pendingWrite).isEmpty();
+      pendingRecords = values.stream().map(Json::of).toList();
+      replaces = isReplacement;
+      pendingWrite = Optional.of(new CompletableFuture<>());
+      return pendingWrite.get();
     }
 
-    private CompletableFuture<Void> end() {
-      CompletableFuture<Void> ended = write.orElseThrow();
-      write = Optional.empty();
+    private CompletableFuture<Void> removePendingWrite() {
+      CompletableFuture<Void> ended = pendingWrite.orElseThrow();
+      pendingWrite = Optional.empty();
       return ended;
     }
 
-    /** How many records the write that is under way has. */
-    int underWay() {
-      return write.isEmpty() ? 0 : written.size();
+    /** Returns the number of records in the pending write, or 0 if no write is pending. */
+    int pendingRecordCount() {
+      return pendingWrite.isEmpty() ? 0 : pendingRecords.size();
     }
 
-    void sync() {
-      CompletableFuture<Void> done = end();
+    void completeWrite() {
+      CompletableFuture<Void> done = removePendingWrite();
       if (replaces) {
         records.clear();
       }
-      records.addAll(written);
+      records.addAll(pendingRecords);
       done.complete(null);
     }
 
-    void refuse() {
-      end().completeExceptionally(new StorageException.Full("full"));
+    void refuseWrite() {
+      removePendingWrite().completeExceptionally(new StorageException.Full("full"));
     }
   }
 
-  /** A node from a start to a kill: it begins with what the disk has. */
-  private final class Life {
-    private final Persister.Recovery opened =
-        DiskJournal.open(disk, scheduler, "n1").toCompletableFuture().join();
-    private final Replica logs =
-        new Replica(new Incarnations(Incarnations.name("n1", opened.life())), () -> true);
+  /**
+   * One run of a node, from start to crash. Creating an instance recovers the contents of the disk.
+   */
+  private final class Incarnation {
+    private final Persister.Recovery recovery =
+        DiskJournal.recover(disk, scheduler, "n1").toCompletableFuture().join();
+    private final Replica replica =
+        new Replica(
+            new Incarnations(Incarnations.name("n1", recovery.incarnationNumber())), () -> true);
     private final Persister journal;
-    private int news;
 
-    Life() {
-      Encoding.decode(opened.found()).forEach(this::take);
-      logs.trackDurability();
-      journal = opened.backup().apply(logs, count -> news += logs.markDurable(count) ? 1 : 0);
+    /** How often the journal has reported that more arrivals are durable. */
+    private int durableReports;
+
+    Incarnation() {
+      Encoding.decode(recovery.extents()).forEach(this::replay);
+      replica.trackDurability();
+      journal =
+          recovery
+              .persisterFactory()
+              .create(replica, count -> durableReports += replica.markDurable(count) ? 1 : 0);
     }
 
-    private void take(Arrival found) {
-      if (found instanceof Item item) {
-        logs.fillGap(item.log(), item.end() - 1);
-        logs.append(item.log(), item.value());
+    private void replay(Arrival arrival) {
+      if (arrival instanceof Item item) {
+        replica.fillGap(item.log(), item.end() - 1);
+        replica.append(item.log(), item.value());
       } else {
-        logs.markStable(found.log(), found.end());
+        replica.markStable(arrival.log(), arrival.end());
       }
     }
 
     void add(int item) {
-      logs.appendOwn(Json.of(item));
-      write();
+      replica.appendOwn(Json.of(item));
+      persist();
     }
 
-    void take(String origin, int item) {
-      logs.append(origin, Json.of(item));
-      write();
+    void receive(String log, int item) {
+      replica.append(log, Json.of(item));
+      persist();
     }
 
-    void write() {
+    void persist() {
       journal.persist();
     }
 
@@ -135,218 +146,223 @@ class DiskJournalTest {
       }
     }
 
-    /** The items that are here and were not dropped, in the order in which they came. */
-    List<Extent> alive() {
-      return Encoding.encode(logs.missingFrom(new VersionVector(), 0)).stream()
+    /** Returns the replica's durable items that were not dropped, in arrival order. */
+    List<Extent> liveItems() {
+      return Encoding.encode(replica.missingFrom(new VersionVector(), 0)).stream()
           .filter(extent -> !extent.items().isEmpty())
           .toList();
     }
   }
 
-  private static Extent run(String origin, int from, int... items) {
-    return new Extent(origin, from, IntStream.of(items).mapToObj(Json::of).toList());
+  private static Extent extent(String log, int from, int... items) {
+    return new Extent(log, from, IntStream.of(items).mapToObj(Json::of).toList());
   }
 
   @Test
-  void theNextLifeFindsEachLogInItsOrderAndWhatIsStable() {
-    Life life = new Life();
-    life.add(1);
-    life.take("n2.4", 10);
-    life.add(2);
-    life.take("n2.4", 11);
-    life.logs.markStable("n2.4", 1);
-    life.write();
-    disk.sync();
-    disk.sync();
-    Life next = new Life();
-    assertThat(next.alive())
+  void restartRecoversItemsInArrivalOrderAndStableLengths() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    node.receive("n2.4", 10);
+    node.add(2);
+    node.receive("n2.4", 11);
+    node.replica.markStable("n2.4", 1);
+    node.persist();
+    disk.completeWrite();
+    disk.completeWrite();
+    Incarnation restarted = new Incarnation();
+    assertThat(restarted.liveItems())
         .containsExactly(
-            run("n1.0", 0, 1), run("n2.4", 0, 10), run("n1.0", 1, 2), run("n2.4", 1, 11));
-    assertThat(next.logs.stableLength("n2.4")).isEqualTo(1);
-    assertThat(next.logs.stableLength("n1.0")).isZero();
-    assertThat(next.logs.encodeDurableVersion()).isEqualTo(life.logs.encodeDurableVersion());
+            extent("n1.0", 0, 1),
+            extent("n2.4", 0, 10),
+            extent("n1.0", 1, 2),
+            extent("n2.4", 1, 11));
+    assertThat(restarted.replica.stableLength("n2.4")).isEqualTo(1);
+    assertThat(restarted.replica.stableLength("n1.0")).isZero();
+    assertThat(restarted.replica.encodeDurableVersion())
+        .isEqualTo(node.replica.encodeDurableVersion());
   }
 
   @Test
-  void whatFollowsSomethingDroppedIsInItsOwnLog() {
-    Life life = new Life();
-    life.logs.appendOwn(Json.of(1));
-    life.logs.appendOwn(Json.of(2));
-    life.logs.fillGap("n2.4", 2);
-    life.take("n2.4", 30);
-    disk.sync();
-    assertThat(new Life().alive()).containsExactly(run("n1.0", 0, 1, 2), run("n2.4", 2, 30));
+  void itemAfterGapOfDroppedItemsIsRecoveredAtItsPosition() {
+    Incarnation node = new Incarnation();
+    node.replica.appendOwn(Json.of(1));
+    node.replica.appendOwn(Json.of(2));
+    node.replica.fillGap("n2.4", 2);
+    node.receive("n2.4", 30);
+    disk.completeWrite();
+    assertThat(new Incarnation().liveItems())
+        .containsExactly(extent("n1.0", 0, 1, 2), extent("n2.4", 2, 30));
   }
 
   @Test
-  void eachLifeOfWhichSomethingIsKeptHasANumberOfItsOwn() {
-    for (int life = 0; life < 3; life++) {
-      // Has told nobody of itself.
-      new Life().add(0);
-      Life kept = new Life();
-      assertThat(kept.opened.life()).isEqualTo(life);
-      kept.add(life);
-      disk.sync();
+  void incarnationNumberAdvancesOnlyAfterACompletedWrite() {
+    for (int number = 0; number < 3; number++) {
+      // This incarnation crashes before its write completes, so its number is reused.
+      new Incarnation().add(0);
+      Incarnation writer = new Incarnation();
+      assertThat(writer.recovery.incarnationNumber()).isEqualTo(number);
+      writer.add(number);
+      disk.completeWrite();
     }
-    assertThat(new Life().alive())
-        .containsExactly(run("n1.0", 0, 0), run("n1.1", 0, 1), run("n1.2", 0, 2));
+    assertThat(new Incarnation().liveItems())
+        .containsExactly(extent("n1.0", 0, 0), extent("n1.1", 0, 1), extent("n1.2", 0, 2));
   }
 
   @Test
-  void nothingIsDurableBeforeItsWriteIsDone() {
-    Life life = new Life();
-    life.add(1);
-    life.take("n2.4", 10);
-    assertThat(life.logs.durableCount()).isZero();
-    assertThat(life.news).isZero();
-    disk.sync();
-    assertThat(life.logs.durableCount()).isEqualTo(1);
-    assertThat(life.news).isEqualTo(1);
-    disk.sync();
-    assertThat(life.logs.durableCount()).isEqualTo(2);
-    assertThat(life.news).isEqualTo(2);
-    life.write();
-    assertThat(disk.underWay()).isZero();
+  void arrivalsBecomeDurableOnlyWhenTheirWriteCompletes() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    node.receive("n2.4", 10);
+    assertThat(node.replica.durableCount()).isZero();
+    assertThat(node.durableReports).isZero();
+    disk.completeWrite();
+    assertThat(node.replica.durableCount()).isEqualTo(1);
+    assertThat(node.durableReports).isEqualTo(1);
+    disk.completeWrite();
+    assertThat(node.replica.durableCount()).isEqualTo(2);
+    assertThat(node.durableReports).isEqualTo(2);
+    node.persist();
+    assertThat(disk.pendingRecordCount()).isZero();
   }
 
   @Test
-  void whatComesWhileAWriteIsUnderWaySharesTheNext() {
-    Life life = new Life();
-    life.add(1);
-    assertThat(disk.underWay()).as("the birth and the item").isEqualTo(2);
-    life.add(2);
-    life.take("n2.4", 10);
-    life.add(3);
-    assertThat(disk.underWay()).isEqualTo(2);
-    disk.sync();
-    assertThat(disk.underWay()).isEqualTo(3);
-    disk.sync();
-    assertThat(disk.underWay()).isZero();
-    assertThat(life.news).isEqualTo(2);
+  void arrivalsDuringAWriteShareTheNextWrite() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    assertThat(disk.pendingRecordCount()).as("the start marker and the item").isEqualTo(2);
+    node.add(2);
+    node.receive("n2.4", 10);
+    node.add(3);
+    assertThat(disk.pendingRecordCount()).isEqualTo(2);
+    disk.completeWrite();
+    assertThat(disk.pendingRecordCount()).isEqualTo(3);
+    disk.completeWrite();
+    assertThat(disk.pendingRecordCount()).isZero();
+    assertThat(node.durableReports).isEqualTo(2);
   }
 
   @Test
-  void whatAFullDiskRefusesIsTriedAgain() {
-    Life life = new Life();
-    life.add(1);
-    assertThat(life.isFull()).isFalse();
-    disk.refuse();
-    assertThat(life.isFull()).isTrue();
-    assertThat(life.logs.durableCount()).isZero();
-    scheduler.advance(RETRY);
-    disk.refuse();
-    life.take("n2.4", 10);
-    assertThat(life.isFull()).as("until one is done").isTrue();
-    scheduler.advance(RETRY);
-    disk.sync();
-    assertThat(life.isFull()).isFalse();
-    assertThat(life.logs.durableCount()).isEqualTo(2);
-    Life next = new Life();
-    assertThat(next.opened.life()).isEqualTo(1);
-    assertThat(next.alive()).containsExactly(run("n1.0", 0, 1), run("n2.4", 0, 10));
+  void writeRefusedByFullDiskIsRetriedUntilItSucceeds() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    assertThat(node.isFull()).isFalse();
+    disk.refuseWrite();
+    assertThat(node.isFull()).isTrue();
+    assertThat(node.replica.durableCount()).isZero();
+    scheduler.advance(RETRY_DELAY);
+    disk.refuseWrite();
+    node.receive("n2.4", 10);
+    assertThat(node.isFull()).as("full until a write succeeds").isTrue();
+    scheduler.advance(RETRY_DELAY);
+    disk.completeWrite();
+    assertThat(node.isFull()).isFalse();
+    assertThat(node.replica.durableCount()).isEqualTo(2);
+    Incarnation restarted = new Incarnation();
+    assertThat(restarted.recovery.incarnationNumber()).isEqualTo(1);
+    assertThat(restarted.liveItems()).containsExactly(extent("n1.0", 0, 1), extent("n2.4", 0, 10));
   }
 
   @Test
-  void recordsStayWithinASmallMultipleOfWhatIsAlive() {
-    Life life = new Life();
-    List<Integer> kept = new ArrayList<>();
-    int most = 0;
+  void compactionKeepsJournalSmallWhenMostItemsAreDropped() {
+    Incarnation node = new Incarnation();
+    List<Integer> keptItems = new ArrayList<>();
+    int maxRecords = 0;
     for (int item = 1; item <= 50_000; item++) {
-      int before = life.logs.length("n1.0");
-      life.add(item);
-      // One in a hundred stays for ever.
+      int before = node.replica.length("n1.0");
+      node.add(item);
+      // Every hundredth item is kept, and all others are dropped.
       if (before > 0 && before % 100 != 0) {
-        life.logs.drop("n1.0", before);
+        node.replica.drop("n1.0", before);
       } else if (before > 0) {
-        kept.add(before);
+        keptItems.add(before);
       }
-      disk.sync();
-      most = Math.max(most, disk.records.size());
+      disk.completeWrite();
+      maxRecords = Math.max(maxRecords, disk.records.size());
     }
-    kept.add(50_000);
-    assertThat(most).isLessThan(5000);
-    Life next = new Life();
-    assertThat(next.opened.life()).isEqualTo(1);
-    assertThat(next.logs.length("n1.0")).isEqualTo(50_000);
-    assertThat(next.alive())
+    keptItems.add(50_000);
+    assertThat(maxRecords).isLessThan(5000);
+    Incarnation restarted = new Incarnation();
+    assertThat(restarted.recovery.incarnationNumber()).isEqualTo(1);
+    assertThat(restarted.replica.length("n1.0")).isEqualTo(50_000);
+    assertThat(restarted.liveItems())
         .flatExtracting(Extent::items)
-        .containsSubsequence(kept.stream().map(Json::of).toList());
+        .containsSubsequence(keptItems.stream().map(Json::of).toList());
   }
 
   @Test
-  void whereAllIsAliveTheJournalIsReplacedSeldom() {
-    Life life = new Life();
-    int replaced = 0;
+  void journalWithoutGarbageIsCompactedRarely() {
+    Incarnation node = new Incarnation();
+    int compactions = 0;
     for (int item = 1; item <= 50_000; item++) {
-      life.add(item);
-      replaced += disk.replaces ? 1 : 0;
-      disk.sync();
+      node.add(item);
+      compactions += disk.replaces ? 1 : 0;
+      disk.completeWrite();
     }
-    assertThat(replaced).isBetween(1, 5);
-    Life next = new Life();
-    assertThat(next.logs.length("n1.0")).isEqualTo(50_000);
-    next.add(1);
-    assertThat(disk.underWay()).as("the birth and the item").isEqualTo(2);
+    assertThat(compactions).isBetween(1, 5);
+    Incarnation restarted = new Incarnation();
+    assertThat(restarted.replica.length("n1.0")).isEqualTo(50_000);
+    restarted.add(1);
+    assertThat(disk.pendingRecordCount()).as("the start marker and the item").isEqualTo(2);
   }
 
   @Test
-  void aFullDiskKeepsWhatWasToBeReplaced() {
-    Life life = new Life();
-    while (disk.write.isEmpty() || !disk.replaces) {
-      if (!disk.write.isEmpty()) {
-        disk.sync();
+  void failedCompactionLeavesOldJournalIntact() {
+    Incarnation node = new Incarnation();
+    while (disk.pendingWrite.isEmpty() || !disk.replaces) {
+      if (!disk.pendingWrite.isEmpty()) {
+        disk.completeWrite();
       }
-      life.add(7);
+      node.add(7);
     }
-    int length = life.logs.durableCount();
-    disk.refuse();
-    assertThat(life.isFull()).isTrue();
-    assertThat(new Life().logs.length("n1.0")).isEqualTo(length);
+    int length = node.replica.durableCount();
+    disk.refuseWrite();
+    assertThat(node.isFull()).isTrue();
+    assertThat(new Incarnation().replica.length("n1.0")).isEqualTo(length);
   }
 
   @Test
-  void whatIsStableWaitsForTheWriteOfAnItem() {
-    Life life = new Life();
-    life.add(1);
-    disk.sync();
-    life.logs.markStable("n1.0", 1);
-    life.write();
-    assertThat(disk.underWay()).isZero();
-    assertThat(life.logs.durableCount()).isEqualTo(2);
-    life.add(2);
-    assertThat(disk.underWay()).as("what is stable, and the item").isEqualTo(2);
-    disk.sync();
-    assertThat(new Life().logs.stableLength("n1.0")).isEqualTo(1);
+  void stabilityNoticeIsWrittenOnlyWithTheNextItem() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    disk.completeWrite();
+    node.replica.markStable("n1.0", 1);
+    node.persist();
+    assertThat(disk.pendingRecordCount()).isZero();
+    assertThat(node.replica.durableCount()).isEqualTo(2);
+    node.add(2);
+    assertThat(disk.pendingRecordCount()).as("the stability notice and the item").isEqualTo(2);
+    disk.completeWrite();
+    assertThat(new Incarnation().replica.stableLength("n1.0")).isEqualTo(1);
   }
 
   @Test
-  void aFullDiskIsASituation() {
-    Life life = new Life();
-    life.add(1);
+  void fullDiskIsReportedAsCoveragePoint() {
+    Incarnation node = new Incarnation();
+    node.add(1);
     TestInvariants before = new TestInvariants();
-    life.journal.coveragePoints(before);
+    node.journal.coveragePoints(before);
     assertThat(before.reached()).isEmpty();
-    disk.refuse();
-    TestInvariants claims = new TestInvariants();
-    life.journal.coveragePoints(claims);
-    assertThat(claims.reached()).containsExactly("nothing can be kept");
+    disk.refuseWrite();
+    TestInvariants after = new TestInvariants();
+    node.journal.coveragePoints(after);
+    assertThat(after.reached()).containsExactly("a full disk blocks the gossip journal");
   }
 
   @Test
-  void whatFormerLivesLeftIsReplacedOnceTheJournalHasMoreThan4096Records() {
-    Life former = new Life();
+  void itemsOfEarlierIncarnationCountTowardCompactionThresholdOf4096() {
+    Incarnation earlier = new Incarnation();
     for (int item = 1; item <= 4000; item++) {
-      former.add(item);
-      disk.sync();
+      earlier.add(item);
+      disk.completeWrite();
     }
-    assertThat(disk.records).as("a birth, and the items").hasSize(4001);
-    Life life = new Life();
-    IntStream.range(1, 4000).forEach(end -> life.logs.drop("n1.0", end));
+    assertThat(disk.records).as("the start marker and the items").hasSize(4001);
+    Incarnation node = new Incarnation();
+    IntStream.range(1, 4000).forEach(end -> node.replica.drop("n1.0", end));
     int appended = 0;
-    for (life.add(0); !disk.replaces; life.add(0)) {
+    for (node.add(0); !disk.replaces; node.add(0)) {
       appended++;
-      disk.sync();
+      disk.completeWrite();
     }
-    assertThat(appended).as("with another birth").isEqualTo(95);
+    assertThat(appended).as("items that fit beside a second start marker").isEqualTo(95);
   }
 }

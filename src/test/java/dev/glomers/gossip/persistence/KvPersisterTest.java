@@ -16,270 +16,284 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a node asks of a key-value store that the test plays, message by message. */
+/**
+ * Tests the requests that a node sends to the key-value store. The test scripts the replies of the
+ * store.
+ */
 class KvPersisterTest {
-  private static final Duration DELAY = Duration.ofMillis(5);
+  private static final Duration WRITE_DELAY = Duration.ofMillis(5);
 
   private final TestScheduler scheduler = new TestScheduler();
   private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
-  private CompletableFuture<Persister.Recovery> opened = new CompletableFuture<>();
+  private CompletableFuture<Persister.Recovery> recovery = new CompletableFuture<>();
   private final KvPersister store =
       new KvPersister(
           new KvClient("lin-kv", node.bus(), scheduler),
           scheduler,
-          DELAY,
+          WRITE_DELAY,
           new Cluster("n1", List.of("n1", "n2", "n3")));
-  private final Replica logs = new Replica(new Incarnations("n1.0"), () -> false).trackDurability();
-  private Persister backup = () -> {};
-  private int replies;
+  private final Replica replica = new Replica(new Incarnations("n1.0"), () -> false);
+  private Persister persister = () -> {};
+  private int lastRepliedId;
 
   private void reply(String body) {
-    node.receive("lin-kv", body + ",'in_reply_to':" + ++replies);
+    node.receive("lin-kv", body + ",'in_reply_to':" + ++lastRepliedId);
   }
 
-  private void thereIs(String chunk) {
+  private void replyReadOk(String chunk) {
     reply("'type':'read_ok','value':" + chunk);
   }
 
-  private void thereIsNothing() {
+  private void replyKeyMissing() {
     reply("'type':'error','code':20");
   }
 
-  private void done() {
+  private void replyPreconditionFailed() {
+    reply("'type':'error','code':22");
+  }
+
+  private void replyCasOk() {
     reply("'type':'cas_ok'");
   }
 
-  /** The key and the values of the one request that was sent. */
-  private String sent() {
+  /** Removes the only request sent since the last call, and returns its key and values. */
+  private String takeRequest() {
     List<String> lines = node.sent();
     assertThat(lines).hasSize(1);
     return lines.get(0).replaceAll(".*'key':|,'create_if_not_exists':true|}}$", "");
   }
 
-  private static String chunk(int life, String log, boolean full) {
-    return "{'life':%d,'log':[%s],'full':%s}".formatted(life, log, full);
+  private static String chunk(int incarnation, String log, boolean full) {
+    return "{'life':%d,'log':[%s],'full':%s}".formatted(incarnation, log, full);
   }
 
   private static String cas(String key, String from, String to) {
     return "'%s','from':%s,'to':%s".formatted(key, from, to);
   }
 
-  private static Extent extent(String origin, int from, String... items) {
-    return new Extent(origin, from, List.of(items).stream().map(Json::of).toList());
+  private static Extent extent(String log, int from, String... items) {
+    return new Extent(log, from, List.of(items).stream().map(Json::of).toList());
   }
 
-  private CompletableFuture<Long> open() {
-    opened = store.open().toCompletableFuture();
-    return opened.thenApply(Persister.Recovery::life);
+  private void startRecovery() {
+    recovery = store.recover().toCompletableFuture();
   }
 
-  /** Begins a later life. */
-  private CompletableFuture<Long> openAgain() {
-    CompletableFuture<Long> life = open();
-    reply("'type':'error','code':22");
-    return life;
+  /** Starts recovery, and rejects the creation of the first chunk as if the node had run before. */
+  private void startRecoveryAfterRestart() {
+    startRecovery();
+    replyPreconditionFailed();
   }
 
-  /** Begins the first life. */
-  private void begin() {
-    open();
-    done();
-    backup = opened.join().backup().apply(logs, logs::markDurable);
+  private void assertRecoveredAs(long incarnationNumber) {
+    assertThat(recovery.thenApply(Persister.Recovery::incarnationNumber))
+        .isCompletedWithValue(incarnationNumber);
+  }
+
+  /** Completes the node's first start, and discards the requests that it sent. */
+  private void completeFirstStart() {
+    startRecovery();
+    replyCasOk();
+    replica.trackDurability();
+    persister = recovery.join().persisterFactory().create(replica, replica::markDurable);
     node.sent();
   }
 
   private void add(int item) {
-    logs.appendOwn(Json.of(item));
-    backup.persist();
+    replica.appendOwn(Json.of(item));
+    persister.persist();
   }
 
   @Test
-  void theFirstLifeIsReadyAfterOneRoundTrip() {
-    CompletableFuture<Long> life = open();
-    assertThat(sent()).isEqualTo(cas("log/n1/0", "null", chunk(0, "", false)));
-    assertThat(life).isNotDone();
-    done();
-    assertThat(life).isCompletedWithValue(0L);
+  void firstStartNeedsOnlyOneRoundTrip() {
+    startRecovery();
+    assertThat(takeRequest()).isEqualTo(cas("log/n1/0", "null", chunk(0, "", false)));
+    assertThat(recovery).isNotDone();
+    replyCasOk();
+    assertRecoveredAs(0);
     assertThat(node.sent()).isEmpty();
   }
 
   @Test
-  void aStoreThatIsFarAwayIsAskedAgainAndItsFirstAnswerCounts() {
-    CompletableFuture<Long> life = open();
-    String claim = sent();
+  void slowClaimIsRetriedAndItsFirstReplyDecides() {
+    startRecovery();
+    String claim = takeRequest();
     scheduler.advance(Duration.ofMillis(1600));
-    assertThat(sent()).isEqualTo(claim);
-    done();
-    assertThat(life).isCompletedWithValue(0L);
-    reply("'type':'error','code':22");
+    assertThat(takeRequest()).isEqualTo(claim);
+    replyCasOk();
+    assertRecoveredAs(0);
+    replyPreconditionFailed();
     scheduler.advance(Duration.ofMinutes(1));
     assertThat(node.sent()).isEmpty();
   }
 
   @Test
-  void whoCannotTellWhoseClaimSucceededIsALaterLife() {
-    CompletableFuture<Long> life = open();
+  void retriedFirstClaimThatFailsItsPreconditionIsTreatedAsRestart() {
+    startRecovery();
     scheduler.advance(Duration.ofMillis(1600));
-    replies++;
-    reply("'type':'error','code':22");
-    thereIs(chunk(0, "", false));
-    done();
-    thereIsNothing();
-    thereIsNothing();
-    assertThat(life).isCompletedWithValue(1L);
+    // The reply to the first attempt is lost.
+    lastRepliedId++;
+    replyPreconditionFailed();
+    replyReadOk(chunk(0, "", false));
+    replyCasOk();
+    replyKeyMissing();
+    replyKeyMissing();
+    assertRecoveredAs(1);
   }
 
   @Test
-  void aLaterLifeFindsWhatAllNodesHaveStored() {
-    CompletableFuture<Long> life = openAgain();
+  void restartRecoversChunksOfAllNodes() {
+    startRecoveryAfterRestart();
     assertThat(node.sent()).last().asString().contains("'type':'read'", "'log/n1/0'");
-    String former = chunk(3, "['n1.3',0,['a']]", false);
-    thereIs(former);
+    String ownChunk = chunk(3, "['n1.3',0,['a']]", false);
+    replyReadOk(ownChunk);
     node.sent();
-    done();
+    replyCasOk();
     List<String> reads = node.sent();
     assertThat(reads).hasSize(2);
     assertThat(reads.get(0)).contains("'log/n2/0'");
     assertThat(reads.get(1)).contains("'log/n3/0'");
-    thereIs(chunk(0, "['n2.0',0,['b']]", true));
-    assertThat(sent()).isEqualTo("'log/n2/1'");
-    thereIsNothing();
-    assertThat(life).isNotDone();
-    thereIs(chunk(0, "['n2.0',1,['c']]", false));
-    assertThat(life).isCompletedWithValue(4L);
-    assertThat(opened.getNow(null).found())
+    replyReadOk(chunk(0, "['n2.0',0,['b']]", true));
+    assertThat(takeRequest()).isEqualTo("'log/n2/1'");
+    replyKeyMissing();
+    assertThat(recovery).isNotDone();
+    replyReadOk(chunk(0, "['n2.0',1,['c']]", false));
+    assertRecoveredAs(4);
+    assertThat(recovery.join().extents())
         .containsExactly(extent("n1.3", 0, "a"), extent("n2.0", 0, "b"), extent("n2.0", 1, "c"));
   }
 
   @Test
-  void aLaterLifeClaimsTheLastChunkAndLeavesInItWhatIsThere() {
-    openAgain();
-    thereIs(chunk(0, "['n1.0',0,['a']]", true));
+  void restartClaimsLastChunkAndPreservesItsItems() {
+    startRecoveryAfterRestart();
+    replyReadOk(chunk(0, "['n1.0',0,['a']]", true));
     node.sent();
     String last = chunk(0, "['n1.0',1,['b']]", false);
-    thereIs(last);
-    assertThat(sent()).isEqualTo(cas("log/n1/1", last, chunk(1, "['n1.0',1,['b']]", false)));
-    done();
-    thereIsNothing();
-    thereIsNothing();
-    assertThat(opened.getNow(null).found())
+    replyReadOk(last);
+    assertThat(takeRequest()).isEqualTo(cas("log/n1/1", last, chunk(1, "['n1.0',1,['b']]", false)));
+    replyCasOk();
+    replyKeyMissing();
+    replyKeyMissing();
+    assertThat(recovery.join().extents())
         .containsExactly(extent("n1.0", 0, "a"), extent("n1.0", 1, "b"));
   }
 
   @Test
-  void whenAllItsChunksAreFullTheNextIsClaimed() {
-    openAgain();
-    thereIs(chunk(2, "['n1.2',0,['a']]", true));
+  void restartClaimsNewChunkIfAllChunksAreFull() {
+    startRecoveryAfterRestart();
+    replyReadOk(chunk(2, "['n1.2',0,['a']]", true));
     node.sent();
-    thereIsNothing();
-    assertThat(sent()).isEqualTo(cas("log/n1/1", "null", chunk(3, "", false)));
+    replyKeyMissing();
+    assertThat(takeRequest()).isEqualTo(cas("log/n1/1", "null", chunk(3, "", false)));
   }
 
   @Test
-  void aClaimThatFailsBeginsAgain() {
-    CompletableFuture<Long> life = openAgain();
-    thereIs(chunk(0, "", false));
+  void failedClaimIsRetriedStartingWithARead() {
+    startRecoveryAfterRestart();
+    replyReadOk(chunk(0, "", false));
     node.sent();
-    reply("'type':'error','code':22");
+    replyPreconditionFailed();
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(sent()).isEqualTo("'log/n1/0'");
-    assertThat(life).isNotDone();
+    assertThat(takeRequest()).isEqualTo("'log/n1/0'");
+    assertThat(recovery).isNotDone();
   }
 
   @Test
-  void whatIsAddedWithinTheDelaySharesAWrite() {
-    begin();
+  void itemsAddedWithinWriteDelayShareOneWrite() {
+    completeFirstStart();
     add(1);
     add(2);
     assertThat(node.sent()).isEmpty();
-    scheduler.advance(DELAY);
-    assertThat(sent())
+    scheduler.advance(WRITE_DELAY);
+    assertThat(takeRequest())
         .isEqualTo(cas("log/n1/0", chunk(0, "", false), chunk(0, "['n1.0',0,[1,2]]", false)));
-    assertThat(logs.durableCount()).isZero();
-    done();
-    assertThat(logs.durableCount()).isEqualTo(2);
-    scheduler.advance(DELAY);
+    assertThat(replica.durableCount()).isZero();
+    replyCasOk();
+    assertThat(replica.durableCount()).isEqualTo(2);
+    scheduler.advance(WRITE_DELAY);
     assertThat(node.sent()).isEmpty();
   }
 
   @Test
-  void whatIsAddedDuringAWriteSharesTheNext() {
-    begin();
+  void itemsAddedDuringAWriteShareTheNextWrite() {
+    completeFirstStart();
     add(1);
-    scheduler.advance(DELAY);
+    scheduler.advance(WRITE_DELAY);
     node.sent();
     add(2);
     add(3);
-    scheduler.advance(DELAY);
+    scheduler.advance(WRITE_DELAY);
     assertThat(node.sent()).isEmpty();
-    done();
-    assertThat(logs.durableCount()).isEqualTo(1);
-    scheduler.advance(DELAY);
-    assertThat(sent())
+    replyCasOk();
+    assertThat(replica.durableCount()).isEqualTo(1);
+    scheduler.advance(WRITE_DELAY);
+    assertThat(takeRequest())
         .isEqualTo(
             cas(
                 "log/n1/0",
                 chunk(0, "['n1.0',0,[1]]", false),
                 chunk(0, "['n1.0',0,[1,2,3]]", false)));
-    done();
-    assertThat(logs.durableCount()).isEqualTo(3);
+    replyCasOk();
+    assertThat(replica.durableCount()).isEqualTo(3);
   }
 
   @Test
-  void whatOthersAddedIsDurableWithoutAWrite() {
-    begin();
-    logs.append("n2.0", Json.of(1));
-    backup.persist();
-    assertThat(logs.durableCount()).isEqualTo(1);
-    scheduler.advance(DELAY);
+  void itemsFromPeersAreDurableWithoutAWrite() {
+    completeFirstStart();
+    replica.append("n2.0", Json.of(1));
+    persister.persist();
+    assertThat(replica.durableCount()).isEqualTo(1);
+    scheduler.advance(WRITE_DELAY);
     assertThat(node.sent()).isEmpty();
   }
 
   @Test
-  void aWriteThatMayHaveFailedIsRepeatedUntilItsPreconditionTellsThatItHasNot() {
-    begin();
+  void writeIsRetriedAfterErrorAndFailedPreconditionCountsAsSuccess() {
+    completeFirstStart();
     add(1);
-    scheduler.advance(DELAY);
-    String write = sent();
+    scheduler.advance(WRITE_DELAY);
+    String write = takeRequest();
     reply("'type':'error','code':11");
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(sent()).isEqualTo(write);
-    assertThat(logs.durableCount()).isZero();
-    reply("'type':'error','code':22");
-    assertThat(logs.durableCount()).isEqualTo(1);
+    assertThat(takeRequest()).isEqualTo(write);
+    assertThat(replica.durableCount()).isZero();
+    replyPreconditionFailed();
+    assertThat(replica.durableCount()).isEqualTo(1);
     scheduler.advance(Duration.ofSeconds(1));
     assertThat(node.sent()).isEmpty();
   }
 
   @Test
-  void whatFollowsSixtyFourItemsIsInAnotherChunkWithoutWhatFormerLivesLeft() {
-    openAgain();
-    thereIs(chunk(0, "['n1.0',0,['a']]", false));
-    done();
-    thereIsNothing();
-    thereIsNothing();
-    Replica later = new Replica(new Incarnations("n1.1"), () -> false).trackDurability();
-    backup = opened.join().backup().apply(later, later::markDurable);
-    IntStream.range(0, 64).forEach(item -> later.appendOwn(Json.of(item)));
-    backup.persist();
+  void chunkIsClosedAt64ItemsAndNextChunkHoldsOnlyNewItems() {
+    startRecoveryAfterRestart();
+    replyReadOk(chunk(0, "['n1.0',0,['a']]", false));
+    replyCasOk();
+    replyKeyMissing();
+    replyKeyMissing();
+    Replica restarted = new Replica(new Incarnations("n1.1"), () -> false);
+    restarted.trackDurability();
+    persister = recovery.join().persisterFactory().create(restarted, restarted::markDurable);
+    IntStream.range(0, 64).forEach(item -> restarted.appendOwn(Json.of(item)));
+    persister.persist();
     node.sent();
-    scheduler.advance(DELAY);
-    assertThat(sent()).contains("['n1.0',0,['a']]", "['n1.1',0,[0,1,", "63]]],'full':true");
-    done();
-    later.appendOwn(Json.of(64));
-    backup.persist();
-    scheduler.advance(DELAY);
-    assertThat(sent()).isEqualTo(cas("log/n1/1", "null", chunk(1, "['n1.1',64,[64]]", false)));
-    done();
-    assertThat(later.durableCount()).isEqualTo(65);
+    scheduler.advance(WRITE_DELAY);
+    assertThat(takeRequest()).contains("['n1.0',0,['a']]", "['n1.1',0,[0,1,", "63]]],'full':true");
+    replyCasOk();
+    restarted.appendOwn(Json.of(64));
+    persister.persist();
+    scheduler.advance(WRITE_DELAY);
+    assertThat(takeRequest())
+        .isEqualTo(cas("log/n1/1", "null", chunk(1, "['n1.1',64,[64]]", false)));
+    replyCasOk();
+    assertThat(restarted.durableCount()).isEqualTo(65);
   }
 
   @Test
-  void aChunkWithSixtyThreeItemsIsNotFull() {
-    begin();
-    IntStream.range(0, 63).forEach(item -> logs.appendOwn(Json.of(item)));
-    backup.persist();
-    scheduler.advance(DELAY);
-    assertThat(sent()).endsWith("62]]],'full':false}");
+  void chunkWith63ItemsStaysOpen() {
+    completeFirstStart();
+    IntStream.range(0, 63).forEach(item -> replica.appendOwn(Json.of(item)));
+    persister.persist();
+    scheduler.advance(WRITE_DELAY);
+    assertThat(takeRequest()).endsWith("62]]],'full':false}");
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.gossip.scheduling;
 
+import static dev.glomers.gossip.BatchBuilder.batchFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Configs;
@@ -12,10 +13,12 @@ import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.RttEstimator;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** When a hub sends that began at 1000 ms, whose interval is 100 ms, and whose guard is 20 ms. */
+/**
+ * Tests when the hub of a star sends its batches. The hub starts at 1000 ms, with an interval of
+ * 100 ms and a guard of 20 ms.
+ */
 class HubTest {
   private final Hub hub =
       new Hub(
@@ -27,28 +30,28 @@ class HubTest {
     return Duration.ofMillis(ms);
   }
 
-  private Duration due(long deadline, long now) {
+  private Duration sendTime(long deadline, long now) {
     return hub.sendTime(ms(deadline), ms(now));
   }
 
   @Test
-  void theFirstItemIsSentAtOnceAndTheNextAfterAnInterval() {
-    assertThat(due(1150, 1050)).isEqualTo(ms(1000));
+  void idleHubSendsAtOnceAndThenWaitsOneInterval() {
+    assertThat(sendTime(1150, 1050)).isEqualTo(ms(1000));
     hub.onFlush(ms(1050));
     assertThat(hub.timeToNextRound(ms(1050))).isEqualTo(ms(100));
-    assertThat(due(1160, 1060)).isEqualTo(ms(1150));
+    assertThat(sendTime(1160, 1060)).isEqualTo(ms(1150));
     assertThat(hub.timeToNextRound(ms(1060))).isEqualTo(ms(90));
   }
 
   @Test
-  void whatIsLateByLessThanFourGuardsWaitsForTheInterval() {
+  void itemWaitsForNextRoundUnlessThatOverrunsItsDeadlineByMoreThanFourGuards() {
     hub.onFlush(ms(1050));
-    assertThat(due(1070, 1060)).isEqualTo(ms(1150));
-    assertThat(due(1069, 1060)).isEqualTo(ms(1069));
+    assertThat(sendTime(1070, 1060)).isEqualTo(ms(1150));
+    assertThat(sendTime(1069, 1060)).isEqualTo(ms(1069));
   }
 
   @Test
-  void aLongIntervalIsShorterOnceAfterALeafHasGuessedItsRoundTrip() {
+  void longIntervalIsShortenedOnceAfterLeafFirstResponds() {
     Hub slow =
         new Hub(
             "n1",
@@ -56,18 +59,18 @@ class HubTest {
             ms(0));
     Peer leaf =
         new Peer(
-            "n2", new Replica(new Incarnations("n1.1"), () -> false), RttEstimator.roundTrip());
-    Batch answer = new Batch("n2.1", "n1", "n1.1", 0, 0, 1, 1, 0, 0, 0, List.of());
-    slow.onBatch(leaf, answer, ms(1500));
+            "n2", new Replica(new Incarnations("n1.1"), () -> false), RttEstimator.newEstimate());
+    Batch response = batchFrom("n2.1").hub("n1").at(1).echo(1).build();
+    slow.onBatch(leaf, response);
     slow.onFlush(ms(2000));
     assertThat(slow.timeToNextRound(ms(2000))).isEqualTo(ms(1500));
-    slow.onBatch(leaf, answer, ms(3480));
+    slow.onBatch(leaf, response);
     slow.onFlush(ms(3500));
     assertThat(slow.timeToNextRound(ms(3500))).isEqualTo(ms(2000));
   }
 
   @Test
-  void whatIsSentBetweenLeavesTheRhythmAsItIs() {
+  void extraBatchBetweenRoundsDoesNotMoveNextRound() {
     hub.onFlush(ms(1050));
     hub.onFlush(ms(1149));
     assertThat(hub.timeToNextRound(ms(1149))).isEqualTo(ms(1));

@@ -12,116 +12,107 @@ import dev.glomers.gossip.peers.Peer;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 class MembershipTest {
   private static final Duration NOW = Duration.ofSeconds(1);
 
-  private final Replica logs = new Replica(new Incarnations("n2.1"), () -> false);
-  private final Membership leaf = members("n2", Topology.STAR);
-  private final Membership mesh = members("n2", Topology.MESH);
+  private final Replica replica = new Replica(new Incarnations("n2.1"), () -> false);
+  private final Membership leaf = membership("n2", Topology.STAR);
+  private final Membership mesh = membership("n2", Topology.MESH);
 
-  private Membership members(String self, Topology topology) {
-    return new Membership(
-        new Cluster(self, List.of("n0", "n1", "n2", "n3")),
-        Configs.with(GossipConfig.class, GossipCluster.config(topology, 100)),
-        topology == Topology.STAR,
-        logs,
-        NOW);
+  private Membership membership(String self, Topology topology) {
+    Cluster cluster = new Cluster(self, List.of("n0", "n1", "n2", "n3"));
+    GossipConfig config = Configs.with(GossipConfig.class, GossipCluster.config(topology, 100));
+    return topology == Topology.STAR
+        ? Membership.star(cluster, config, replica, NOW)
+        : Membership.mesh(cluster, config, replica, NOW);
   }
 
-  private static Peer peer(Membership members, String id) {
-    return Objects.requireNonNull(members.peer(id));
+  private static Peer peer(Membership membership, String id) {
+    return Objects.requireNonNull(membership.meetIfPeer(id));
   }
 
   private void acknowledgeAll(Peer peer) {
-    peer.progress().recordVersion(logs.durableVersion(), NOW);
+    peer.progress().recordVersion(replica.durableVersion(), NOW);
   }
 
-  private static void silence(Peer peer) {
+  private static void makeSuspected(Peer peer) {
     peer.detector().recordRequest(NOW);
     assertThat(peer.detector().recordTimeout(NOW.plusSeconds(10))).isTrue();
   }
 
-  private static Map<String, Object> shown(Membership members) {
-    Map<String, Object> shown = new LinkedHashMap<>();
-    members.show(shown);
-    return shown;
-  }
-
   @Test
-  void theFirstNodeThatIsNotSuspectedIsTheHub() {
+  void firstUnsuspectedNodeIsElectedHub() {
     assertThat(leaf.electHub(NOW)).isFalse();
     assertThat(leaf.role().hub()).isEqualTo("n0");
-    silence(peer(leaf, "n0"));
+    makeSuspected(peer(leaf, "n0"));
     assertThat(leaf.electHub(NOW)).isTrue();
     assertThat(leaf.electHub(NOW)).isFalse();
     assertThat(leaf.role().hub()).isEqualTo("n1");
-    silence(peer(leaf, "n1"));
+    makeSuspected(peer(leaf, "n1"));
     assertThat(leaf.electHub(NOW)).isTrue();
-    assertThat(leaf.role().isHub()).isTrue();
+    assertThat(leaf.role().isOwnHub()).isTrue();
     peer(leaf, "n0").detector().recordReply();
     assertThat(leaf.electHub(NOW)).isTrue();
     assertThat(leaf.role().hub()).isEqualTo("n0");
   }
 
   @Test
-  void aLeafDealsWithItsHubAndAHubWithAll() {
-    assertThat(leaf.met()).extracting(Peer::id).containsExactly("n0");
+  void leafTargetsOnlyItsHubWhileHubAndMeshNodeTargetAllPeers() {
+    assertThat(leaf.knownPeers()).extracting(Peer::id).containsExactly("n0");
     assertThat(leaf.targets()).extracting(Peer::id).containsExactly("n0");
-    assertThat(members("n0", Topology.STAR).targets()).hasSize(3);
+    assertThat(membership("n0", Topology.STAR).targets()).hasSize(3);
     assertThat(mesh.targets()).hasSize(3);
   }
 
   @Test
-  void whoIsNoMemberIsNoPeer() {
-    assertThat(leaf.peer("n2")).isNull();
-    assertThat(leaf.peer("c1")).isNull();
-    assertThat(peer(leaf, "n3")).isSameAs(leaf.peer("n3"));
+  void ownIdAndClientIdAreNotPeers() {
+    assertThat(leaf.meetIfPeer("n2")).isNull();
+    assertThat(leaf.meetIfPeer("c1")).isNull();
+    assertThat(peer(leaf, "n3")).isSameAs(leaf.meetIfPeer("n3"));
   }
 
   @Test
-  void theOthersHaveTheirTurnsInTheirOrder() {
+  void meetPeerAtCyclesThroughOtherNodesInOrder() {
     assertThat(List.of(0, 1, 2, 3))
-        .extracting(turn -> leaf.other(turn).id())
+        .extracting(index -> leaf.meetPeerAt(index).id())
         .containsExactly("n0", "n1", "n3", "n0");
   }
 
   @Test
-  void beforeANodeAreThoseOfTheNodesBeforeItThatAreNotSuspected() {
-    assertThat(leaf.before()).extracting(Peer::id).containsExactly("n0", "n1");
-    silence(peer(leaf, "n0"));
-    assertThat(leaf.before()).extracting(Peer::id).containsExactly("n1");
+  void hubCandidatesAreTheUnsuspectedNodesThatPrecedeThisNode() {
+    assertThat(leaf.meetHubCandidates()).extracting(Peer::id).containsExactly("n0", "n1");
+    makeSuspected(peer(leaf, "n0"));
+    assertThat(leaf.meetHubCandidates()).extracting(Peer::id).containsExactly("n1");
   }
 
   @Test
-  void oneIsLackingUntilAllThatAreGuardedHaveAll() {
-    assertThat(mesh.anyLacks(null)).isFalse();
-    logs.appendOwn(Json.of("a"));
-    assertThat(leaf.anyLacks(null)).isTrue();
-    assertThat(leaf.anyLacks(peer(leaf, "n0"))).isFalse();
+  void nodeReportsLaggingTargetUntilAllTargetsHoldAllItems() {
+    assertThat(mesh.isAnyTargetBehind()).isFalse();
+    replica.appendOwn(Json.of("a"));
+    assertThat(leaf.isAnyTargetBehind()).isTrue();
+    assertThat(leaf.isAnyTargetBehindExcept(peer(leaf, "n0"))).isFalse();
     acknowledgeAll(peer(leaf, "n0"));
     assertThat(peer(leaf, "n3").progress().isBehind()).isTrue();
-    assertThat(leaf.anyLacks(null)).isFalse();
+    assertThat(leaf.isAnyTargetBehind()).isFalse();
     acknowledgeAll(peer(mesh, "n0"));
     acknowledgeAll(peer(mesh, "n1"));
-    assertThat(mesh.anyLacks(null)).isTrue();
-    assertThat(mesh.anyLacks(peer(mesh, "n3"))).isFalse();
+    assertThat(mesh.isAnyTargetBehind()).isTrue();
+    assertThat(mesh.isAnyTargetBehindExcept(peer(mesh, "n3"))).isFalse();
   }
 
   @Test
-  void aNodeShowsItsRoleAndWhomItSuspects() {
-    assertThat(shown(mesh)).containsEntry("role", "one of a mesh");
-    assertThat(shown(members("n0", Topology.STAR))).containsEntry("role", "hub");
-    assertThat(shown(leaf))
+  void descriptionShowsRoleAndSuspects() {
+    assertThat(mesh.describe()).containsEntry("role", "mesh node");
+    assertThat(membership("n0", Topology.STAR).describe()).containsEntry("role", "hub");
+    assertThat(leaf.describe())
         .containsEntry("role", "leaf of n0")
         .containsEntry("suspects", List.of());
     peer(leaf, "n1");
-    silence(peer(leaf, "n0"));
-    assertThat(shown(leaf)).containsEntry("suspects", List.of("n0"));
+    makeSuspected(peer(leaf, "n0"));
+    assertThat(leaf.describe()).containsEntry("suspects", List.of("n0"));
   }
 }
