@@ -298,13 +298,11 @@ public final class Replication implements Observed {
   }
 
   private boolean applyItem(Item item) {
-    if (item.end() <= length(item.log())) {
-      return false;
+    boolean isNew = replica.addIfNew(item);
+    if (isNew) {
+      items.take(item.log(), item.end(), item.value());
     }
-    replica.fillGap(item.log(), item.end() - 1);
-    replica.append(item.log(), item.value());
-    items.take(item.log(), item.end(), item.value());
-    return true;
+    return isNew;
   }
 
   /** Must run whenever this node may have learned more about which items its peers hold. */

@@ -94,6 +94,7 @@ public final class Incarnations {
   public boolean supersede(String knownToPeer, RandomGenerator random) {
     boolean isOutnumbered =
         !knownToPeer.isEmpty()
+            && !knownToPeer.equals(own)
             && nodeOf(knownToPeer).equals(nodeOf(own))
             && isNewer(knownToPeer, own);
     if (isOutnumbered) {

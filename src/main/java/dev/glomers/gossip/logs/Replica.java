@@ -127,42 +127,45 @@ public final class Replica {
     return Encoding.encodeVersion(durableVersion, firstArrivals);
   }
 
-  public Arrival appendOwn(Json value) {
-    return append(ownLog(), value);
-  }
-
-  /** Appends an item at the next position of a log, and returns the new arrival. */
-  public Arrival append(String log, Json value) {
-    Item item = new Item(log, length(log) + 1, value);
-    if (item.end() == 1) {
-      incarnations.observe(log);
-      itemIndexes.put(log, new ArrayList<>());
-    }
-    requireNonNull(itemIndexes.get(log)).add(arrivals.size());
-    add(item);
+  /** Appends a value to this node's own log, and returns the new item. */
+  public Item appendOwn(Json value) {
+    Item item = new Item(ownLog(), length(ownLog()) + 1, value);
+    addIfNew(item);
     return item;
   }
 
   /**
-   * Pads a log to at least {@code length} with null items, which stand for the items that the
-   * sender had dropped.
+   * Adds an item to its log. If earlier items are missing because the sender had dropped them, null
+   * items fill the gap.
    *
+   * @return false if this replica holds the item already
    * @throws IllegalStateException if there is a gap although the application never drops items
    */
-  public void fillGap(String log, int length) {
-    while (length(log) < length) {
-      if (!dropsItems.getAsBoolean()) {
-        throw new IllegalStateException(
-            "gap in log "
-                + log
-                + ": items "
-                + (length(log) + 1)
-                + " to "
-                + length
-                + " are missing");
-      }
-      append(log, Json.NULL);
+  public boolean addIfNew(Item item) {
+    List<Integer> indexes = itemIndexes.computeIfAbsent(item.log(), unused -> new ArrayList<>());
+    int nextPosition = indexes.size() + 1;
+    if (item.end() < nextPosition) {
+      return false;
     }
+    if (item.end() > nextPosition && !dropsItems.getAsBoolean()) {
+      throw new IllegalStateException(
+          "gap in log %s: expected item %d but received item %d"
+              .formatted(item.log(), nextPosition, item.end()));
+    }
+    for (int position = nextPosition; position < item.end(); position++) {
+      appendItem(new Item(item.log(), position, Json.NULL), indexes);
+    }
+    appendItem(item, indexes);
+    return true;
+  }
+
+  private void appendItem(Item item, List<Integer> indexesOfLog) {
+    if (indexesOfLog.isEmpty()) {
+      incarnations.observe(item.log());
+      firstArrivals.add(item);
+    }
+    indexesOfLog.add(arrivals.size());
+    appendArrival(item);
   }
 
   /**
@@ -173,14 +176,15 @@ public final class Replica {
     if (end <= stableLength(log)) {
       return false;
     }
-    add(new StabilityNotice(log, end));
+    StabilityNotice notice = new StabilityNotice(log, end);
+    if (stableLength(log) == 0) {
+      firstArrivals.add(notice);
+    }
+    appendArrival(notice);
     return true;
   }
 
-  private void add(Arrival arrival) {
-    if (version.countFor(arrival) == 0) {
-      firstArrivals.add(arrival);
-    }
+  private void appendArrival(Arrival arrival) {
     version.include(arrival);
     arrivals.add(arrival);
     if (!tracksDurability) {

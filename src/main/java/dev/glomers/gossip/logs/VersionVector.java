@@ -69,8 +69,8 @@ public final class VersionVector {
   }
 
   private static void raise(Map<String, Integer> counts, String log, int count) {
-    if (count > counts.getOrDefault(log, 0)) {
-      counts.put(log, count);
+    if (count > 0) {
+      counts.merge(log, count, Math::max);
     }
   }
 }

@@ -132,8 +132,10 @@ public final class Peer {
    */
   public boolean recordHeader(Batch batch, Duration now) {
     boolean hasRestarted = lastSender != null && !lastSender.equals(batch.origin());
-    lastSender = batch.origin();
-    replica.incarnations().observe(batch.origin());
+    if (!batch.origin().equals(lastSender)) {
+      lastSender = batch.origin();
+      replica.incarnations().observe(lastSender);
+    }
     refreshIncarnation();
     hub = batch.hub();
     clock.recordTimestamp(batch.at(), now);

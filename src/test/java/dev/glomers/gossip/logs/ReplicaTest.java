@@ -29,7 +29,7 @@ class ReplicaTest {
   @Test
   void ownAndReceivedItemsAreListedInArrivalOrder() {
     assertThat(replica.appendOwn(A)).isEqualTo(new Item("n1.1", 1, A));
-    replica.append("n2.1", B);
+    replica.addIfNew(new Item("n2.1", 1, B));
     assertThat(replica.appendOwn(C)).isEqualTo(new Item("n1.1", 2, C));
     assertThat(replica.durableCount()).isEqualTo(3);
     assertThat(List.of(replica.arrival(0), replica.arrival(1), replica.arrival(2)))
@@ -44,7 +44,7 @@ class ReplicaTest {
   void missingFromReturnsItemsBeyondPeersVersionVector() {
     replica.appendOwn(A);
     replica.appendOwn(B);
-    replica.append("n2.1", C);
+    replica.addIfNew(new Item("n2.1", 1, C));
     assertThat(missing(replica, new VersionVector()))
         .containsExactly(new Extent("n1.1", 0, List.of(A, B)), new Extent("n2.1", 0, List.of(C)));
     assertThat(
@@ -89,12 +89,13 @@ class ReplicaTest {
 
   @Test
   void gapsAreFilledOnlyIfApplicationDropsItems() {
-    assertThatThrownBy(() -> replica.fillGap("n2.1", 1))
-        .hasMessageContaining("gap in log n2.1: items 1 to 1");
-    dropping.fillGap("n2.1", 2);
-    dropping.fillGap("n2.1", 1);
-    assertThat(dropping.length("n2.1")).isEqualTo(2);
-    dropping.append("n2.1", A);
+    Item third = new Item("n2.1", 3, A);
+    assertThatThrownBy(() -> replica.addIfNew(third))
+        .hasMessage("gap in log n2.1: expected item 1 but received item 3");
+    assertThat(dropping.addIfNew(third)).isTrue();
+    assertThat(dropping.addIfNew(third)).isFalse();
+    assertThat(dropping.addIfNew(new Item("n2.1", 1, B))).isFalse();
+    assertThat(dropping.length("n2.1")).isEqualTo(3);
     assertThat(missing(dropping, new VersionVector()))
         .isEqualTo(List.of(new Extent("n2.1", 2, List.of(A))));
   }
@@ -102,9 +103,9 @@ class ReplicaTest {
   @Test
   void peersSeeOnlyDurableArrivals() {
     replica.trackDurability();
-    replica.append("n2.1", A);
+    replica.addIfNew(new Item("n2.1", 1, A));
     replica.appendOwn(A);
-    replica.append("n2.1", B);
+    replica.addIfNew(new Item("n2.1", 2, B));
     assertThat(replica.encodeDurableVersion()).isEmpty();
     assertThat(replica.markDurable(2)).isTrue();
     assertThat(replica.markDurable(2)).isFalse();
@@ -150,7 +151,7 @@ class ReplicaTest {
   @Test
   void stabilityNoticeIsMissingUntilPeersVersionVectorContainsIt() {
     replica.appendOwn(A);
-    replica.append("n2.1", B);
+    replica.addIfNew(new Item("n2.1", 1, B));
     replica.markStable("n1.1", 1);
     replica.markStable("n2.1", 1);
     VersionVector peerVersion = Encoding.decodeVersion(Map.of("n1.1", 1));
@@ -164,7 +165,7 @@ class ReplicaTest {
 
   @Test
   void firstItemOfLogRevealsItsIncarnation() {
-    replica.append("n2.5", A);
+    replica.addIfNew(new Item("n2.5", 1, A));
     assertThat(replica.incarnations().latestOf("n2")).isEqualTo("n2.5");
   }
 
@@ -172,8 +173,8 @@ class ReplicaTest {
   void pendingDropInAnotherLogDoesNotAffectOwnItems() {
     dropping.trackDurability();
     dropping.appendOwn(A);
-    dropping.append("n2.1", B);
-    dropping.append("n2.1", C);
+    dropping.addIfNew(new Item("n2.1", 1, B));
+    dropping.addIfNew(new Item("n2.1", 2, C));
     dropping.drop("n2.1", 1);
     assertThat(Encoding.encode(dropping.ownItemsAfter(0)))
         .containsExactly(new Extent("n1.1", 0, List.of(A)));
@@ -185,7 +186,7 @@ class ReplicaTest {
     replica.appendOwn(A);
     replica.markStable("n1.1", 1);
     replica.checkInvariants(invariants);
-    replica.append("n2.1", B);
+    replica.addIfNew(new Item("n2.1", 1, B));
     replica.checkInvariants(invariants);
     assertThat(invariants.items()).containsExactly("n1.1: \"a\"", "n2.1: \"b\"");
     assertThat(invariants.broken()).isEmpty();

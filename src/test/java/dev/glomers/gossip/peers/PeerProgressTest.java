@@ -3,6 +3,7 @@ package dev.glomers.gossip.peers;
 import static dev.glomers.gossip.BatchBuilder.batchFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
@@ -23,7 +24,7 @@ class PeerProgressTest {
   @BeforeEach
   void addTwoOwnItemsAndOneItemFromN3() {
     replica.appendOwn(Json.of("a"));
-    replica.append("n3.1", Json.of("b"));
+    replica.addIfNew(new Item("n3.1", 1, Json.of("b")));
     replica.appendOwn(Json.of("c"));
   }
 
@@ -109,7 +110,7 @@ class PeerProgressTest {
     assertThat(progress.version().length("n3.1")).isEqualTo(2);
     progress.clearAheadIfCaughtUp();
     assertThat(progress.aheadSince()).isPresent();
-    replica.append("n3.1", Json.of("d"));
+    replica.addIfNew(new Item("n3.1", 2, Json.of("d")));
     progress.clearAheadIfCaughtUp();
     assertThat(progress.aheadSince()).isEmpty();
   }
@@ -121,7 +122,7 @@ class PeerProgressTest {
     progress.clearAheadIfCaughtUp();
     assertThat(progress.aheadSince()).isPresent();
     for (int i = 0; i < 3; i++) {
-      replica.append("n2.1", Json.of(i));
+      replica.addIfNew(new Item("n2.1", i + 1, Json.of(i)));
     }
     progress.clearAheadIfCaughtUp();
     assertThat(progress.aheadSince()).isEmpty();
@@ -140,7 +141,7 @@ class PeerProgressTest {
     Replica persistent = new Replica(new Incarnations("n1.1"), () -> false);
     persistent.trackDurability();
     PeerProgress persistentProgress = new PeerProgress(persistent);
-    persistent.append("n2.1", Json.of(2));
+    persistent.addIfNew(new Item("n2.1", 1, Json.of(2)));
     persistentProgress.recordApplied(
         batchFrom("n2.1").end(9).log(List.of(firstItems("n2.1", 1))).build());
     assertThat(persistentProgress.advanceAck()).isFalse();
@@ -157,7 +158,7 @@ class PeerProgressTest {
     progress.recordVersion(Encoding.decodeVersion(Map.of("n9.1", 1)), NOW.plusSeconds(1));
     progress.clearAheadIfCaughtUp();
     assertThat(progress.aheadSince()).contains(NOW);
-    replica.append("n9.1", Json.of(1));
+    replica.addIfNew(new Item("n9.1", 1, Json.of(1)));
     progress.clearAheadIfCaughtUp();
     assertThat(progress.aheadSince()).isEmpty();
   }

@@ -3,6 +3,7 @@ package dev.glomers.gossip.peers;
 import static dev.glomers.gossip.BatchBuilder.batchFrom;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
@@ -63,7 +64,7 @@ class PeerTest {
   @Test
   void peerIsAssumedToHoldItsOwnLog() {
     receiveFrom("n2.1");
-    replica.append("n2.1", Json.of("b"));
+    replica.addIfNew(new Item("n2.1", 1, Json.of("b")));
     assertThat(peer.knownLength("n2.1")).isEqualTo(1);
   }
 
@@ -184,7 +185,7 @@ class PeerTest {
     persistent.trackDurability();
     Peer persistentPeer = new Peer("n2", persistent, RttEstimator.newEstimate());
     persistentPeer.recordHeader(batchFrom("n2.1").at(7000).build(), NOW);
-    persistent.append("n2.1", Json.of("b"));
+    persistent.addIfNew(new Item("n2.1", 1, Json.of("b")));
     persistentPeer.progress().recordApplied(batchFrom("n2.1").end(5).at(7000).build());
     persistentPeer.recordHeader(batchFrom("n2.2").at(7000).build(), NOW);
     persistent.markDurable(1);

@@ -116,8 +116,7 @@ class DiskJournalTest {
 
     private void replay(Arrival arrival) {
       if (arrival instanceof Item item) {
-        replica.fillGap(item.log(), item.end() - 1);
-        replica.append(item.log(), item.value());
+        replica.addIfNew(item);
       } else {
         replica.markStable(arrival.log(), arrival.end());
       }
@@ -129,7 +128,7 @@ class DiskJournalTest {
     }
 
     void receive(String log, int item) {
-      replica.append(log, Json.of(item));
+      replica.addIfNew(new Item(log, replica.length(log) + 1, Json.of(item)));
       persist();
     }
 
@@ -187,8 +186,8 @@ class DiskJournalTest {
     Incarnation node = new Incarnation();
     node.replica.appendOwn(Json.of(1));
     node.replica.appendOwn(Json.of(2));
-    node.replica.fillGap("n2.4", 2);
-    node.receive("n2.4", 30);
+    node.replica.addIfNew(new Item("n2.4", 3, Json.of(30)));
+    node.persist();
     disk.completeWrite();
     assertThat(new Incarnation().liveItems())
         .containsExactly(extent("n1.0", 0, 1, 2), extent("n2.4", 2, 30));

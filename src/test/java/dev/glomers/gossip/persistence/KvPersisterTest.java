@@ -2,6 +2,7 @@ package dev.glomers.gossip.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
@@ -240,7 +241,7 @@ class KvPersisterTest {
   @Test
   void itemsFromPeersAreDurableWithoutAWrite() {
     completeFirstStart();
-    replica.append("n2.0", Json.of(1));
+    replica.addIfNew(new Item("n2.0", 1, Json.of(1)));
     persister.persist();
     assertThat(replica.durableCount()).isEqualTo(1);
     scheduler.advance(WRITE_DELAY);
