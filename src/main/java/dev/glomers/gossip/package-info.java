@@ -94,7 +94,7 @@
  *
  * <ol>
  *   <li>Each node has <i>targets</i>: all peers for a hub or a mesh node, and the hub for a leaf.
- *       The node keeps sending or probing until each target has acknowledged every arrival.
+ *       The node repairs losses until a target has acknowledged every arrival or is suspected.
  *   <li>Each node of a star chooses as its hub the first node that it does not suspect, possibly
  *       itself (the <a href="https://doi.org/10.1109/TC.1982.1675885">bully algorithm</a>).
  *   <li>Nodes may choose different hubs. If a leaf learns that a peer has chosen it as hub, the
@@ -110,7 +110,8 @@
  *
  * <p>A batch names the incarnation that it was computed for. A restarted node discards a batch for
  * its previous incarnation, because that batch omits the arrivals which the previous incarnation
- * had acknowledged. In the diagram, n1 keeps its items only in memory.
+ * had acknowledged. In the diagram, n1 keeps its items only in memory. The diagram omits the sync
+ * request that n0 also sends when it notices the restart.
  *
  * <pre>{@code
  *  n0                                  n1
@@ -139,7 +140,7 @@
  * <ol>
  *   <li>A restarted node holds everything that its earlier incarnations sent or acknowledged.
  *   <li>No two incarnations that peers have seen items from share a number.
- *   <li>An ack means that the peer has persisted the data, not only that the peer has received it.
+ *   <li>Data that a peer has acknowledged survives that peer's restart.
  * </ol>
  *
  * <p>{@link dev.glomers.gossip.GossipConfig.Acknowledge} chooses how many copies of an item must
