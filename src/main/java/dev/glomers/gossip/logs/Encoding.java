@@ -55,7 +55,7 @@ public final class Encoding {
 
   /** Decodes extents in their order. The start marker of an incarnation yields no arrival. */
   public static List<Arrival> decode(List<Extent> extents) {
-    List<Arrival> arrivals = new ArrayList<>();
+    List<Arrival> arrivals = new ArrayList<>(extents.size());
     for (Extent extent : extents) {
       if (isNotice(extent.name())) {
         arrivals.add(decodeNotice(extent.name(), extent.from()));

@@ -39,8 +39,7 @@ public final class Replica {
   /** All arrivals, oldest first. An arrival never moves, and a dropped item keeps its slot. */
   private final List<Arrival> arrivals = new ArrayList<>();
 
-  /** For each log, the indexes in {@link #arrivals} of the log's items, in log order. */
-  private final Map<String, List<Integer>> itemIndexes = new HashMap<>();
+  private final Map<String, Log> logsByName = new HashMap<>();
 
   /**
    * The first item and the first stability notice of each log, in arrival order. An encoded version
@@ -68,6 +67,13 @@ public final class Replica {
 
   /** The number of arrivals that {@link #checkInvariants} has already checked. */
   private int checkedCount;
+
+  /** A log's name, and the index in {@link #arrivals} of each of the log's items, in log order. */
+  private record Log(String name, List<Integer> itemIndexes) {
+    Log(String name) {
+      this(name, new ArrayList<>());
+    }
+  }
 
   /** A request to drop the arrival at {@code index} once {@code requiredCount} are durable. */
   private record PendingDrop(int index, int requiredCount) {}
@@ -142,8 +148,8 @@ public final class Replica {
    * @throws IllegalStateException if there is a gap although the application never drops items
    */
   public boolean addIfNew(Item item) {
-    List<Integer> indexes = itemIndexes.computeIfAbsent(item.log(), unused -> new ArrayList<>());
-    int nextPosition = indexes.size() + 1;
+    Log log = logsByName.computeIfAbsent(item.log(), Log::new);
+    int nextPosition = log.itemIndexes().size() + 1;
     if (item.end() < nextPosition) {
       return false;
     }
@@ -153,18 +159,19 @@ public final class Replica {
               .formatted(item.log(), nextPosition, item.end()));
     }
     for (int position = nextPosition; position < item.end(); position++) {
-      appendItem(new Item(item.log(), position, Json.NULL), indexes);
+      appendItem(log, Json.NULL);
     }
-    appendItem(item, indexes);
+    appendItem(log, item.value());
     return true;
   }
 
-  private void appendItem(Item item, List<Integer> indexesOfLog) {
-    if (indexesOfLog.isEmpty()) {
-      incarnations.observe(item.log());
+  private void appendItem(Log log, Json value) {
+    Item item = new Item(log.name(), log.itemIndexes().size() + 1, value);
+    if (item.end() == 1) {
+      incarnations.observe(log.name());
       firstArrivals.add(item);
     }
-    indexesOfLog.add(arrivals.size());
+    log.itemIndexes().add(arrivals.size());
     appendArrival(item);
   }
 
@@ -232,7 +239,7 @@ public final class Replica {
   }
 
   private int indexOfItem(String log, int position) {
-    return requireNonNull(itemIndexes.get(log)).get(position - 1);
+    return requireNonNull(logsByName.get(log)).itemIndexes().get(position - 1);
   }
 
   /**
