@@ -21,7 +21,7 @@ import java.util.Objects;
  */
 @JsonPropertyOrder({"kind", "words", "beyondMaelstrom"})
 public record Anomaly(String kind, @JsonIgnore Evidence evidence, boolean beyondMaelstrom) {
-  /** Creates an anomaly whose only evidence is a description. Jackson uses this form. */
+  /** Creates an anomaly whose only evidence is a description, as in an anomaly read from JSON. */
   @JsonCreator
   public Anomaly(
       @JsonProperty("kind") String kind,
@@ -35,7 +35,7 @@ public record Anomaly(String kind, @JsonIgnore Evidence evidence, boolean beyond
     this(kind, words, false);
   }
 
-  /** Returns a description for people, which may have several lines and may be reworded. */
+  /** Returns a description for people. It may have several lines, and may change in a release. */
   @JsonProperty
   public String words() {
     return evidence.description();

@@ -3,9 +3,15 @@ package dev.glomers.simulation.workload;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** One process. Carries out its operations one after the other, and may keep state between them. */
+/**
+ * A simulated client, which turns operations into requests to its node. A client carries out one
+ * operation at a time and may keep state between operations. Jepsen calls a client a process.
+ */
 @FunctionalInterface
 public interface Client {
-  /** Returns the result for the history, or a failure, which {@link Workload#failed} interprets. */
+  /**
+   * Starts an operation. The returned stage completes with the result to record in the history, or
+   * fails with an error that {@link Workload#failed} classifies.
+   */
   CompletionStage<? extends @Nullable Object> invoke(Record operation);
 }

@@ -7,26 +7,35 @@ import dev.glomers.runtime.Challenge;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** A process's connection to its node. One request is in flight at a time. */
+/** The RPC channel from one client to its node. At most one request is in flight at a time. */
 public interface Connection {
-  /** The process, a number that is never used again. */
+  /** Returns the client's process number, which no other client of the run has. */
   int process();
 
-  /** The node at the other end. */
+  /** Returns the id of the node that receives the requests. */
   String node();
 
-  /** The challenge that the node runs, for inspection; if the node is down, the last one it ran. */
+  /**
+   * Returns the solution object that the node is running, so that a checker can inspect its state.
+   * If the node is down, returns the object of its last incarnation.
+   */
   Challenge peer();
 
   /**
-   * Sends a request and waits for the reply, as long as Maelstrom's clients do.
+   * Sends a request and waits for the reply until the {@linkplain Workload#timeout timeout}.
    *
-   * @param reply the record that the reply must fit exactly: a missing or extra field is an anomaly
-   *     of its own, as Maelstrom's schemas are closed
-   * @return the reply, or an {@link RpcException}: the node's, or {@link ErrorCode#TIMEOUT}
+   * @param replyClass the record that the reply must match exactly. A missing or extra field is an
+   *     anomaly, because Maelstrom's schemas allow neither.
+   * @return a stage that completes with the reply, or fails with an {@link RpcException} that holds
+   *     the node's error or {@link ErrorCode#TIMEOUT}
    */
-  <R extends Record> CompletionStage<R> call(Record body, Class<R> reply);
+  <R extends Record> CompletionStage<R> call(Record body, Class<R> replyClass);
 
-  /** As above; the parser throws {@link IllegalArgumentException} if the reply does not fit. */
-  <R> CompletionStage<R> call(Record body, String type, Function<Message, R> parser);
+  /**
+   * Sends a request like {@link #call(Record, Class)}, but reads the reply with a custom parser.
+   *
+   * @param replyType the {@code type} that a successful reply must have
+   * @param parser throws {@link IllegalArgumentException} if the reply is malformed
+   */
+  <R> CompletionStage<R> call(Record body, String replyType, Function<Message, R> parser);
 }

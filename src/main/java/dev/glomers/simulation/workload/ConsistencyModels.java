@@ -1,132 +1,167 @@
 package dev.glomers.simulation.workload;
 
-import static java.util.stream.Collectors.joining;
-
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
- * The consistency models that transactions must satisfy, and the anomalies that these forbid. The
- * names of both, and who forbids what, are those of Jepsen's elle, which Maelstrom asks; only
- * {@code fractured-read} and {@code causal} are ours.
+ * The consistency models that a test requires of transactions, represented by the kinds of
+ * anomalies that those models forbid.
+ *
+ * <p>The names of models and anomalies, and the table of which model forbids which anomaly, follow
+ * Elle, the transaction checker that Maelstrom uses. Only the anomalies {@code fractured-read} and
+ * {@code causal} are this project's additions.
  *
  * @see <a href="https://jepsen.io/consistency/models">Jepsen: Consistency Models</a>
  */
 public final class ConsistencyModels {
-  private static final String DEFAULT = "strict-serializable";
+  /** The model that Maelstrom checks if a test names none. It is the strongest model. */
+  private static final String DEFAULT_MODEL = "strict-serializable";
 
-  /** No model lets a transaction contradict itself, though elle minds it in some only. */
+  /**
+   * The anomalies in which a transaction contradicts itself. They are reported under every model,
+   * although Elle reports them only under some models.
+   */
   private static final Set<String> NEVER_ALLOWED = Set.of("internal", "future-read");
 
-  private static final List<String> CYCLES = words("G0 G1c G-single G-nonadjacent G2-item");
+  /** The anomalies that are cycles in the dependency graph of transactions. */
+  private static final List<String> CYCLE_KINDS = names("G0 G1c G-single G-nonadjacent G2-item");
 
-  /** By the name of a model. */
-  private static final Map<String, Set<String>> FORBIDDEN = new LinkedHashMap<>();
+  /** Maps each name of a model to the kinds of anomalies that the model forbids. */
+  private static final Map<String, Set<String>> FORBIDDEN_BY_MODEL = new LinkedHashMap<>();
 
+  // Each row gives a model's synonyms, the weaker models that it implies, and the anomalies that it
+  // forbids in addition to theirs.
   static {
-    add("read-uncommitted PL-1", "", "G0 cyclic-versions duplicate-elements");
-    add(
+    define("read-uncommitted PL-1", "", "G0 cyclic-versions duplicate-elements");
+    define(
         "read-committed PL-2",
         "read-uncommitted",
         "G1a G1b G1c dirty-update future-read incompatible-order");
-    add("monotonic-view PL-2L", "read-committed", "");
-    add("monotonic-snapshot-read PL-MSR", "read-committed", "");
-    add("monotonic-atomic-view", "read-committed", "");
-    add("cursor-stability PL-CS", "read-committed", "lost-update");
-    add("consistent-view PL-2+", "cursor-stability", "G-single");
-    add("forward-consistent-view PL-FCV", "consistent-view", "");
-    add("update-serializable PL-3U", "forward-consistent-view", "");
-    add("repeatable-read PL-2.99", "cursor-stability", "G-single G-nonadjacent G2-item");
-    add("read-atomic", "read-committed", "internal fractured-read");
-    add("update-atomic", "read-atomic", "lost-update");
-    // Elle counts these as causal too. But they let a client miss its own last write, and causal
-    // consistency is nothing without that.
-    add("parallel-snapshot-isolation", "update-atomic", "");
-    add("prefix", "read-atomic", "");
-    add("snapshot-isolation PL-SI", "update-atomic forward-consistent-view", "G-nonadjacent");
-    add("serializable conflict-serializable PL-3", "repeatable-read snapshot-isolation", "");
-    for (String model : words("read-uncommitted PL-1 read-committed PL-2")) {
-      addStrong(model, "");
+    define("monotonic-view PL-2L", "read-committed", "");
+    define("monotonic-snapshot-read PL-MSR", "read-committed", "");
+    define("monotonic-atomic-view", "read-committed", "");
+    define("cursor-stability PL-CS", "read-committed", "lost-update");
+    define("consistent-view PL-2+", "cursor-stability", "G-single");
+    define("forward-consistent-view PL-FCV", "consistent-view", "");
+    define("update-serializable PL-3U", "forward-consistent-view", "");
+    define("repeatable-read PL-2.99", "cursor-stability", "G-single G-nonadjacent G2-item");
+    define("read-atomic", "read-committed", "internal fractured-read");
+    define("update-atomic", "read-atomic", "lost-update");
+    // In Elle, the next models imply causal consistency. Here they do not, because they let a
+    // client miss its own last write, which causal consistency forbids.
+    define("parallel-snapshot-isolation", "update-atomic", "");
+    define("prefix", "read-atomic", "");
+    define("snapshot-isolation PL-SI", "update-atomic forward-consistent-view", "G-nonadjacent");
+    define("serializable conflict-serializable PL-3", "repeatable-read snapshot-isolation", "");
+    for (String model : names("read-uncommitted PL-1 read-committed PL-2")) {
+      defineStrongVariants(model, "");
     }
-    addStrong("snapshot-isolation", "causal");
-    addStrong("serializable", "causal");
-    add("strict-serializable PL-SS", "strong-serializable", "");
-    add("causal-cerone", "read-atomic", "causal");
-    // Models of single operations, which forbid transactions nothing
-    add("linearizable sequential causal PRAM writes-follow-reads", "", "");
-    add("monotonic-reads monotonic-writes read-your-writes", "", "");
-    add("1SR session-serializable view-serializable", "", "");
+    defineStrongVariants("snapshot-isolation", "causal");
+    defineStrongVariants("serializable", "causal");
+    define("strict-serializable PL-SS", "strong-serializable", "");
+    define("causal-cerone", "read-atomic", "causal");
+    // Elle accepts these names but forbids no transactional anomaly under them. Most of them are
+    // models of single operations.
+    define("linearizable sequential causal PRAM writes-follow-reads", "", "");
+    define("monotonic-reads monotonic-writes read-your-writes", "", "");
+    define("1SR session-serializable view-serializable", "", "");
   }
 
-  private final Set<String> forbidden;
+  private final Set<String> forbiddenKinds;
 
-  private ConsistencyModels(Set<String> forbidden) {
-    this.forbidden = forbidden;
+  private ConsistencyModels(Set<String> forbiddenKinds) {
+    this.forbiddenKinds = forbiddenKinds;
   }
 
-  /** Models that must hold together; Maelstrom's default if there are none. */
-  public static ConsistencyModels of(List<String> names) {
-    Set<String> forbidden = new TreeSet<>();
-    for (String name : names.isEmpty() ? List.of(DEFAULT) : names) {
-      Set<String> ofModel = FORBIDDEN.get(name);
-      if (ofModel == null) {
-        Stream<String> words = FORBIDDEN.keySet().stream().filter(each -> !each.contains("PL-"));
-        String known = words.collect(joining(", "));
-        throw new IllegalArgumentException(
-            "glomers.part.consistency-models: no model %s; there are %s".formatted(name, known));
-      }
-      forbidden.addAll(ofModel);
+  /**
+   * Returns the requirement that all the named models hold. An empty list stands for Maelstrom's
+   * default, strict serializability.
+   *
+   * @throws IllegalArgumentException if a name is unknown
+   */
+  public static ConsistencyModels of(List<String> models) {
+    Set<String> forbiddenKinds = new TreeSet<>();
+    for (String model : models.isEmpty() ? List.of(DEFAULT_MODEL) : models) {
+      forbiddenKinds.addAll(forbiddenBy(model));
     }
-    return new ConsistencyModels(forbidden);
+    return new ConsistencyModels(forbiddenKinds);
   }
 
-  /** Adds a model by all its names, which forbids what others do, and more. */
-  private static void add(String names, String implied, String anomalies) {
-    Set<String> all = new TreeSet<>(words(anomalies));
-    words(implied).forEach(model -> all.addAll(of(List.of(model)).forbidden));
-    words(names).forEach(name -> FORBIDDEN.put(name, all));
-  }
-
-  /** Adds variants in which the order in each client, or in real time, counts too. */
-  private static void addStrong(String model, String anomalies) {
-    String inSession = "strong-session-" + model;
-    add(inSession, model, anomalies + inOrder(model, "-process"));
-    add("strong-" + model, inSession, inOrder(model, "-realtime"));
-  }
-
-  private static String inOrder(String model, String order) {
-    return CYCLES.stream()
-        .filter(of(List.of(model))::forbids)
-        .map(cycle -> " " + cycle + order)
-        .collect(joining());
-  }
-
-  private static List<String> words(String text) {
-    return text.isBlank() ? List.of() : List.of(text.strip().split(" ", -1));
-  }
-
-  /** Whether one of the models forbids this kind of anomaly. */
+  /** Returns whether at least one of the required models forbids this kind of anomaly. */
   public boolean forbids(String kind) {
-    return forbidden.contains(kind);
+    return forbiddenKinds.contains(kind);
   }
 
-  /** The same, but causal consistency is about the order in each client, which elle leaves out. */
-  public ConsistencyModels inSessions() {
-    Set<String> all = new TreeSet<>(forbidden);
-    if (forbids("causal")) {
-      all.addAll(of(List.of("strong-session-read-committed")).forbidden);
-    }
-    return new ConsistencyModels(all);
-  }
-
-  /** Whether this kind of anomaly is none, since only stronger models forbid it. */
+  /**
+   * Returns whether this kind of anomaly is acceptable, because only models that are stronger than
+   * the required models forbid it. This is not the negation of {@link #forbids}: a kind that no
+   * model mentions, such as {@code diverged}, is never acceptable.
+   */
   public boolean allows(String kind) {
     return !forbids(kind)
         && !NEVER_ALLOWED.contains(kind)
-        && FORBIDDEN.getOrDefault(DEFAULT, Set.of()).contains(kind);
+        && forbiddenBy(DEFAULT_MODEL).contains(kind);
+  }
+
+  /**
+   * Returns these requirements, extended so that causal consistency also forbids dependency cycles
+   * through the order of one client's transactions. Causality includes that order, but Elle leaves
+   * it out.
+   */
+  public ConsistencyModels inSessions() {
+    Set<String> extendedKinds = new TreeSet<>(forbiddenKinds);
+    if (forbids("causal")) {
+      extendedKinds.addAll(forbiddenBy("strong-session-read-committed"));
+    }
+    return new ConsistencyModels(extendedKinds);
+  }
+
+  private static Set<String> forbiddenBy(String model) {
+    Set<String> kinds = FORBIDDEN_BY_MODEL.get(model);
+    if (kinds == null) {
+      // The list leaves out Adya's level numbers, which are synonyms.
+      List<String> knownModels =
+          FORBIDDEN_BY_MODEL.keySet().stream().filter(name -> !name.contains("PL-")).toList();
+      throw new IllegalArgumentException(
+          "glomers.part.consistency-models: unknown model %s; the known models are %s"
+              .formatted(model, String.join(", ", knownModels)));
+    }
+    return kinds;
+  }
+
+  /** Adds a model to the table. Each argument is a list of names that are separated by spaces. */
+  private static void define(String synonyms, String impliedModels, String additionalKinds) {
+    Set<String> kinds = new TreeSet<>(names(additionalKinds));
+    names(impliedModels).forEach(model -> kinds.addAll(forbiddenBy(model)));
+    names(synonyms).forEach(name -> FORBIDDEN_BY_MODEL.put(name, kinds));
+  }
+
+  /**
+   * Adds two variants of a model to the table: {@code strong-session-<model>} also respects the
+   * order of each client's transactions, and {@code strong-<model>} also respects real-time order.
+   */
+  private static void defineStrongVariants(String model, String additionalKinds) {
+    String sessionModel = "strong-session-" + model;
+    define(sessionModel, model, additionalKinds + " " + forbiddenCycles(model, "-process"));
+    define("strong-" + model, sessionModel, forbiddenCycles(model, "-realtime"));
+  }
+
+  /** Lists the kinds of cycles that a model forbids, each with the suffix appended to its name. */
+  private static String forbiddenCycles(String model, String suffix) {
+    List<String> kinds = new ArrayList<>();
+    for (String cycleKind : CYCLE_KINDS) {
+      if (forbiddenBy(model).contains(cycleKind)) {
+        kinds.add(cycleKind + suffix);
+      }
+    }
+    return String.join(" ", kinds);
+  }
+
+  private static List<String> names(String spaceSeparated) {
+    return spaceSeparated.isBlank() ? List.of() : List.of(spaceSeparated.strip().split(" ", -1));
   }
 }

@@ -4,13 +4,19 @@ import static us.bpsm.edn.Keyword.newKeyword;
 
 import dev.glomers.protocol.Json;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Keyword;
 
-/** Part 1: a node must return what a client sends. */
+/**
+ * The {@code echo} workload (challenge 1) and its checker. A node must reply to each request with
+ * the string that the request contains.
+ */
 public final class EchoWorkload implements Workload, Checker {
+  private static final int DISTINCT_PAYLOADS = 128;
+
   private final Setting setting;
 
   public EchoWorkload(Setting setting) {
@@ -37,7 +43,7 @@ public final class EchoWorkload implements Workload, Checker {
 
   @Override
   public Record next(int thread, long nowNanos) {
-    return new Echo("Please echo " + setting.random().nextInt(128));
+    return new Echo("Please echo " + setting.random().nextInt(DISTINCT_PAYLOADS));
   }
 
   @Override
@@ -50,21 +56,40 @@ public final class EchoWorkload implements Workload, Checker {
     return this;
   }
 
-  /**
-   * As in Maelstrom, a refused echo is as wrong as a different echo. But a node that was killed may
-   * refuse until it has received {@code init}.
-   */
   @Override
   public Findings check(History history, EndState endState) {
     Findings findings = new Findings(Set.of("wrong-echo"));
     for (Operation operation : history.operations()) {
-      Json said = Json.of(operation.request(Echo.class).echo());
-      if (operation.isOk()
-          ? !said.equals(operation.result(EchoOk.class).echo())
-          : operation.isRefused() && endState.life(operation) == 0) {
-        findings.add("wrong-echo", operation::toString);
+      if (isWrong(operation, endState)) {
+        findings.add("wrong-echo", new WrongEcho(operation));
       }
     }
     return findings;
+  }
+
+  /**
+   * Returns whether a node echoed a different value or refused the request, both of which Maelstrom
+   * rejects. A refusal by a restarted node is excused, because that node may not have received
+   * {@code init} yet.
+   */
+  private static boolean isWrong(Operation operation, EndState endState) {
+    if (operation.isOk()) {
+      Json sent = Json.of(operation.request(Echo.class).echo());
+      return !sent.equals(operation.result(EchoOk.class).echo());
+    }
+    return operation.isRefused() && endState.life(operation) == 0;
+  }
+
+  /** Evidence that a node refused an echo request or replied with a different value. */
+  record WrongEcho(Operation operation) implements Evidence {
+    @Override
+    public String summary() {
+      return operation + ", but it must reply with the string that it received";
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(operation);
+    }
   }
 }

@@ -6,27 +6,27 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a run ended.
+ * The state of the cluster at the end of a run, which tells a checker what it may demand.
  *
- * @param core the nodes for which the faults ended, with time to recover: none of them may lack
- *     what another of them had. Empty if the faults never ended; then only violations of safety are
- *     anomalies
- * @param nodes the challenge that each node runs at the end, in the order of the nodes, for
- *     inspection; a node that was killed runs another object than at the start
- * @param killsNanos when each node was killed
- * @param lasting the nodes with a disk, which forget nothing that they have acknowledged
+ * @param core the nodes for which all faults ended, and which then had time to recover. These nodes
+ *     must converge: none may lack a value that another of them had. The set is empty if the faults
+ *     never ended, and then only safety can be checked.
+ * @param nodes the solution object of each node's last incarnation, in the order of the node ids,
+ *     for checkers that inspect the nodes' state
+ * @param killsNanos for each node, the times at which it was killed
+ * @param lasting the nodes that have a disk, and so must not lose acknowledged data when killed
  */
 public record EndState(
     Set<String> core,
     Map<String, Challenge> nodes,
     Map<String, List<Long>> killsNanos,
     Set<String> lasting) {
-  /** Whether the faults ended for at least some nodes, with time to recover. */
+  /** Returns whether the faults ended for at least some nodes, which must then have converged. */
   public boolean converged() {
     return !core.isEmpty();
   }
 
-  /** Whether the faults ended for all nodes. */
+  /** Returns whether the faults ended for every node. */
   public boolean isWhole() {
     return core.size() == nodes.size();
   }
@@ -35,31 +35,40 @@ public record EndState(
     return !killsNanos.values().stream().allMatch(List::isEmpty);
   }
 
-  /** Whether an operation was sent to a node of the core. */
+  /** Returns whether an operation was sent to one of the nodes for which the faults ended. */
   public boolean atCore(Operation operation) {
     return core.contains(operation.node());
   }
 
-  /** How often an operation's node had been killed before the operation. */
+  /**
+   * Returns the incarnation of the node that an operation was sent to, counted from 0: the number
+   * of times that the node had been killed when the operation was invoked.
+   */
   public int life(Operation operation) {
-    int life = 0;
-    for (long killedNanos : killsNanos(operation)) {
-      life += killedNanos <= operation.invokedAtNanos() ? 1 : 0;
+    int earlierKills = 0;
+    for (long killedAtNanos : killTimesOfNode(operation)) {
+      if (killedAtNanos <= operation.invokedAtNanos()) {
+        earlierKills++;
+      }
     }
-    return life;
+    return earlierKills;
   }
 
-  /** The same, but a node with a disk keeps its memory for all its lives. */
+  /**
+   * Returns how many times an operation's node had lost its state when the operation was invoked. A
+   * node without a disk loses its state at every kill, and a node with a disk never does.
+   */
   public int memory(Operation operation) {
     return lasting.contains(operation.node()) ? 0 : life(operation);
   }
 
-  /** Whether an operation's node forgot all after the operation. */
+  /** Returns whether an operation's node has no disk and was killed after the invocation. */
   public boolean forgot(Operation operation) {
-    return !lasting.contains(operation.node()) && life(operation) < killsNanos(operation).size();
+    boolean killedLater = life(operation) < killTimesOfNode(operation).size();
+    return killedLater && !lasting.contains(operation.node());
   }
 
-  private List<Long> killsNanos(Operation operation) {
+  private List<Long> killTimesOfNode(Operation operation) {
     return killsNanos.getOrDefault(operation.node(), List.of());
   }
 }

@@ -12,35 +12,47 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What a checker found and measured, and what it could not check. The first anomalies of each kind
- * are described in words; all are counted.
+ * The output of a {@link Checker}: anomalies, measured figures, and the checks that were skipped.
+ * All anomalies are counted, but only the first few of each kind are kept with their evidence.
  */
 public final class Findings {
-  private static final int TOLD = 8;
+  private static final int MAX_KEPT_PER_GROUP = 8;
 
-  private final Predicate<String> ofMaelstrom;
-  private final Predicate<String> allowed;
+  /**
+   * The anomalies that share one limit on how many are kept. Anomalies that Maelstrom finds have a
+   * group of their own, so that anomalies which it misses cannot use up their limit.
+   */
+  private record Group(String kind, boolean beyondMaelstrom) {}
+
+  private final Predicate<String> isCheckedByMaelstrom;
+  private final Predicate<String> isAllowed;
   private final List<Anomaly> anomalies = new ArrayList<>();
   private final List<Clue> clues = new ArrayList<>();
   private final List<SkippedCheck> skippedChecks = new ArrayList<>();
   private final Map<String, Number> figures = new LinkedHashMap<>();
-  private final Map<String, Integer> counts = new LinkedHashMap<>();
-
-  /** Counts those that Maelstrom's checker finds apart, so that no others crowd them out. */
-  private final Map<String, Integer> told = new HashMap<>();
-
+  private final Map<String, Integer> countByKind = new LinkedHashMap<>();
+  private final Map<Group, Integer> countByGroup = new HashMap<>();
   private Optional<Latency> latency = Optional.empty();
-  private MaelstromVerdict maelstrom = MaelstromVerdict.NO_OBJECTION;
+  private MaelstromVerdict verdict = MaelstromVerdict.NO_OBJECTION;
 
-  /** Maelstrom's checker looks for these kinds of anomalies too. */
-  public Findings(Set<String> kindsOfMaelstrom) {
-    this(kindsOfMaelstrom::contains, kind -> false);
+  /**
+   * Creates empty findings that report every kind of anomaly.
+   *
+   * @param maelstromKinds the kinds of anomalies that Maelstrom's checker looks for too
+   */
+  public Findings(Set<String> maelstromKinds) {
+    this(maelstromKinds::contains, kind -> false);
   }
 
-  /** The same; kinds that are allowed are no anomalies. */
-  public Findings(Predicate<String> ofMaelstrom, Predicate<String> allowed) {
-    this.ofMaelstrom = ofMaelstrom;
-    this.allowed = allowed;
+  /**
+   * Creates empty findings that ignore some kinds of anomalies.
+   *
+   * @param isCheckedByMaelstrom tests whether Maelstrom's checker looks for a kind too
+   * @param isAllowed tests whether a kind is to be ignored, as under a weak consistency model
+   */
+  public Findings(Predicate<String> isCheckedByMaelstrom, Predicate<String> isAllowed) {
+    this.isCheckedByMaelstrom = isCheckedByMaelstrom;
+    this.isAllowed = isAllowed;
   }
 
   // TRANSITIONAL: pass an Evidence record
@@ -53,35 +65,15 @@ public final class Findings {
     add(kind, hidden, new Evidence.Text(words.get()));
   }
 
-  /** Adds an anomaly, which Maelstrom finds too if it looks for that kind. */
+  // TRANSITIONAL: pass an Evidence record
+  public void add(Clue clue, Supplier<String> words) {
+    note(clue);
+    add(clue.kind(), words);
+  }
+
+  /** Adds an anomaly that Maelstrom finds too, provided that it looks for this kind. */
   public void add(String kind, Evidence evidence) {
     add(kind, false, evidence);
-  }
-
-  /**
-   * Adds an anomaly.
-   *
-   * @param hidden whether Maelstrom's checker misses this anomaly even if it looks for its kind
-   */
-  public void add(String kind, boolean hidden, Evidence evidence) {
-    if (allowed.test(kind)) {
-      return;
-    }
-    boolean beyondMaelstrom = hidden || !ofMaelstrom.test(kind);
-    if (hidden) {
-      noteMissedByMaelstrom(kind);
-    }
-    counts.merge(kind, 1, Integer::sum);
-    if (told.merge(kind + beyondMaelstrom, 1, Integer::sum) <= TOLD) {
-      anomalies.add(new Anomaly(kind, evidence, beyondMaelstrom));
-    }
-  }
-
-  /** If Maelstrom looks for this kind, it may well find the same bug in a run of its own. */
-  private void noteMissedByMaelstrom(String kind) {
-    if (ofMaelstrom.test(kind)) {
-      predict(MaelstromVerdict.UNKNOWN);
-    }
   }
 
   /** Adds an anomaly together with the clue from which its diagnosis starts. */
@@ -90,41 +82,69 @@ public final class Findings {
     add(clue.kind(), evidence);
   }
 
-  // TRANSITIONAL: pass an Evidence record
-  public void add(Clue clue, Supplier<String> words) {
-    note(clue);
-    add(clue.kind(), words);
+  /**
+   * Adds an anomaly, unless its kind is allowed.
+   *
+   * @param missedByMaelstrom whether Maelstrom's checker misses this particular anomaly even if it
+   *     looks for this kind
+   */
+  public void add(String kind, boolean missedByMaelstrom, Evidence evidence) {
+    if (isAllowed.test(kind)) {
+      return;
+    }
+    if (missedByMaelstrom) {
+      recordMissedByMaelstrom(kind);
+    }
+    boolean beyondMaelstrom = missedByMaelstrom || !isCheckedByMaelstrom.test(kind);
+    countByKind.merge(kind, 1, Integer::sum);
+    int groupCount = countByGroup.merge(new Group(kind, beyondMaelstrom), 1, Integer::sum);
+    if (groupCount <= MAX_KEPT_PER_GROUP) {
+      anomalies.add(new Anomaly(kind, evidence, beyondMaelstrom));
+    }
   }
 
-  /** Keeps the operations of the anomaly that is added next, if it is the first of its kind. */
+  /**
+   * Makes Maelstrom's verdict unpredictable if Maelstrom looks for this kind of anomaly. It missed
+   * the anomaly in this history, but the same bug may show in a run of its own.
+   */
+  private void recordMissedByMaelstrom(String kind) {
+    if (isCheckedByMaelstrom.test(kind)) {
+      predict(MaelstromVerdict.UNKNOWN);
+    }
+  }
+
+  /**
+   * Keeps a clue for the diagnosis, unless an anomaly of the clue's kind was already added. Call
+   * this before adding the anomaly that the clue belongs to.
+   */
   public void note(Clue clue) {
-    if (!counts.containsKey(clue.kind())) {
+    if (!countByKind.containsKey(clue.kind())) {
       clues.add(clue);
     }
   }
 
-  public List<Clue> clues() {
-    return List.copyOf(clues);
+  /**
+   * Merges in the findings of a stricter check than Maelstrom's. All figures and clues are copied,
+   * but anomalies are copied only if these findings have none of their kind yet.
+   */
+  public void addMissing(Findings stricter) {
+    for (Anomaly anomaly : stricter.anomalies) {
+      if (!countByKind.containsKey(anomaly.kind())) {
+        anomalies.add(anomaly);
+      }
+    }
+    stricter.countByKind.keySet().forEach(this::recordMissedByMaelstrom);
+    stricter.countByKind.forEach(countByKind::putIfAbsent);
+    clues.addAll(stricter.clues);
+    figures.putAll(stricter.figures);
   }
 
-  /** Adds the figures of other findings, and what they have of the kinds that are missing here. */
-  public void addMissing(Findings others) {
-    Set<String> known = Set.copyOf(counts.keySet());
-    others.anomalies.stream().filter(each -> !known.contains(each.kind())).forEach(anomalies::add);
-    others.counts.keySet().forEach(this::noteMissedByMaelstrom);
-    clues.addAll(others.clues);
-    others.counts.forEach(counts::putIfAbsent);
-    figures.putAll(others.figures);
-  }
-
-  /** Adds a count or a measurement, whose name has its unit. They are shown in this order. */
+  /**
+   * Adds a count or a measurement to the report. The name includes the unit, as in {@code
+   * worst-lag-ms}. Figures are shown in the order in which they were added.
+   */
   public void figure(String name, Number value) {
     figures.put(name, value);
-  }
-
-  /** Defines the latency that the limits apply to. Otherwise it is that of the operations. */
-  public void latency(Optional<Latency> own) {
-    latency = own;
   }
 
   /** Records that a check could not be made. */
@@ -132,33 +152,49 @@ public final class Findings {
     skippedChecks.add(check);
   }
 
-  /** Records something that bears on Maelstrom's verdict but is no anomaly. */
-  public void predict(MaelstromVerdict verdict) {
-    maelstrom = maelstrom.and(verdict);
+  /** Records a fact that affects whether Maelstrom would pass the run, but is not an anomaly. */
+  public void predict(MaelstromVerdict prediction) {
+    verdict = verdict.and(prediction);
   }
 
-  /** Everything that {@link #predict} has recorded. */
+  /**
+   * Sets the latency that is compared with the test's latency limits, such as the time for a
+   * broadcast to reach all nodes. If it is empty, the limits apply to the latency of operations.
+   */
+  public void latency(Optional<Latency> workloadLatency) {
+    latency = workloadLatency;
+  }
+
+  /** Returns the workload's own measure of latency, if the checker has set one. */
+  public Optional<Latency> latency() {
+    return latency;
+  }
+
+  /** Returns the combination of all predictions about Maelstrom's verdict on the run. */
   public MaelstromVerdict maelstrom() {
-    return maelstrom;
+    return verdict;
   }
 
-  /** The anomalies, the most telling first. */
+  /** Returns the kept anomalies in the order of addition. Checkers add the most useful first. */
   public List<Anomaly> anomalies() {
     return List.copyOf(anomalies);
+  }
+
+  public List<Clue> clues() {
+    return List.copyOf(clues);
   }
 
   public List<SkippedCheck> skippedChecks() {
     return List.copyOf(skippedChecks);
   }
 
-  /** The figures, followed by the number of anomalies of each kind. */
+  /**
+   * Returns the figures, followed by the number of anomalies of each kind. A figure takes
+   * precedence over an anomaly count with the same name.
+   */
   public Map<String, Number> figures() {
-    Map<String, Number> all = new LinkedHashMap<>(figures);
-    counts.forEach(all::putIfAbsent);
-    return all;
-  }
-
-  public Optional<Latency> latency() {
-    return latency;
+    Map<String, Number> figuresAndCounts = new LinkedHashMap<>(figures);
+    countByKind.forEach(figuresAndCounts::putIfAbsent);
+    return figuresAndCounts;
   }
 }

@@ -6,78 +6,96 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All operations of a run. */
+/** The record of all operations that clients invoked in a run, with their times and outcomes. */
 public final class History {
   private final List<Operation> operations = new ArrayList<>();
-  private int positions;
+
+  /** The position of the next event in the single sequence of all invocations and completions. */
+  private int nextPosition;
+
   private List<Clue> clues = List.of();
 
   /**
-   * The two operations of an anomaly, from which the search for its cause starts.
+   * A value and two operations that conflict over it. The diagnosis of an anomaly starts from a
+   * clue, and follows the value through the messages that were sent between the two operations.
    *
-   * @param kind the anomaly's, or {@link #SLOWEST}
-   * @param first wrote the value, or was the first to be given it
-   * @param second lacks the value, or was given it too
-   * @param key {@link #NO_KEY} in a workload without keys
-   * @param value for a counter, the sum that is right
+   * @param kind the kind of the anomaly, or {@link #SLOWEST}
+   * @param first the operation that wrote the value, or that was the first to receive it
+   * @param second the operation whose result lacks the value, or that received the value too
+   *     although it had to be unique
+   * @param key the key that the value belongs to, or {@link #NO_KEY} if the workload has no keys
+   * @param value the value in question; for a counter, the sum that the read should have included
    */
   public record Clue(String kind, Operation first, Operation second, int key, long value) {
     public static final int NO_KEY = -1;
 
-    /** No anomaly: the value that took longest to reach all nodes. */
+    /** The kind of a clue that marks no anomaly, but the value that was slowest to propagate. */
     public static final String SLOWEST = "slowest";
 
-    public Clue(String kind, Operation first, Operation second, long value) {
-      this(kind, first, second, NO_KEY, value);
+    /** Creates a clue for a workload that has no keys. */
+    public Clue(
+        String kind, Operation originOperation, Operation conflictingOperation, long value) {
+      this(kind, originOperation, conflictingOperation, NO_KEY, value);
     }
 
-    /** The value in words. */
+    /** Names the value for use in a sentence, such as {@code value 7 of key 2}. */
     public String subject() {
       return "value " + value + (key == NO_KEY ? "" : " of key " + key);
     }
   }
 
-  /** The operations in the order of their invocations. */
+  /** Returns the operations in the order of their invocations. */
   public List<Operation> operations() {
     return Collections.unmodifiableList(operations);
   }
 
-  /** Replaced by {@link #operations}. */
+  /**
+   * Returns the number of operations.
+   *
+   * @deprecated use {@code operations().size()}
+   */
   @Deprecated
   public int size() {
     return operations.size();
   }
 
-  /** The operations in which the checker found anomalies. */
+  /** Returns the operations with one type of request, in the order of their invocations. */
+  public Stream<Operation> of(Class<? extends Record> requestType) {
+    return operations.stream().filter(operation -> requestType.isInstance(operation.request()));
+  }
+
+  /** Returns the checker's starting points for diagnosing anomalies; empty before it has run. */
   public List<Clue> clues() {
     return clues;
   }
 
-  public void mark(List<Clue> found) {
-    clues = found;
+  /** Stores the checker's clues, so that the diagnosis and the visualizer can find them. */
+  public void mark(List<Clue> clues) {
+    this.clues = clues;
   }
 
-  /** Those of one kind. */
-  public Stream<Operation> of(Class<? extends Record> kind) {
-    return operations.stream().filter(operation -> kind.isInstance(operation.request()));
-  }
-
-  /** Adds an operation that a client invokes. */
+  /** Records that a client has invoked an operation, and returns the pending operation. */
   public Operation invoke(
-      int process, int thread, String node, Record request, Operation.Turn turn, long timeNanos) {
+      int process, int thread, String node, Record request, Operation.Turn phase, long timeNanos) {
     Operation operation =
-        new Operation(process, thread, node, request, turn, timeNanos, positions++);
+        new Operation(process, thread, node, request, phase, timeNanos, nextPosition++);
     operations.add(operation);
     return operation;
   }
 
-  /** Ends an operation; only one that is ok has a result, and no such one a failure. */
+  /**
+   * Records how an operation ended.
+   *
+   * @param result null unless the outcome is {@link Outcome#OK}
+   * @param failure null if the outcome is {@link Outcome#OK}
+   */
   public void complete(
       Operation operation,
       Outcome outcome,
       @Nullable Object result,
       @Nullable Throwable failure,
       long timeNanos) {
-    operation.complete(outcome, result, failure, timeNanos, positions++);
+    operation.complete(
+        new Operation.Completion(outcome, result, failure, timeNanos, nextPosition++));
   }
 }

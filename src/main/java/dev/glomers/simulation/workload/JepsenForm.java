@@ -7,26 +7,33 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request in the form that it has in a Jepsen history, if Maelstrom's clients make it too. Values
- * are numbers, strings, booleans, null, {@link us.bpsm.edn.Keyword}s, and lists and maps of them.
+ * Says how an operation is written in a Jepsen history (an EDN file). Every operation that
+ * Maelstrom's clients perform too implements this interface.
+ *
+ * <p>The returned values are numbers, strings, booleans, null, {@link us.bpsm.edn.Keyword}s, and
+ * lists and maps of those.
  */
 public interface JepsenForm {
-  /** The {@code :value} of its invocation, and of each completion that is not ok; often null. */
+  /** Returns the {@code :value} of the operation's invocation and of an unsuccessful completion. */
   default @Nullable Object invoked() {
     return null;
   }
 
-  /** The {@code :value} of a completion that is ok and has a result. */
+  /** Returns the {@code :value} of a successful completion that has the given result. */
   default @Nullable Object completed(Object result) {
     return invoked();
   }
 
-  /** Further attributes of an operation, which may be one of the last. */
-  default Map<String, ?> attributes(boolean last) {
+  /**
+   * Returns further fields of the operation's entries in the history.
+   *
+   * @param isFinal whether the operation is a final operation, invoked after the faults ended
+   */
+  default Map<String, ?> attributes(boolean isFinal) {
     return Map.of();
   }
 
-  /** A JSON value that a node sent. */
+  /** Converts JSON to plain Java values: numbers, strings, booleans, null, lists and maps. */
   static @Nullable Object plain(Json json) {
     try {
       return AnyJson.MAPPER.readValue(json.toString(), Object.class);

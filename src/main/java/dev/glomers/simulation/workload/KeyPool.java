@@ -1,62 +1,75 @@
 package dev.glomers.simulation.workload;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * The keys and values of Jepsen's transactions. Some keys are in use at a time, each twice as
- * likely to be drawn as the one before it. The writes of a key have the values 1, 2 and so on;
- * after its last write a new key replaces it.
+ * Generates random reads and writes of keys, with the distribution that Jepsen uses.
  *
- * @see <a href="https://github.com/jepsen-io/elle/blob/main/src/elle/txn.clj">elle's wr-txns</a>
+ * <p>The pool has a fixed number of slots, each with one active key. Each slot is drawn twice as
+ * often as the previous slot. The writes of a key have the values 1, 2, 3 and so on, so every write
+ * is unique. When a key has had its maximum number of writes, a fresh key takes over its slot.
+ *
+ * @see <a href="https://github.com/jepsen-io/elle/blob/main/src/elle/txn.clj">Elle's wr-txns</a>
  */
 public final class KeyPool {
-  private final int[] active;
-  private final int maxWrites;
+  /** A key that is in use, with the number of writes that have been generated for it. */
+  private record ActiveKey(int key, int writeCount) {}
+
+  private final List<ActiveKey> slots = new ArrayList<>();
+  private final int maxWritesPerKey;
   private final RandomGenerator random;
-  private final int[] written;
-  private int created;
+  private int nextFreshKey;
 
   public KeyPool(Setting setting) {
     this(setting.test().keyCount(), setting.test().maxWritesPerKey(), setting.random());
   }
 
-  public KeyPool(int size, int maxWrites, RandomGenerator random) {
-    this.active = new int[size];
-    this.written = new int[size];
-    this.maxWrites = maxWrites;
+  public KeyPool(int slotCount, int maxWritesPerKey, RandomGenerator random) {
+    this.maxWritesPerKey = maxWritesPerKey;
     this.random = random;
-    while (created < size) {
-      active[created] = created++;
+    while (slots.size() < slotCount) {
+      slots.add(new ActiveKey(nextFreshKey++, 0));
     }
   }
 
-  /** The next operation: a read or a write, with equal chances, of a random key. */
+  /** Draws a read or a write, with equal probability, of one of the active keys. */
   public Access next() {
     while (true) {
-      boolean write = random.nextBoolean();
-      // The highest bit of a random number: half of the time the last key, a quarter the one
-      // before.
-      int place = 63 - Long.numberOfLeadingZeros(random.nextLong(1, 1L << active.length));
-      int key = active[place];
-      if (!write) {
-        return new Access(key, 0);
+      boolean isWrite = random.nextBoolean();
+      int slot = drawSlot();
+      ActiveKey active = slots.get(slot);
+      if (!isWrite) {
+        return new Access(active.key(), 0);
       }
-      int value = ++written[place];
-      if (value <= maxWrites) {
-        return new Access(key, value);
+      if (active.writeCount() < maxWritesPerKey) {
+        int value = active.writeCount() + 1;
+        slots.set(slot, new ActiveKey(active.key(), value));
+        return new Access(active.key(), value);
       }
-      written[place] = 0;
-      active[place] = created++;
+      slots.set(slot, new ActiveKey(nextFreshKey++, 0));
     }
-  }
-
-  /** How many keys, numbered from 0, have been in use so far. */
-  public int created() {
-    return created;
   }
 
   /**
-   * @param value what to write; 0 for a read
+   * Draws a slot as the index of the highest set bit of a random number. That is the last slot
+   * about half of the time, the slot before it a quarter of the time, and so on.
+   */
+  private int drawSlot() {
+    long bits = random.nextLong(1, 1L << slots.size());
+    return Long.SIZE - 1 - Long.numberOfLeadingZeros(bits);
+  }
+
+  /** Returns the number of keys that have been active so far. Keys are numbered from 0. */
+  public int created() {
+    return nextFreshKey;
+  }
+
+  /**
+   * A read or a write of one key.
+   *
+   * @param value the positive value to write, or 0 for a read
    */
   public record Access(int key, int value) {
     public boolean isWrite() {

@@ -4,14 +4,19 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Quantiles of so many latencies, computed as Jepsen does. In JSON the unit stands elsewhere. */
+/**
+ * The median, 95th percentile, 99th percentile and maximum of a sample of latencies, computed as
+ * Jepsen computes them. The JSON field names omit the unit, which the enclosing field names.
+ *
+ * @param count the number of latencies in the sample
+ */
 public record Latency(
     int count,
     @JsonProperty("p50") long p50Nanos,
     @JsonProperty("p95") long p95Nanos,
     @JsonProperty("p99") long p99Nanos,
     @JsonProperty("max") long maxNanos) {
-  /** Empty if there are no latencies; they may be in any order. */
+  /** Summarizes latencies that may be in any order, or returns empty if there are none. */
   public static Optional<Latency> of(long[] nanos) {
     if (nanos.length == 0) {
       return Optional.empty();
@@ -27,7 +32,7 @@ public record Latency(
             sorted[sorted.length - 1]));
   }
 
-  private static long quantile(long[] sorted, double point) {
-    return sorted[(int) (sorted.length * point)];
+  private static long quantile(long[] sorted, double fraction) {
+    return sorted[(int) (sorted.length * fraction)];
   }
 }

@@ -6,41 +6,45 @@ import java.util.stream.Stream;
 /**
  * What is known about Maelstrom's verdict on a run, apart from the run's anomalies. The anomalies
  * alone do not decide it: Maelstrom rejects some runs that violate no guarantee, and it cannot
- * carry out every test of ours.
+ * carry out every test that this tool can run.
  *
  * @param predictable whether the anomalies and the objections determine Maelstrom's verdict
  * @param objections the reasons for which Maelstrom certainly does not pass the run; each completes
  *     the phrase "a run in which"
  */
 public record MaelstromVerdict(boolean predictable, List<String> objections) {
-  /** The anomalies alone decide. */
+  /** Maelstrom passes the run unless it finds one of the anomalies. */
   public static final MaelstromVerdict NO_OBJECTION = new MaelstromVerdict(true, List.of());
 
-  /** Maelstrom may or may not pass the run. */
+  /** Maelstrom's verdict cannot be predicted: it may or may not pass the run. */
   public static final MaelstromVerdict UNKNOWN = new MaelstromVerdict(false, List.of());
 
   public MaelstromVerdict {
     objections = List.copyOf(objections);
   }
 
-  /** Maelstrom does not pass a run in which this happens. */
+  /**
+   * Returns the prediction that Maelstrom rejects the run.
+   *
+   * @param reason a clause that completes "Maelstrom does not pass a run in which"
+   */
   public static MaelstromVerdict objection(String reason) {
     return new MaelstromVerdict(true, List.of(reason));
   }
 
-  /** Combines two verdicts on different aspects of one run. */
+  /** Combines two predictions about one run, keeping the objections of both. */
   public MaelstromVerdict and(MaelstromVerdict other) {
     return new MaelstromVerdict(
         predictable && other.predictable,
         Stream.concat(objections.stream(), other.objections.stream()).distinct().toList());
   }
 
-  /** Whether Maelstrom passes the run, provided that it finds none of the anomalies. */
+  /** Returns whether Maelstrom certainly passes the run if it finds none of the anomalies. */
   public boolean passes() {
     return predictable && objections.isEmpty();
   }
 
-  /** The objections as sentences, without a full stop. */
+  /** Returns each objection as a complete sentence, without a final period. */
   public List<String> sentences() {
     return objections.stream().map("Maelstrom does not pass a run in which "::concat).toList();
   }

@@ -3,202 +3,226 @@ package dev.glomers.simulation.workload;
 import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
-import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation of a client. Times are nanoseconds since the start of the run; positions number all
- * invocations and completions of a run in the order in which they happened.
+ * One entry of a {@link History}: a client's request, and its outcome once it has completed.
+ *
+ * <p>Times are nanoseconds since the start of the run. Several events can have the same time, so
+ * every invocation and every completion also has a <i>position</i>: its index in the sequence of
+ * all invocations and completions of the run. Compare positions to decide real-time order.
  */
 public final class Operation {
-  // No records of its begin and its end: checkers visit all operations again and again.
+  /** The phase of a run in which an operation is invoked. */
+  public enum Turn {
+    /** The main phase, which lasts until the test's time limit and in which faults are injected. */
+    MAIN,
+    /** The final operations, such as a last read from each node, after the faults have ended. */
+    FINAL,
+    /** Extra operations after the faults have ended, which Maelstrom's clients do not perform. */
+    PROBE
+  }
+
+  /** How and when an operation ended. */
+  record Completion(
+      Outcome outcome,
+      @Nullable Object result,
+      @Nullable Throwable failure,
+      long timeNanos,
+      int position) {}
+
   private final int process;
   private final int thread;
   private final String node;
   private final Record request;
-  private final Turn turn;
+  private final Turn phase;
   private final long invokedAtNanos;
-  private final int invocation;
-  private @Nullable Outcome outcome;
-  private @Nullable Object result;
-  private @Nullable Throwable failure;
-  private long completedAtNanos;
-  private int completion;
+  private final int invocationPosition;
 
-  /** When clients carry out an operation, and which clients. */
-  public enum Turn {
-    /** While there are faults. */
-    MAIN,
-    /** After the faults have ended. */
-    FINAL,
-    /** After the faults have ended too, but Maelstrom's clients do not. */
-    PROBE
-  }
+  /** How the operation ended, or null while it is pending. */
+  private @Nullable Completion completion;
 
   Operation(
       int process,
       int thread,
       String node,
       Record request,
-      Turn turn,
+      Turn phase,
       long invokedAtNanos,
-      int invocation) {
+      int invocationPosition) {
     this.process = process;
     this.thread = thread;
     this.node = node;
     this.request = request;
-    this.turn = turn;
+    this.phase = phase;
     this.invokedAtNanos = invokedAtNanos;
-    this.invocation = invocation;
+    this.invocationPosition = invocationPosition;
   }
 
-  void complete(
-      Outcome as, @Nullable Object value, @Nullable Throwable why, long atNanos, int position) {
-    outcome = as;
-    result = value;
-    failure = why;
-    completedAtNanos = atNanos;
-    completion = position;
+  void complete(Completion completion) {
+    this.completion = completion;
   }
 
+  /**
+   * Returns the number of the client that invoked the operation, which Jepsen calls a process. The
+   * operations with one process number form one session.
+   */
   public int process() {
     return process;
   }
 
+  /** Returns the worker thread that ran the client. {@link Workload} explains threads. */
   public int thread() {
     return thread;
   }
 
+  /** Returns the id of the node that the client sent the operation to. */
   public String node() {
     return node;
+  }
+
+  /** Returns the type of the request as it appears in messages, such as {@code broadcast}. */
+  public String name() {
+    return Body.type(request.getClass());
   }
 
   public Record request() {
     return request;
   }
 
-  /** Replaced by {@link #request}. */
+  /** Returns the request, cast to the given type. */
+  public <Q extends Record> Q request(Class<Q> type) {
+    return type.cast(request);
+  }
+
+  /**
+   * Returns whether the request has the given type.
+   *
+   * @deprecated use {@code instanceof} on {@link #request()}
+   */
   @Deprecated
-  public boolean is(Class<? extends Record> kind) {
-    return kind.isInstance(request);
+  public boolean is(Class<? extends Record> type) {
+    return type.isInstance(request);
   }
 
-  /** The request, cast to its kind. */
-  public <Q extends Record> Q request(Class<Q> kind) {
-    return kind.cast(request);
+  /**
+   * Returns whether the operation is a deliberate crash of its client, as in the Kafka workload.
+   */
+  public boolean isCrash() {
+    return name().equals("crash");
   }
 
-  /** Whether it is one of the final operations, after the faults have ended. */
+  /** Returns whether the operation was invoked after the main phase, once the faults had ended. */
   public boolean isFinal() {
-    return turn != Turn.MAIN;
+    return phase != Turn.MAIN;
   }
 
-  /** Whether Maelstrom's clients carry out such an operation too. */
+  /** Returns whether Maelstrom's clients would perform this operation too, unlike a probe. */
   public boolean isOfMaelstrom() {
-    return turn != Turn.PROBE;
+    return phase != Turn.PROBE;
   }
 
   public long invokedAtNanos() {
     return invokedAtNanos;
   }
 
-  /** The position of the invocation. */
+  /** Returns the index of the invocation among all invocations and completions of the run. */
   public int invocation() {
-    return invocation;
+    return invocationPosition;
   }
 
-  /** Whether it ended within the run; if not, it has no completion. */
+  /** Returns whether the operation has completed, successfully or not. */
   public boolean hasEnded() {
-    return outcome != null;
+    return completion != null;
   }
 
+  /**
+   * Returns the time at which the operation completed.
+   *
+   * @throws IllegalStateException if the operation is still pending
+   */
   public long completedAtNanos() {
-    requireEnd();
-    return completedAtNanos;
+    return requireCompletion().timeNanos();
   }
 
-  /** The position of the completion. */
+  /**
+   * Returns the index of the completion among all invocations and completions of the run.
+   *
+   * @throws IllegalStateException if the operation is still pending
+   */
   public int completion() {
-    requireEnd();
+    return requireCompletion().position();
+  }
+
+  private Completion requireCompletion() {
+    if (completion == null) {
+      throw new IllegalStateException("the operation has not completed: " + this);
+    }
     return completion;
   }
 
-  private void requireEnd() {
-    if (outcome == null) {
-      throw new IllegalStateException("has no completion: " + this);
-    }
+  /** Returns whether this operation completed before the other operation was invoked. */
+  public boolean endedBefore(Operation other) {
+    return completion != null && completion.position() < other.invocationPosition;
   }
 
-  public boolean endedBefore(Operation later) {
-    return outcome != null && completion < later.invocation;
-  }
-
-  /** How it ended; {@link Outcome#INFO} also if it has not ended. */
+  /** Returns how the operation ended. A pending operation has the outcome {@link Outcome#INFO}. */
   public Outcome outcome() {
-    return outcome == null ? Outcome.INFO : outcome;
+    return completion == null ? Outcome.INFO : completion.outcome();
   }
 
   public boolean isOk() {
-    return outcome == Outcome.OK;
+    return outcome() == Outcome.OK;
   }
 
-  /** The client's result; null if there is none. */
+  /** Returns the result, or null if the operation did not succeed or has no result. */
   public @Nullable Object result() {
-    return result;
+    return completion == null ? null : completion.result();
   }
 
-  /** The client's result; only an operation that is ok has one. */
+  /** Returns the result of a successful operation, cast to the given type. */
   public <R> R result(Class<R> type) {
-    return type.cast(Objects.requireNonNull(result));
+    return type.cast(Objects.requireNonNull(result()));
   }
 
-  /** Null if it did not fail. */
+  /** Returns the reason why the operation failed, or null if it has not failed. */
   public @Nullable Throwable failure() {
-    return failure;
+    return completion == null ? null : completion.failure();
   }
 
-  /** The failure in words; null if it did not fail. */
+  /** Returns the message of the operation's failure, or null if the operation has not failed. */
   public @Nullable String error() {
+    Throwable failure = failure();
     return failure == null ? null : String.valueOf(failure.getMessage());
   }
 
-  /** Whether the node answered that the operation did not and will not happen. */
+  /**
+   * Returns whether the node replied with a definite error, which promises that the operation did
+   * not take effect and never will.
+   */
   public boolean isRefused() {
-    return failure instanceof RpcException rpc && rpc.definite();
+    return failure() instanceof RpcException error && error.definite();
   }
 
-  /** Whether it failed with this error. */
   public boolean failedWith(ErrorCode code) {
-    return failure instanceof RpcException rpc && rpc.is(code);
+    return failure() instanceof RpcException error && error.is(code);
   }
 
-  /** Such as {@code broadcast}. */
-  public String name() {
-    return Body.type(request.getClass());
+  /**
+   * Returns the outcome, followed by the raw result or the error message, such as {@code ok,
+   * ReadOk[value=2]} or {@code fail, no such key}. The visualizer's scripts parse this form.
+   */
+  public String end() {
+    return OperationText.outcome(this);
   }
 
-  /** Whether the client gives up on purpose, as in the log's workload. */
-  public boolean isCrash() {
-    return name().equals("crash");
-  }
-
-  /** Such as {@code 1.204 s: process 3 at n3 invoked Broadcast[message=7]: ok}. */
+  /**
+   * Describes the operation as a clause that can be part of a sentence, such as {@code n0
+   * acknowledged broadcast 9 at 5.759 s (client 3, sent at 5.700 s)}.
+   */
   @Override
   public String toString() {
-    return "%.3f s: process %d at %s invoked %s: %s"
-        .formatted(invokedAtNanos / 1e9, process, node, request, end());
-  }
-
-  /** How it ended, in words. */
-  public String end() {
-    if (isOk()) {
-      return result == null ? "ok" : "ok, " + brief(String.valueOf(result));
-    }
-    return outcome().name().toLowerCase(Locale.ROOT) + ", " + error();
-  }
-
-  private static String brief(String text) {
-    return text.length() <= 200 ? text : text.substring(0, 200) + "...";
+    return OperationText.clause(this);
   }
 }

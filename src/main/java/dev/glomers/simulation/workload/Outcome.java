@@ -1,11 +1,11 @@
 package dev.glomers.simulation.workload;
 
-/** How an operation ended, in Jepsen's terms. */
+/** The three ways in which a client's operation can end, named as in Jepsen. */
 public enum Outcome {
-  /** It happened. */
+  /** The operation took effect. */
   OK,
-  /** It did not happen and never will. */
+  /** The operation did not take effect and never will. */
   FAIL,
-  /** Nobody knows whether it happened, happens or will happen. */
+  /** The outcome is unknown: the operation may have taken effect, may do so later, or never. */
   INFO
 }

@@ -5,22 +5,27 @@ import dev.glomers.protocol.Message;
 import java.io.IOException;
 
 /**
- * What Maelstrom reads of what a node writes. That depends on the receiver, and nothing else of a
- * line is judged:
+ * Helpers that parse a node's replies to clients exactly as strictly as Maelstrom does.
+ *
+ * <p>The fields that Maelstrom validates in a node's message depend on the receiver. All other
+ * content of a message is ignored.
  *
  * <ul>
- *   <li>the network reads {@code src}, {@code dest} and {@code id}, and allows no field besides
- *       these and the body;
- *   <li>the answer to {@code init}: the type;
- *   <li>a service: the type, {@code msg_id}, which goes back as it came, and the fields that the
- *       operation uses, where a missing one is null. A type that it does not know gets no answer;
- *   <li>another node: nothing;
- *   <li>a client: {@code in_reply_to}, without which the message is no answer; of an error the
- *       code; and of every other answer all fields. It may have {@code msg_id}, an integer, and
- *       must have its own field, if there is one:
+ *   <li>The network reads {@code src}, {@code dest} and {@code id}. It rejects any field besides
+ *       those three and {@code body}.
+ *   <li>In the reply to {@code init}, only the type is validated.
+ *   <li>A service reads the type, the {@code msg_id} (which it returns unchanged) and the fields
+ *       that the operation uses. It takes a missing field as null, and does not reply to a request
+ *       of an unknown type.
+ *   <li>A message to another node is not validated.
+ *   <li>A client reads {@code in_reply_to}, and does not take a message without that field as a
+ *       reply. In an error, it reads only the code. In any other reply, it validates all fields:
+ *       the reply may have an integer {@code msg_id}, and must have the payload field in this
+ *       table.
  * </ul>
  *
  * <pre>{@code
+ * reply type                 field     value
  * echo_ok                    echo      anything
  * generate_ok                id        anything
  * read_ok of broadcast       messages  a list
@@ -30,26 +35,26 @@ import java.io.IOException;
  * send_ok                    offset    an integer
  * poll_ok                    msgs      a map of lists of [integer, anything]
  * list_committed_offsets_ok  offsets   a map of integers
- * txn_ok                     txn       a list of ["r", anything, anything] and such
- * topology_ok, broadcast_ok, add_ok, write_ok, cas_ok, commit_offsets_ok: none
+ * txn_ok                     txn       a list of ["r", anything, anything] and similar triples
+ * topology_ok, broadcast_ok, add_ok, write_ok, cas_ok, commit_offsets_ok: no payload field
  * }</pre>
  *
- * <p>A list may be null. A map may have any keys, and an integer any size. After an answer with
- * anything else the client does not know what became of its request.
+ * <p>A list may be null. A map may have any keys, and an integer any size. If a reply breaks these
+ * rules, the outcome of the client's operation is unknown.
  */
 public final class Schema {
   private Schema() {}
 
   /**
-   * The own field of an answer to a client.
+   * Parses the payload field of a reply to a client, and rejects a reply with any unexpected field.
    *
-   * @throws IllegalArgumentException naming the rule that the answer breaks
+   * @throws IllegalArgumentException if the reply is malformed; the message names the broken rule
    */
-  public static <R> R read(Message reply, String field, JsonReader.Value<R> value) {
-    return reply.closedBody(field, value);
+  public static <R> R read(Message reply, String field, JsonReader.Value<R> parser) {
+    return reply.closedBody(field, parser);
   }
 
-  /** Reads a list, which may be null. */
+  /** Reads each element of a JSON array. Like Maelstrom, it takes null as an empty array. */
   public static void list(JsonReader in, JsonReader.Element element) throws IOException {
     if (!in.isNull()) {
       in.elements(element);

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * What a workload knows of its run.
+ * The inputs from which a workload is created for one run.
  *
- * @param random all of the workload's randomness
+ * @param nodes the ids of the nodes under test
+ * @param test the options of the test, such as the rate of operations and the number of clients
+ * @param random the workload's only source of randomness, so that a seed reproduces the run
  */
 public record Setting(List<String> nodes, OfficialTest test, RandomGenerator random) {}

@@ -5,10 +5,12 @@ package dev.glomers.simulation.workload;
  * invalid; reports list it as "not checked".
  */
 public sealed interface SkippedCheck {
-  /** Returns, for people, what was not checked, then a colon and the reason. */
+  /** Returns a text for people: the name of the skipped check, a colon, and the reason. */
   String description();
 
-  /** Restores a skipped check from the description that a sweep line or a user's program kept. */
+  /**
+   * Restores a skipped check from its description, as stored in a report or by a user's program.
+   */
   static SkippedCheck ofDescription(String description) {
     for (Simple known : Simple.values()) {
       if (known.description().equals(description)) {

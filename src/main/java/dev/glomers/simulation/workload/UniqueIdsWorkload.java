@@ -3,11 +3,15 @@ package dev.glomers.simulation.workload;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.History.Clue;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Part 2: no id may be issued twice. */
+/**
+ * The {@code unique-ids} workload (challenge 2) and its checker. Clients request ids, and the
+ * cluster must never issue the same id twice.
+ */
 public final class UniqueIdsWorkload implements Workload, Checker {
   private static final Generate GENERATE = new Generate();
 
@@ -43,23 +47,36 @@ public final class UniqueIdsWorkload implements Workload, Checker {
   @Override
   public Findings check(History history, EndState endState) {
     Findings findings = new Findings(Set.of("duplicate"));
-    Map<Json, Operation> issued = new HashMap<>();
-    IdTypes types = new IdTypes();
+    Map<Json, Operation> firstOperationById = new HashMap<>();
+    IdTypes idTypes = new IdTypes();
     for (Operation operation : history.operations()) {
-      if (operation.result() instanceof GenerateOk ok) {
+      if (operation.result() instanceof GenerateOk reply) {
         if (operation.isOfMaelstrom()) {
-          types.add(ok.id());
+          idTypes.add(reply.id());
         }
-        Operation before = issued.putIfAbsent(ok.id(), operation);
-        if (before != null) {
-          findings.add(
-              new Clue("duplicate", before, operation, 0),
-              () -> ok.id() + " was issued twice: " + before + "; " + operation);
+        Operation original = firstOperationById.putIfAbsent(reply.id(), operation);
+        if (original != null) {
+          // An id need not be a number, so the clue's value is unused.
+          Clue clue = new Clue("duplicate", original, operation, 0);
+          findings.add(clue, new DuplicateId(reply.id(), original, operation));
         }
       }
     }
-    findings.predict(types.verdict());
-    findings.figure("ids", issued.size());
+    findings.predict(idTypes.verdict());
+    findings.figure("ids", firstOperationById.size());
     return findings;
+  }
+
+  /** Evidence that two operations received the same id. The original was invoked first. */
+  record DuplicateId(Json id, Operation original, Operation duplicate) implements Evidence {
+    @Override
+    public String summary() {
+      return "%s was issued twice: %s, and %s".formatted(id, original, duplicate);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(duplicate, original);
+    }
   }
 }

@@ -6,109 +6,136 @@ import java.util.BitSet;
 import java.util.Optional;
 
 /**
- * A Maelstrom workload: the requests that clients make and the checks of the answers. One object
- * serves one run; all of its randomness comes from the generator that its {@link Factory} was
- * given.
+ * A Maelstrom workload: a generator of client operations, together with the checker for their
+ * results. One instance serves one run, and draws all random numbers from its {@link Setting}.
  *
- * <p>An operation is a record; most are the body of the one request that they make. Threads are
- * Jepsen's: there are {@code concurrency} of them, and thread <i>i</i> talks to node <i>i</i>
- * modulo the number of nodes. A thread whose operation ended {@link Outcome#INFO} continues as a
- * new process, with a new {@link Client}. Each operation except a probe is a {@link JepsenForm}.
+ * <p>An operation is a record. Most operations send one request, and the record is that request's
+ * body. Every operation except a probe implements {@link JepsenForm}.
+ *
+ * <p>As in Jepsen, operations are run by a fixed number of logical <i>threads</i>, set by the
+ * test's {@code concurrency}. Thread <i>i</i> sends its requests to node <i>i</i> modulo the number
+ * of nodes. After an operation with the outcome {@link Outcome#INFO}, the thread continues with a
+ * new {@link Client} that has a new process number.
+ *
+ * <p>A run has three phases:
+ *
+ * <ol>
+ *   <li>In the main phase, threads run random operations until the time limit, under faults.
+ *   <li>The faults end, the nodes get time to recover, and threads run the <i>final operations</i>,
+ *       such as a last read from each node.
+ *   <li>Threads run <i>probes</i>: extra operations that Maelstrom's clients do not perform, and
+ *       that show whether the nodes still serve every type of request.
+ * </ol>
  */
 public interface Workload {
-  /** How long clients wait for a reply: as long as most of Maelstrom's. */
+  /** Returns how long a client waits for a reply. The default is that of most Maelstrom clients. */
   default Duration timeout() {
     return Duration.ofSeconds(5);
   }
 
-  /** Which of the free threads may carry out the next operation. Called just before it is drawn. */
-  default BitSet candidates(BitSet free) {
-    return free;
+  /**
+   * Returns the subset of the idle threads that may run the next operation of the main phase. This
+   * method is called just before that operation is drawn, and may draw random numbers itself.
+   */
+  default BitSet candidates(BitSet idleThreads) {
+    return idleThreads;
   }
 
-  /** The next operation of a free thread, so long after the start of the run; begins at once. */
+  /**
+   * Draws the next operation of the main phase, which the given thread invokes immediately.
+   *
+   * @param nowNanos the time since the start of the run
+   */
   Record next(int thread, long nowNanos);
 
-  /** Sends a node the requests that come before the first operation. */
+  /** Sends a node the requests that precede the first operation, such as {@code topology}. */
   default void setUp(Connection connection) {}
 
-  /** A client for a new process. */
+  /** Creates a client that sends its requests over the given connection. */
   Client open(Connection connection);
 
   /**
-   * The next final operation of a free thread, once the time limit has passed, the faults have
-   * ended for its node and the nodes have had time to recover; empty if the thread is done.
+   * Returns a thread's next final operation, or empty if the thread has no more. Final operations
+   * run after the faults have ended for the thread's node and the nodes have had time to recover.
    *
-   * @param done how many final operations the thread has begun
+   * @param startedCount the number of final operations that the thread has already started
    */
-  default Optional<Record> nextFinal(int thread, int done, long nowNanos) {
+  default Optional<Record> nextFinal(int thread, int startedCount, long nowNanos) {
     return Optional.empty();
   }
 
   /**
-   * The next probe of a free thread, once all threads have done their final operations. Maelstrom's
-   * clients have no probes: these are for our checker alone, and count in no figure. Each kind of
-   * operation occurs among the probes or the final operations, and all of them must succeed. Where
-   * there is but one kind, it is one more.
+   * Returns a thread's next probe, or empty if the thread has no more. Probes are extra operations
+   * that run after all final operations, must succeed, and do not count in the reported figures.
    *
-   * @param done how many probes the thread has begun
+   * <p>Every type of operation should occur among the probes or the final operations. The default,
+   * one more random operation, suits a workload with a single type of operation.
+   *
+   * @param startedCount the number of probes that the thread has already started
    */
-  default Optional<Record> nextProbe(int thread, int done) {
-    return done == 0 ? Optional.of(next(thread, 0)) : Optional.empty();
+  default Optional<Record> nextProbe(int thread, int startedCount) {
+    return startedCount == 0 ? Optional.of(next(thread, 0)) : Optional.empty();
   }
 
-  /** Whether a final operation is a probe. */
+  /** Returns whether a final operation is an extra that Maelstrom's clients do not perform. */
   default boolean isProbe(Record operation) {
     return false;
   }
 
-  /** The mean of the times, drawn uniformly, from one final operation of a thread to its next. */
+  /**
+   * Returns the mean time between the invocations of two consecutive final operations of a thread.
+   * The actual times are uniformly distributed.
+   */
   default Duration finalInterval() {
     return Duration.ZERO;
   }
 
   /**
-   * Whether there are final operations. If not, Maelstrom's part of a run ends at the time limit,
-   * with the faults as they are.
+   * Returns whether the workload has final operations. If it has none, Maelstrom ends its run at
+   * the time limit without ending the faults.
    */
   default boolean hasFinal() {
     return false;
   }
 
   /**
-   * The outcome that the history records for a failed operation. For an idempotent one, such as a
-   * read, it does not matter whether it happened: it is a {@link Outcome#FAIL} at worst.
+   * Returns the outcome to record for an operation that failed: by default {@link Outcome#FAIL}
+   * after a definite error, and otherwise {@link Outcome#INFO}. A workload may record every failed
+   * read as {@code FAIL}, because it does not matter whether a read took effect.
    */
   default Outcome failed(Record operation, RpcException failure) {
     return failure.definite() ? Outcome.FAIL : Outcome.INFO;
   }
 
   /**
-   * Whether a client goes on after an operation of unknown outcome. If not, Jepsen closes it when
-   * its thread's next operation begins, and a node must not answer it any more.
+   * Returns whether Maelstrom keeps a client open after an operation with an unknown outcome.
+   * Otherwise it closes the client when the thread's next operation begins, and a node must not
+   * reply to that client afterwards.
    */
   default boolean reusesClients() {
     return false;
   }
 
   /**
-   * Whether a correct node must exchange messages with another server before it can answer an
-   * operation, as linearizability requires.
+   * Returns whether a correct node must exchange messages with another server before it can reply
+   * to an operation, as linearizability requires.
    */
   default boolean needsRoundTrip() {
     return false;
   }
 
   /**
-   * Whether an operation failed with an error that is a regular result, such as a compare-and-set
-   * that found another value. The workload's checker must verify such results.
+   * Returns whether an operation failed with an error that is a normal result, such as a
+   * compare-and-set that found another value. The workload's checker must verify such results.
    */
   default boolean isRegularFailure(Operation operation) {
     return false;
   }
 
+  /** Returns the checker for the history of this workload's run. */
   Checker checker();
 
+  /** Creates a fresh workload for each run. */
   interface Factory {
     Workload create(Setting setting);
   }

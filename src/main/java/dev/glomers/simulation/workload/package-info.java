@@ -1,24 +1,34 @@
 /**
- * What the simulated clients do, and the checks of what they see.
+ * The operations that simulated clients perform, and the checkers that verify the results. Begin
+ * with {@link dev.glomers.simulation.workload.Workload}, and then read {@link
+ * dev.glomers.simulation.workload.UniqueIdsWorkload}, a complete workload with its checker.
  *
- * <p>A {@link dev.glomers.simulation.workload.Workload} generates operations as Maelstrom generates
- * them; its {@link dev.glomers.simulation.workload.Client}s turn each into requests on a {@link
- * dev.glomers.simulation.workload.Connection} and the replies into a result. The {@link
- * dev.glomers.simulation.workload.History} records both with their times, and the {@link
- * dev.glomers.simulation.workload.Checker} reads it when the run is over:
+ * <p>A workload generates operations with the same distribution as Maelstrom. A {@link
+ * dev.glomers.simulation.workload.Client} turns each operation into requests on a {@link
+ * dev.glomers.simulation.workload.Connection}, and the replies into a result. The {@link
+ * dev.glomers.simulation.workload.History} records each invocation and completion with its time.
+ * After the run, a {@link dev.glomers.simulation.workload.Checker} searches the history for
+ * anomalies, each of which carries its {@link dev.glomers.simulation.workload.Evidence}:
  *
  * <pre>{@code
- * next(thread) -> operation -> client.invoke -> connection.call -> ok | fail | info
- *                     |                                                |
- *                     +------------------> history <-------------------+
- *                                             |
- *                      nodes at the end -> checker -> verdict: figures, anomalies in words
+ * workload -> operation -> client -> connection -> ok | fail | info
+ *                 |                                     |
+ *                 +-------------> history <-------------+
+ *                                    |
+ *                    end state -> checker -> findings: anomalies and figures
  * }</pre>
  *
- * <p>To add a workload: write one class that is a {@code Workload}, name it in {@link
- * dev.glomers.simulation.Workloads}, and in the tests run nodes that break each of its promises,
- * because a checker that has caught nothing proves nothing. Keep checks of safety and of
- * convergence apart: if {@link dev.glomers.simulation.workload.EndState#converged} is false,
- * missing values may still arrive.
+ * <p>This package also holds the small workloads: echo, unique ids and counters. The other
+ * workloads have subpackages. To add a workload:
+ *
+ * <ol>
+ *   <li>Implement {@code Workload} and {@code Checker}, and register the workload in {@link
+ *       dev.glomers.simulation.Workloads}.
+ *   <li>Keep the checks of safety apart from the checks of convergence. If {@link
+ *       dev.glomers.simulation.workload.EndState#converged} is false, the faults never ended, and
+ *       missing values may still arrive.
+ *   <li>For each guarantee, add a test with a node that violates it, to show that the checker
+ *       detects the violation.
+ * </ol>
  */
 package dev.glomers.simulation.workload;

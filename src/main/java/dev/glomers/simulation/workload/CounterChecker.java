@@ -1,0 +1,233 @@
+package dev.glomers.simulation.workload;
+
+import dev.glomers.simulation.workload.CounterWorkload.Add;
+import dev.glomers.simulation.workload.CounterWorkload.Read;
+import dev.glomers.simulation.workload.CounterWorkload.ReadOk;
+import dev.glomers.simulation.workload.History.Clue;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Checks the history of a replicated counter against four rules.
+ *
+ * <ol>
+ *   <li>A final read returns the sum of all acknowledged adds and of any subset of the adds with an
+ *       unknown outcome. A value below every such sum is a {@code lost-add}, and any other wrong
+ *       value is a {@code wrong-sum}.
+ *   <li>All final reads return the same value ({@code diverged}).
+ *   <li>Every read lies between the sum of the negative adds and the sum of the positive adds that
+ *       were invoked before the read completed ({@code never-added}).
+ *   <li>One client's reads of a grow-only counter never decrease ({@code went-back}).
+ * </ol>
+ *
+ * <p>An add that a node refused with a definite error must not take effect. Maelstrom checks only
+ * rule 1, and treats a refused add as an add with an unknown outcome.
+ */
+final class CounterChecker implements Checker {
+  private static final Set<String> MAELSTROM_KINDS = Set.of("lost-add", "wrong-sum");
+  private static final long NANOS_PER_MILLI = 1_000_000;
+
+  private final boolean growOnly;
+
+  CounterChecker(boolean growOnly) {
+    this.growOnly = growOnly;
+  }
+
+  @Override
+  public Findings check(History history, EndState endState) {
+    List<Operation> allAdds = history.of(Add.class).toList();
+    List<Operation> adds = allAdds.stream().filter(add -> !add.isRefused()).toList();
+    List<Operation> reads = successfulInCompletionOrder(history.of(Read.class));
+    List<Operation> finalReads = reads.stream().filter(Operation::isFinal).toList();
+    PossibleSums sums = PossibleSums.of(adds, endState);
+
+    Findings findings = new Findings(MAELSTROM_KINDS);
+    checkFinalSum(allAdds, finalReads, sums, endState, findings);
+    checkAgreement(finalReads, findings);
+    checkBounds(adds, reads, findings);
+    if (growOnly) {
+      checkMonotonicReads(reads, findings);
+      findings.figure("worst-lag-ms", worstLagNanos(adds, reads) / NANOS_PER_MILLI);
+    }
+    findings.figure("sum", sums.certainSum());
+    findings.figure("adds", adds.size());
+    findings.figure("uncertain-adds", sums.uncertainAddCount());
+    findings.figure("final-reads", finalReads.size());
+    return findings;
+  }
+
+  /** Reports each final read whose value is not one of the possible sums of the adds. */
+  private static void checkFinalSum(
+      List<Operation> allAdds,
+      List<Operation> finalReads,
+      PossibleSums sums,
+      EndState endState,
+      Findings findings) {
+    List<Operation> wrongReads =
+        finalReads.stream().filter(read -> !sums.contains(value(read))).toList();
+    if (wrongReads.isEmpty()) {
+      return;
+    }
+    // Maelstrom also accepts sums that include refused adds.
+    PossibleSums maelstromSums = PossibleSums.of(allAdds, endState);
+    for (Operation read : wrongReads) {
+      String kind = value(read) < sums.min() ? "lost-add" : "wrong-sum";
+      Operation firstAdd = allAdds.stream().filter(Operation::isOk).findFirst().orElse(read);
+      boolean missedByMaelstrom = maelstromSums.contains(value(read));
+      findings.note(new Clue(kind, firstAdd, read, sums.certainSum()));
+      findings.add(kind, missedByMaelstrom, new WrongFinalSum(read, sums));
+    }
+  }
+
+  /** Reports each final read that differs from the first final read. */
+  private static void checkAgreement(List<Operation> finalReads, Findings findings) {
+    for (Operation read : finalReads) {
+      Operation firstRead = finalReads.get(0);
+      if (value(read) != value(firstRead)) {
+        findings.add("diverged", new FinalReadsDiffer(read, firstRead));
+      }
+    }
+  }
+
+  /**
+   * Reports each read whose value is too low or too high for the adds that were invoked before the
+   * read completed.
+   *
+   * @param adds in the order of their invocations
+   * @param reads in the order of their completions
+   */
+  private static void checkBounds(List<Operation> adds, List<Operation> reads, Findings findings) {
+    long min = 0;
+    long max = 0;
+    int nextAdd = 0;
+    for (Operation read : reads) {
+      while (nextAdd < adds.size() && adds.get(nextAdd).invocation() < read.completion()) {
+        long delta = delta(adds.get(nextAdd));
+        min += Math.min(0, delta);
+        max += Math.max(0, delta);
+        nextAdd++;
+      }
+      if (value(read) < min || value(read) > max) {
+        findings.add("never-added", new ReadOutOfBounds(read, min, max));
+      }
+    }
+  }
+
+  /** Reports each read that returned less than the previous read of the same client. */
+  private static void checkMonotonicReads(List<Operation> reads, Findings findings) {
+    Map<Integer, Operation> lastReadByProcess = new HashMap<>();
+    for (Operation read : reads) {
+      Operation previousRead = lastReadByProcess.put(read.process(), read);
+      if (previousRead != null && value(read) < value(previousRead)) {
+        Clue clue = new Clue("went-back", previousRead, read, value(previousRead));
+        findings.add(clue, new ReadDecreased(read, previousRead));
+      }
+    }
+  }
+
+  /**
+   * Returns the greatest staleness of any read of a grow-only counter. A read's staleness is the
+   * time from the moment when the sum of the acknowledged adds first exceeded the read's value to
+   * the invocation of the read. The result is a lower bound, because a read may include adds that
+   * were not yet acknowledged.
+   */
+  private static long worstLagNanos(List<Operation> adds, List<Operation> reads) {
+    NavigableMap<Long, Long> reachedAtNanosBySum = new TreeMap<>();
+    long sum = 0;
+    for (Operation add : successfulInCompletionOrder(adds.stream())) {
+      sum += delta(add);
+      reachedAtNanosBySum.putIfAbsent(sum, add.completedAtNanos());
+    }
+    long worstNanos = 0;
+    for (Operation read : reads) {
+      Map.Entry<Long, Long> firstHigherSum = reachedAtNanosBySum.higherEntry(value(read));
+      if (firstHigherSum != null) {
+        worstNanos = Math.max(worstNanos, read.invokedAtNanos() - firstHigherSum.getValue());
+      }
+    }
+    return worstNanos;
+  }
+
+  private static List<Operation> successfulInCompletionOrder(Stream<Operation> operations) {
+    return operations
+        .filter(Operation::isOk)
+        .sorted(Comparator.comparingInt(Operation::completion))
+        .toList();
+  }
+
+  private static long delta(Operation add) {
+    return add.request(Add.class).delta();
+  }
+
+  private static long value(Operation read) {
+    return read.result(ReadOk.class).value();
+  }
+
+  /** Evidence that a final read returned a value that is not a possible sum of the adds. */
+  record WrongFinalSum(Operation read, PossibleSums sums) implements Evidence {
+    @Override
+    public String summary() {
+      String summary = "%s, but the final sum is %d".formatted(read, sums.certainSum());
+      if (sums.uncertainAddCount() == 0) {
+        return summary;
+      }
+      return "%s plus any of the adds of unknown outcome (%d of them, giving sums from %d to %d)"
+          .formatted(summary, sums.uncertainAddCount(), sums.min(), sums.max());
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(read);
+    }
+  }
+
+  /** Evidence that two final reads returned different values, so the replicas did not converge. */
+  record FinalReadsDiffer(Operation read, Operation otherRead) implements Evidence {
+    @Override
+    public String summary() {
+      return "the final reads disagree: %s, but %s".formatted(read, otherRead);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(read, otherRead);
+    }
+  }
+
+  /**
+   * Evidence that a read returned a value outside the range, from {@code min} to {@code max}, that
+   * the adds invoked before its completion can produce.
+   */
+  record ReadOutOfBounds(Operation read, long min, long max) implements Evidence {
+    @Override
+    public String summary() {
+      return "%s, but the adds sent until then can only produce sums from %d to %d"
+          .formatted(read, min, max);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(read);
+    }
+  }
+
+  /** Evidence that a client read a lower value from a grow-only counter than it had read before. */
+  record ReadDecreased(Operation read, Operation previousRead) implements Evidence {
+    @Override
+    public String summary() {
+      return "%s, but the same client had already read %d: %s"
+          .formatted(read, value(previousRead), previousRead);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(read, previousRead);
+    }
+  }
+}

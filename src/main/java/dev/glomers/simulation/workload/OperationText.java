@@ -1,0 +1,146 @@
+package dev.glomers.simulation.workload;
+
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
+import dev.glomers.protocol.RpcException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Describes an operation for the author of a failing node, who knows Maelstrom's messages but not
+ * this project's classes.
+ *
+ * <pre>{@code
+ * n0 acknowledged broadcast 9 at 5.759 s (client 3, sent at 5.700 s)
+ * n1 replied to read with 7 at 6.001 s (client 1, sent at 5.950 s)
+ * n1 refused cas 3: 1 -> 2 at 4.100 s (error 22: expected 1; client 4, sent at 4.050 s)
+ * n2 timed out on add 3 (no reply from n2 within 5000 ms; client 2, sent at 1.204 s)
+ * }</pre>
+ */
+final class OperationText {
+  private static final int MAX_RESULT_LENGTH = 200;
+  private static final double NANOS_PER_SECOND = 1e9;
+
+  private OperationText() {}
+
+  /** Returns a clause of one line that says how the node handled the operation, and when. */
+  static String clause(Operation operation) {
+    String node = operation.node();
+    String request = request(operation);
+    String sentAt = seconds(operation.invokedAtNanos());
+    String sender = "client %d, sent at %s".formatted(operation.process(), sentAt);
+    if (operation.isCrash()) {
+      return "client %d of %s crashed on purpose at %s"
+          .formatted(operation.process(), node, sentAt);
+    }
+    if (!operation.hasEnded()) {
+      return "%s has not replied to %s (%s)".formatted(node, request, sender);
+    }
+    String endedAt = seconds(operation.completedAtNanos());
+    if (operation.isOk()) {
+      String result = result(operation.result());
+      return result.isEmpty()
+          ? "%s acknowledged %s at %s (%s)".formatted(node, request, endedAt, sender)
+          : "%s replied to %s with %s at %s (%s)".formatted(node, request, result, endedAt, sender);
+    }
+    String reason = joinLines(String.valueOf(operation.error()));
+    if (!(operation.failure() instanceof RpcException error)) {
+      return "%s sent an invalid reply to %s at %s (%s; %s)"
+          .formatted(node, request, endedAt, reason, sender);
+    }
+    if (error.is(ErrorCode.TIMEOUT)) {
+      // The wording fits both cases: the client gave up, or the node replied with a timeout error.
+      return "%s timed out on %s (%s; %s)".formatted(node, request, reason, sender);
+    }
+    String verb = error.definite() ? "refused" : "returned an indefinite error for";
+    return "%s %s %s at %s (error %d: %s; %s)"
+        .formatted(node, verb, request, endedAt, error.code(), reason, sender);
+  }
+
+  /** Returns the name of the operation's outcome, followed by the raw result or error message. */
+  static String outcome(Operation operation) {
+    if (!operation.isOk()) {
+      return operation.outcome().name().toLowerCase(Locale.ROOT) + ", " + operation.error();
+    }
+    Object result = operation.result();
+    return result == null ? "ok" : "ok, " + abbreviate(result.toString());
+  }
+
+  /** Returns the request's type and arguments, such as {@code add 3}. */
+  private static String request(Operation operation) {
+    Record request = operation.request();
+    Optional<String> fields = recordFields(request);
+    if (fields.isEmpty()) {
+      // The request has a readable toString() of its own, which may already begin with its type.
+      String text = request.toString();
+      return text.startsWith(operation.name()) ? text : operation.name() + " " + text;
+    }
+    String arguments = jepsenArguments(request).orElse(fields.get());
+    return arguments.isEmpty() ? operation.name() : operation.name() + " " + arguments;
+  }
+
+  /**
+   * Returns a request's arguments if its value in a Jepsen history has a simple form: a string, or
+   * a pair of a key and an argument.
+   */
+  private static Optional<String> jepsenArguments(Record request) {
+    Object value = request instanceof JepsenForm form ? form.invoked() : null;
+    if (value instanceof String text) {
+      return Optional.of(Json.of(text).toString());
+    }
+    if (value instanceof List<?> pair && pair.size() == 2 && pair.get(0) instanceof Integer key) {
+      return Optional.of(keyAndArgument(key, pair.get(1)));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns {@code 3} for a read of key 3, {@code 3: 1} for a write, {@code 3: 1 -> 2} for a cas.
+   */
+  private static String keyAndArgument(int key, @Nullable Object argument) {
+    if (argument instanceof List<?> fromAndTo && fromAndTo.size() == 2) {
+      return key + ": " + fromAndTo.get(0) + " -> " + fromAndTo.get(1);
+    }
+    return argument == null ? String.valueOf(key) : key + ": " + argument;
+  }
+
+  /** Returns the data in a result, or an empty string if the result is a bare acknowledgment. */
+  private static String result(@Nullable Object result) {
+    if (result == null) {
+      return "";
+    }
+    return joinLines(abbreviate(recordFields(result).orElseGet(result::toString)));
+  }
+
+  /**
+   * Returns the fields of an object that prints in Java's record syntax, without the class name, or
+   * empty if the object prints in another way. {@code AddOk[]} becomes an empty string, {@code
+   * Add[delta=3]} becomes {@code 3}, and {@code Send[key=1, msg=2]} becomes {@code (key=1, msg=2)}.
+   */
+  private static Optional<String> recordFields(Object value) {
+    String text = value.toString();
+    String prefix = value.getClass().getSimpleName() + "[";
+    if (!text.startsWith(prefix) || !text.endsWith("]")) {
+      return Optional.empty();
+    }
+    String fields = text.substring(prefix.length(), text.length() - 1);
+    boolean hasSeveralFields = fields.split(", \\w+=", 2).length > 1;
+    return Optional.of(
+        hasSeveralFields ? "(" + fields + ")" : fields.substring(fields.indexOf('=') + 1));
+  }
+
+  private static String seconds(long nanos) {
+    return "%.3f s".formatted(nanos / NANOS_PER_SECOND);
+  }
+
+  private static String joinLines(String text) {
+    return String.join(" ", Arrays.stream(text.split("\n", -1)).map(String::strip).toList());
+  }
+
+  private static String abbreviate(String text) {
+    return text.length() <= MAX_RESULT_LENGTH ? text : text.substring(0, MAX_RESULT_LENGTH) + "...";
+  }
+}
