@@ -30,10 +30,10 @@ class ConsistencyModelsTest {
     "serializable, G0 G1a G1c internal lost-update G-single G-nonadjacent G2-item",
     "linearizable, "
   })
-  void forbidWhatElleForbids(String model, @Nullable String kinds) {
+  void eachModelForbidsTheSameAnomaliesAsInElle(String model, @Nullable String forbiddenKinds) {
     ConsistencyModels models = ConsistencyModels.of(List.of(model));
     assertThat(KINDS.stream().filter(models::forbids))
-        .isEqualTo(kinds == null ? List.of() : List.of(kinds.split(" ", -1)));
+        .isEqualTo(forbiddenKinds == null ? List.of() : List.of(forbiddenKinds.split(" ", -1)));
   }
 
   @ParameterizedTest
@@ -43,29 +43,30 @@ class ConsistencyModelsTest {
     "strict-serializable, true, true",
     "PL-SS, true, true"
   })
-  void askForOrderAsFarAsTheyAreStrong(String model, boolean inSessions, boolean inRealTime) {
+  void onlyStrongModelsForbidCyclesThroughSessionOrRealTimeOrder(
+      String model, boolean requiresSessionOrder, boolean requiresRealTimeOrder) {
     ConsistencyModels models = ConsistencyModels.of(List.of(model));
     assertThat(Stream.of("G0", "G1c", "G-single", "G2-item"))
-        .allMatch(kind -> models.forbids(kind + "-process") == inSessions)
-        .allMatch(kind -> models.forbids(kind + "-realtime") == inRealTime);
+        .allMatch(kind -> models.forbids(kind + "-process") == requiresSessionOrder)
+        .allMatch(kind -> models.forbids(kind + "-realtime") == requiresRealTimeOrder);
   }
 
   @Test
-  void forbidTogetherWhatAnyOfThemForbids() {
-    ConsistencyModels both = ConsistencyModels.of(List.of("read-atomic", "repeatable-read"));
-    assertThat(List.of("internal", "G2-item")).allMatch(both::forbids);
+  void combinedModelsForbidEveryAnomalyThatEitherModelForbids() {
+    ConsistencyModels combined = ConsistencyModels.of(List.of("read-atomic", "repeatable-read"));
+    assertThat(List.of("internal", "G2-item")).allMatch(combined::forbids);
   }
 
   @Test
-  void areAsStrictAsMaelstromByDefault() {
+  void defaultModelIsStrictSerializability() {
     assertThat(ConsistencyModels.of(List.of()).forbids("G2-item-realtime")).isTrue();
   }
 
   @Test
-  void haveNamesThatAreKnown() {
+  void unknownModelIsRejectedWithAListOfKnownModels() {
     assertThatThrownBy(() -> ConsistencyModels.of(List.of("serialisable")))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("glomers.part.consistency-models: no model serialisable; ")
+        .hasMessageStartingWith("glomers.part.consistency-models: unknown model serialisable; ")
         .hasMessageContaining(" serializable,");
   }
 }

@@ -8,14 +8,14 @@ import org.junit.jupiter.api.Test;
 
 class CounterWorkloadTest {
   @Test
-  void passesACounter() {
-    assertThat(run("g-counter", SoundCounter::new).anomalies()).isEmpty();
-    assertThat(run("pn-counter", SoundCounter::new).anomalies()).isEmpty();
+  void correctCounterHasNoAnomaliesInEitherWorkload() {
+    assertThat(run("g-counter", CorrectCounter::new).anomalies()).isEmpty();
+    assertThat(run("pn-counter", CorrectCounter::new).anomalies()).isEmpty();
   }
 
   @Test
-  void seesHowMuchWasAdded() {
-    assertThat(run("g-counter", SoundCounter::new).figures())
+  void runReportsTheSumAndTheNumbersOfAddsAndFinalReads() {
+    assertThat(run("g-counter", CorrectCounter::new).figures())
         .hasEntrySatisfying("sum", sum -> assertThat(sum.longValue()).isGreaterThan(500))
         .hasEntrySatisfying("adds", adds -> assertThat(adds.longValue()).isBetween(250L, 420L))
         .containsEntry("uncertain-adds", 0)
@@ -23,41 +23,41 @@ class CounterWorkloadTest {
   }
 
   @Test
-  void leavesOpenWhetherAnUncertainAddWasCounted() {
-    NodeFactory forgetful =
-        given ->
-            new SoundCounter(given) {
-              private int adds;
+  void addThatFailedWithAnIndefiniteErrorMayBeCountedOrDropped() {
+    NodeFactory failingEveryTenthAdd =
+        collaborators ->
+            new CorrectCounter(collaborators) {
+              private int addCount;
 
               @Override
               AddOk add(Add add) {
-                if (++adds % 20 != 0) {
+                if (++addCount % 20 != 0) {
                   super.add(add);
                 }
-                if (adds % 10 == 0 && add.delta() != 0) {
-                  throw new IllegalStateException("half of these were counted");
+                if (addCount % 10 == 0 && add.delta() != 0) {
+                  throw new IllegalStateException("the add may or may not have been applied");
                 }
                 return new AddOk();
               }
             };
-    assertThat(run("g-counter", forgetful).anomalies()).isEmpty();
-    assertThat(run("pn-counter", forgetful).anomalies()).isEmpty();
+    assertThat(run("g-counter", failingEveryTenthAdd).anomalies()).isEmpty();
+    assertThat(run("pn-counter", failingEveryTenthAdd).anomalies()).isEmpty();
   }
 
   @Test
-  void tellsWhatShouldHaveBeenRead() {
+  void lostAddAnomalyStatesTheValueReadAndTheExpectedSum() {
     Run run =
         run(
             "g-counter",
-            given ->
-                new SoundCounter(given) {
+            collaborators ->
+                new CorrectCounter(collaborators) {
                   @Override
                   ReadOk read() {
                     return new ReadOk(0);
                   }
                 });
     assertThat(run.anomalies().get(0).toString())
-        .matches("lost-add: .* invoked Read\\[]: ok, ReadOk\\[value=0], but the final sum is \\d+");
+        .matches("lost-add: n\\d replied to read with 0 at .*, but the final sum is \\d+");
   }
 
   private static Run run(String workload, NodeFactory nodes) {

@@ -24,36 +24,36 @@ class EchoCheckerTest {
               OfficialTest.of("echo").nodeCount(1).build(),
               new SplittableRandom(1)));
 
-  private List<String> found() {
+  private List<String> anomalyKinds() {
     return history.kinds(workload.checker());
   }
 
   @Test
-  void whatIsSaidIsSaidBack() {
+  void differentEchoIsAnAnomalyButATimeoutIsNot() {
     history.ok(0, HELLO, new EchoOk(Json.of("hello")));
     history.unclear(0, HELLO);
-    assertThat(found()).isEmpty();
+    assertThat(anomalyKinds()).isEmpty();
     history.ok(0, HELLO, new EchoOk(Json.of("hallo")));
-    assertThat(found()).containsExactly("wrong-echo");
+    assertThat(anomalyKinds()).containsExactly("wrong-echo");
   }
 
   @Test
-  void aRefusalIsAsWrong() {
+  void refusedEchoIsAnAnomaly() {
     history.refused(0, HELLO, ErrorCode.NOT_SUPPORTED);
-    assertThat(found()).containsExactly("wrong-echo");
+    assertThat(anomalyKinds()).containsExactly("wrong-echo");
   }
 
   @Test
-  void aNodeThatWasKilledMayRefuse() {
+  void refusedEchoIsExcusedOnlyAtANodeThatWasRestarted() {
     history.kill(0);
     history.refused(0, HELLO, ErrorCode.NOT_SUPPORTED);
-    assertThat(found()).isEmpty();
+    assertThat(anomalyKinds()).isEmpty();
     history.refused(1, HELLO, ErrorCode.NOT_SUPPORTED);
-    assertThat(found()).containsExactly("wrong-echo");
+    assertThat(anomalyKinds()).containsExactly("wrong-echo");
   }
 
   @Test
-  void asksForOneOf128AndOnceMoreInTheEnd() {
+  void clientsSendNumberedPayloadsAndOneExtraEchoAfterTheFaultsEnd() {
     assertThat(((Echo) workload.next(0, 0)).echo()).matches("Please echo \\d{1,3}");
     assertThat(workload.nextProbe(0, 0)).containsInstanceOf(Echo.class);
     assertThat(workload.nextProbe(0, 1)).isEmpty();
@@ -61,7 +61,7 @@ class EchoCheckerTest {
   }
 
   @Test
-  void standsInAHistoryAsMaelstromHasIt() {
+  void jepsenHistoryRecordsThePayloadAndTheWholeReplyBody() {
     assertThat(HELLO.invoked()).isEqualTo("hello");
     assertThat(HELLO.completed(new EchoOk(Json.of("hello"))))
         .isEqualTo(Map.of(newKeyword("type"), "echo_ok", newKeyword("echo"), "hello"));

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.challenge.Echo;
 import org.junit.jupiter.api.Test;
 
-/** {@link EchoBugs} has the echoes that the checker must not pass. */
+/** Tests that the checker accepts a correct echo node. {@link EchoBugs} has the broken nodes. */
 class EchoWorkloadTest {
   @Test
-  void passesAnEcho() {
-    assertThat(Runs.run("echo", 1, 10, given -> new Echo()).anomalies()).isEmpty();
+  void echoSolutionHasNoAnomalies() {
+    assertThat(Runs.run("echo", 1, 10, unused -> new Echo()).anomalies()).isEmpty();
   }
 }

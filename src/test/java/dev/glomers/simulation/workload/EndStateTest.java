@@ -7,38 +7,38 @@ import org.junit.jupiter.api.Test;
 class EndStateTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
 
-  private record Nothing() {}
+  private record NoOp() {}
 
   @Test
-  void aKillEndsALife() {
-    Operation first = history.begin(0, new Nothing());
-    Operation other = history.begin(1, new Nothing());
+  void killStartsANewIncarnationAndLosesTheStateOfEarlierOperations() {
+    Operation beforeKills = history.begin(0, new NoOp());
+    Operation atOtherNode = history.begin(1, new NoOp());
     history.kill(0);
-    Operation second = history.begin(0, new Nothing());
+    Operation betweenKills = history.begin(0, new NoOp());
     history.kill(0);
-    Operation third = history.begin(0, new Nothing());
+    Operation afterKills = history.begin(0, new NoOp());
     EndState endState = history.endState();
-    assertThat(endState.life(first)).isZero();
-    assertThat(endState.life(second)).isEqualTo(1);
-    assertThat(endState.life(third)).isEqualTo(2);
-    assertThat(endState.life(other)).isZero();
-    assertThat(endState.forgot(first)).isTrue();
-    assertThat(endState.forgot(second)).isTrue();
-    assertThat(endState.forgot(third)).isFalse();
-    assertThat(endState.forgot(other)).isFalse();
+    assertThat(endState.life(beforeKills)).isZero();
+    assertThat(endState.life(betweenKills)).isEqualTo(1);
+    assertThat(endState.life(afterKills)).isEqualTo(2);
+    assertThat(endState.life(atOtherNode)).isZero();
+    assertThat(endState.forgot(beforeKills)).isTrue();
+    assertThat(endState.forgot(betweenKills)).isTrue();
+    assertThat(endState.forgot(afterKills)).isFalse();
+    assertThat(endState.forgot(atOtherNode)).isFalse();
   }
 
   @Test
-  void anOperationThatBeginsWithTheKillIsOfTheNextLife() {
+  void operationInvokedAtTheInstantOfAKillBelongsToTheNextIncarnation() {
     history.kill(0);
     history.pass(-1);
-    Operation operation = history.begin(0, new Nothing());
+    Operation operation = history.begin(0, new NoOp());
     assertThat(history.endState().life(operation)).isEqualTo(1);
   }
 
   @Test
-  void theFaultsEndForSomeOrAll() {
-    Operation operation = history.begin(1, new Nothing());
+  void endStateDistinguishesWhetherFaultsEndedForNoNodesSomeNodesOrAllNodes() {
+    Operation operation = history.begin(1, new NoOp());
     assertThat(history.endState().converged()).isFalse();
     assertThat(history.endState().atCore(operation)).isFalse();
     history.heal(1, 2);

@@ -16,7 +16,7 @@ class OperationTest {
   private record Crash() {}
 
   @Test
-  void hasBegun() {
+  void pendingOperationHasAnUnknownOutcomeAndPrecedesNoOtherOperation() {
     assertThat(operation.process()).isEqualTo(3);
     assertThat(operation.thread()).isEqualTo(1);
     assertThat(operation.isFinal()).isTrue();
@@ -31,7 +31,7 @@ class OperationTest {
   }
 
   @Test
-  void isOk() {
+  void successfulOperationRecordsItsResultTimeAndPositionsInTheHistory() {
     Operation crash = history.invoke(4, 1, "n1", new Crash(), Operation.Turn.MAIN, 0);
     history.complete(operation, Outcome.OK, "hello", null, 1_300_000_000);
     assertThat(operation.hasEnded()).isTrue();
@@ -41,7 +41,7 @@ class OperationTest {
     assertThat(operation.invocation()).isZero();
     assertThat(operation.completion()).isEqualTo(2);
     assertThat(operation)
-        .hasToString("1.204 s: process 3 at n1 invoked Greet[name=all]: ok, hello");
+        .hasToString("n1 replied to greet all with hello at 1.300 s (client 3, sent at 1.204 s)");
     assertThat(operation.isCrash()).isFalse();
     assertThat(crash.isCrash()).isTrue();
     assertThat(history.operations()).containsExactly(operation, crash);
@@ -49,16 +49,7 @@ class OperationTest {
   }
 
   @Test
-  void tellsNoMoreThan200CharactersOfAResult() {
-    history.complete(operation, Outcome.OK, "x".repeat(200), null, 0);
-    assertThat(operation.end()).isEqualTo("ok, " + "x".repeat(200));
-    Operation longer = history.invoke(3, 1, "n1", new Greet("all"), Operation.Turn.PROBE, 0);
-    history.complete(longer, Outcome.OK, "x".repeat(201), null, 0);
-    assertThat(longer.end()).isEqualTo("ok, " + "x".repeat(200) + "...");
-  }
-
-  @Test
-  void isRefusedByADefiniteError() {
+  void operationThatFailedWithADefiniteErrorCountsAsRefused() {
     RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "not now");
     history.complete(operation, Outcome.FAIL, null, refusal, 0);
     assertThat(operation.isRefused()).isTrue();
@@ -68,10 +59,10 @@ class OperationTest {
   }
 
   @Test
-  void isNotRefusedByAnotherError() {
-    RpcException crash = new RpcException(ErrorCode.CRASH, "oh");
+  void operationThatFailedWithAnIndefiniteErrorDoesNotCountAsRefused() {
+    RpcException crash = new RpcException(ErrorCode.CRASH, "out of memory");
     history.complete(operation, Outcome.INFO, null, crash, 0);
     assertThat(operation.isRefused()).isFalse();
-    assertThat(operation.end()).isEqualTo("info, oh");
+    assertThat(operation.end()).isEqualTo("info, out of memory");
   }
 }

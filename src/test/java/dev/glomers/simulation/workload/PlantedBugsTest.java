@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The proof that the checkers find planted bugs, and report nothing in sound nodes. */
+/** Tests that the checkers detect every deliberately broken node, and accept correct nodes. */
 class PlantedBugsTest {
   static List<PlantedBug> bugs() {
     return Stream.of(
@@ -40,23 +40,25 @@ class PlantedBugsTest {
 
   @ParameterizedTest
   @MethodSource("bugs")
-  void everyBugIsCaught(PlantedBug bug) {
+  void checkersReportTheExpectedAnomaliesForEachPlantedBug(PlantedBug bug) {
     assertThat(bug.missed())
-        .as("what was found instead of %s", bug.finding().words())
+        .as("the anomalies of the seeds that did not report %s", bug.finding().words())
         .hasSizeLessThanOrEqualTo(bug.allowedMisses());
   }
 
-  /** Mutation testing requires only one seed to show a bug. */
+  /**
+   * The cases with {@code maxHits} 1 cover mutation testing, which stops at the first detection.
+   */
   @ParameterizedTest
   @CsvSource({"1, 1", "15, 1", "20, 1", "15, 20", "20, 20"})
-  void aBugThatNoSeedShowsIsMissedTooOften(int least, int maxHits) {
-    Simulation sound = Runs.simulation("echo", 1, 1, with -> new Echo());
-    PlantedBug bug = new PlantedBug("no bug", sound, Finding.any("lost"), least);
+  void plantedBugThatNoSeedExposesFailsItsCheck(int minHits, int maxHits) {
+    Simulation correct = Runs.simulation("echo", 1, 1, unused -> new Echo());
+    PlantedBug bug = new PlantedBug("no bug", correct, Finding.any("lost"), minHits);
     assertThat(bug.missed(maxHits)).hasSizeGreaterThan(bug.allowedMisses());
   }
 
   @Test
-  void everyBugHasANameOfItsOwn() {
+  void plantedBugNamesAreUnique() {
     assertThat(bugs()).extracting(PlantedBug::name).doesNotHaveDuplicates();
   }
 }

@@ -13,40 +13,40 @@ class UniqueIdsCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
   private final UniqueIdsWorkload workload = new UniqueIdsWorkload();
 
-  private void issued(int process, Object id) {
+  private void issueId(int process, Object id) {
     history.ok(process, new Generate(), new GenerateOk(Json.of(id)));
   }
 
   @Test
-  void anIdIsIssuedOnce() {
-    issued(0, 1);
-    issued(1, 2);
-    issued(2, "1");
+  void everyRepeatOfAnIdIsADuplicateButANumberDiffersFromItsString() {
+    issueId(0, 1);
+    issueId(1, 2);
+    issueId(2, "1");
     history.unclear(0, new Generate());
     assertThat(history.kinds(workload.checker())).isEmpty();
-    issued(0, 2);
-    issued(0, 2);
+    issueId(0, 2);
+    issueId(0, 2);
     assertThat(history.kinds(workload.checker())).containsExactly("duplicate", "duplicate");
     assertThat(history.judge(workload.checker()).figures()).containsEntry("ids", 3);
   }
 
   @Test
-  void tellsWhoGotItToo() {
-    issued(0, 1);
-    issued(1, 1);
+  void duplicateAnomalyNamesBothOperationsThatReceivedTheId() {
+    issueId(0, 1);
+    issueId(1, 1);
     assertThat(history.judge(workload.checker()).anomalies().get(0).words())
-        .matches("1 was issued twice: .* process 0 at n0 .*; .* process 1 at n1 .*");
+        .matches("1 was issued twice: n0 replied .*client 0.*, and n1 replied .*client 1.*");
   }
 
   @Test
-  void eachThreadAsksOnceMoreInTheEnd() {
+  void eachClientRequestsOneMoreIdAfterTheFaultsEnd() {
     assertThat(workload.nextProbe(0, 0)).contains(new Generate());
     assertThat(workload.nextProbe(0, 1)).isEmpty();
     assertThat(workload.hasFinal()).isFalse();
   }
 
   @Test
-  void standsInAHistoryAsItCame() {
+  void jepsenHistoryRecordsTheGeneratedIdUnchanged() {
     assertThat(new Generate().invoked()).isNull();
     assertThat(new Generate().completed(new GenerateOk(Json.of("x")))).isEqualTo("x");
   }
@@ -66,13 +66,13 @@ class UniqueIdsCheckerTest {
           ["a"]                   | [1]                     | false | 0
           1.000000000000000000001 | 1.000000000000000000002 | false | 0
           """)
-  void maelstromMustBeAbleToSortTheIds(
-      String one, String other, boolean predictable, int objections) {
-    issued(0, Json.ofTrustedText(one));
-    issued(1, Json.ofTrustedText(other));
+  void idsThatMaelstromCannotSortAffectItsPredictedVerdictButAreNoAnomaly(
+      String firstId, String secondId, boolean predictable, int objectionCount) {
+    issueId(0, Json.ofTrustedText(firstId));
+    issueId(1, Json.ofTrustedText(secondId));
     Findings findings = history.judge(workload.checker());
     assertThat(findings.anomalies()).isEmpty();
     assertThat(findings.maelstrom().predictable()).isEqualTo(predictable);
-    assertThat(findings.maelstrom().objections()).hasSize(objections);
+    assertThat(findings.maelstrom().objections()).hasSize(objectionCount);
   }
 }

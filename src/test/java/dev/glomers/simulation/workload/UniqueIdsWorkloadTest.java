@@ -9,17 +9,19 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import org.junit.jupiter.api.Test;
 
-/** Ids that the checker must pass; {@link UniqueIdsBugs} has those that it must not. */
+/** Tests that the checker accepts correct id generators. {@link UniqueIdsBugs} has broken ones. */
 class UniqueIdsWorkloadTest {
   @Test
-  void passesIdsOfTimeIncarnationAndNode() {
-    assertThat(run(given -> new UniqueIds(given.scheduler()), "kill", "clock", "pause").anomalies())
+  void uniqueIdsSolutionHasNoAnomaliesUnderKillsClockJumpsAndPauses() {
+    assertThat(
+            run(collaborators -> new UniqueIds(collaborators.scheduler()), "kill", "clock", "pause")
+                .anomalies())
         .isEmpty();
   }
 
   @Test
-  void passesACounterBesideTheNodesNameWhileNobodyDies() {
-    assertThat(run(UniqueIdsBugs.BY_NODE).anomalies()).isEmpty();
+  void idsMadeOfNodeIdAndCounterAreAcceptedIfNoNodeIsKilled() {
+    assertThat(run(UniqueIdsBugs.NODE_ID_AND_COUNTER).anomalies()).isEmpty();
   }
 
   private static Run run(NodeFactory nodes, String... faults) {

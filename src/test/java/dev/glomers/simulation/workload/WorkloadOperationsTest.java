@@ -1,15 +1,16 @@
 package dev.glomers.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static us.bpsm.edn.Keyword.newKeyword;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
 import dev.glomers.simulation.workload.set.BroadcastWorkload;
 import dev.glomers.simulation.workload.set.SetWorkload;
-import dev.glomers.simulation.workload.transaction.Txn;
 import dev.glomers.simulation.workload.txn.TxnWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,173 +18,214 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import us.bpsm.edn.Keyword;
 
-/** The operations of clients at the end, and what happens to those that fail. */
-class ProbesTest {
-  private static final int THREADS = 6;
+/**
+ * Tests, across workloads, which operations clients perform and how failed operations are recorded.
+ * Probes are the extra operations that follow the final operations at the end of a run.
+ */
+class WorkloadOperationsTest {
+  private static final int THREAD_COUNT = 6;
+  private static final int MAX_KEYS_PER_PROBE = 64;
 
-  /** More probes than there are. */
-  private static final int MOST = 1000;
+  /** A limit that keeps a test from looping forever if a workload never runs out of probes. */
+  private static final int MAX_PROBES = 1000;
 
-  private final Setting setting =
-      new Setting(List.of("n0", "n1", "n2"), test(150), new SplittableRandom(1));
+  private static final Keyword READ = newKeyword("r");
 
-  private static OfficialTest test(int latencyMs) {
-    return OfficialTest.of("kafka")
-        .nodeCount(3)
-        .concurrency("" + THREADS)
-        .latency(latencyMs)
-        .build();
-  }
-
-  private final RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "no");
-  private final RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no");
-
-  private static List<Record> probes(Workload workload, int thread) {
-    List<Record> probes = new ArrayList<>();
-    for (Optional<Record> next = workload.nextProbe(thread, 0);
-        next.isPresent() && probes.size() < MOST;
-        next = workload.nextProbe(thread, probes.size())) {
-      probes.add(next.get());
-    }
-    return probes;
-  }
-
-  /** Draws so many transactions that more keys are in use than one probe reads. */
-  private static int highestKey(Workload workload) {
-    return IntStream.range(0, 2000)
-        .flatMap(i -> Arrays.stream(((Txn) workload.next(0, 0)).keys()))
-        .max()
-        .orElseThrow();
-  }
-
-  /** How many keys are read, which are numbered from 0. */
-  private static int read(List<Record> transactions) {
-    List<Txn> txns = transactions.stream().map(Txn.class::cast).toList();
-    int[] keys = txns.stream().flatMapToInt(txn -> Arrays.stream(txn.keys())).toArray();
-    assertThat(keys).isEqualTo(IntStream.range(0, keys.length).toArray());
-    assertThat(txns).hasSize((keys.length + 63) / 64);
-    assertThat(txns).allMatch(txn -> txn.size() <= 64 && !txn.writes(0));
-    return keys.length;
-  }
+  private final Setting setting = settingWithLatency(150);
+  private final RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "busy");
+  private final RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no reply");
 
   @Test
-  void transactionsReadAllKeys() {
-    TxnWorkload workload = new TxnWorkload(setting);
-    int highest = highestKey(workload);
-    assertThat(read(probes(workload, 2))).isBetween(highest + 1, highest + 3);
+  void registerTransactionProbesReadEveryKeyOncePerNode() {
+    Workload workload = new TxnWorkload(setting);
+    int highestKey = drawTransactionsAndFindHighestKey(workload);
+    assertThat(assertReadsConsecutiveKeys(probes(workload, 2)))
+        .isBetween(highestKey + 1, highestKey + 3);
     assertThat(probes(workload, 3)).isEmpty();
     assertThat(workload.hasFinal()).isFalse();
   }
 
   @Test
-  void listsAreReadAfterOneOfTheThreadsOwnWasAppendedTo() {
-    ListAppendWorkload workload = new ListAppendWorkload(setting);
-    int highest = highestKey(workload);
+  void listAppendProbesAppendToAFreshKeyAndThenReadEveryUsedKey() {
+    Workload workload = new ListAppendWorkload(setting);
+    int highestKey = drawTransactionsAndFindHighestKey(workload);
     List<Record> probes = probes(workload, 2);
-    int keys = read(probes.subList(1, probes.size()));
-    assertThat(keys).isBetween(highest + 1, highest + 3);
-    assertThat(probes.get(0)).hasToString("[append %d=1, r %1$d]".formatted(keys + 2));
+    int keyCount = assertReadsConsecutiveKeys(probes.subList(1, probes.size()));
+    assertThat(keyCount).isBetween(highestKey + 1, highestKey + 3);
+    int freshKey = keyCount + 2;
+    assertThat(microOperations(probes.get(0)))
+        .containsExactly(
+            List.of(newKeyword("append"), freshKey, 1), Arrays.asList(READ, freshKey, null));
     assertThat(probes(workload, 3)).isEmpty();
     assertThat(workload.hasFinal()).isFalse();
   }
 
   @Test
-  void setsAreReadOnceMoreAndThenAddedTo() {
+  void setWorkloadsEndWithOneFinalReadAndThenAddAFreshElement() {
     for (Workload workload : List.of(new SetWorkload(setting), new BroadcastWorkload(setting))) {
-      List<Record> begun = IntStream.range(0, 100).mapToObj(i -> workload.next(0, 0)).toList();
-      assertThat(new HashSet<>(begun)).hasSizeBetween(35, 65);
-      assertThat(workload.nextFinal(4, 0, 0).orElseThrow().toString()).isEqualTo("Read[]");
+      List<Record> drawn = IntStream.range(0, 100).mapToObj(i -> workload.next(0, 0)).toList();
+      assertThat(new HashSet<>(drawn)).hasSizeBetween(35, 65);
+      assertThat(describe(workload.nextFinal(4, 0, 0).orElseThrow())).isEqualTo("read");
       assertThat(workload.nextFinal(4, 1, 0)).isEmpty();
-      List<Record> last = List.of(probes(workload, 4).get(0), probes(workload, 5).get(0));
-      long adds = begun.stream().distinct().count() - 1;
-      assertThat(last).hasToString(adds(workload, adds));
+
+      List<Record> probes = List.of(probes(workload, 4).get(0), probes(workload, 5).get(0));
+      // Elements are numbered from 0, and all reads together count as one distinct operation.
+      long nextElement = drawn.stream().distinct().count() - 1;
+      String add = workload instanceof SetWorkload ? "add " : "broadcast ";
+      assertThat(describeAll(probes)).containsExactly(add + nextElement, add + (nextElement + 1));
       assertThat(workload.hasFinal()).isTrue();
-      assertThat(workload.isProbe(last.get(0))).isFalse();
+      assertThat(workload.isProbe(probes.get(0))).isFalse();
     }
   }
 
-  /** Elements are numbered from 0. */
-  private static String adds(Workload workload, long next) {
-    String add = workload instanceof SetWorkload ? "Add[element=%d]" : "Broadcast[message=%d]";
-    return "[" + add.formatted(next) + ", " + add.formatted(next + 1) + "]";
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, -5"})
+  void counterWorkloadsDrawSmallAddsAndEndWithOneFinalReadAndAnAddOfZero(
+      boolean growOnly, int minDelta) {
+    Workload workload = new CounterWorkload(setting, growOnly);
+    Set<String> expected = new HashSet<>(Set.of("read"));
+    IntStream.rangeClosed(minDelta, 4).forEach(delta -> expected.add("add " + delta));
+    List<Record> drawn = IntStream.range(0, 500).mapToObj(i -> workload.next(0, 0)).toList();
+    assertThat(describeAll(drawn)).hasSameElementsAs(expected);
+    assertThat(describe(workload.nextFinal(4, 0, 0).orElseThrow())).isEqualTo("read");
+    assertThat(workload.nextFinal(4, 1, 0)).isEmpty();
+    assertThat(describeAll(probes(workload, 4))).containsExactly("add 0");
   }
 
   @Test
-  void countersAreReadOnceMoreAndThenAddedNothingTo() {
-    for (boolean growOnly : new boolean[] {true, false}) {
-      CounterWorkload workload = new CounterWorkload(setting, growOnly);
-      Set<String> drawn = new HashSet<>();
-      IntStream.range(0, 500).forEach(i -> drawn.add(workload.next(0, 0).toString()));
-      assertThat(drawn)
-          .hasSize(growOnly ? 6 : 11)
-          .contains(
-              "Read[]", "Add[delta=0]", "Add[delta=4]", growOnly ? "Read[]" : "Add[delta=-5]");
-      assertThat(workload.nextFinal(4, 0, 0).orElseThrow().toString()).isEqualTo("Read[]");
-      assertThat(workload.nextFinal(4, 1, 0)).isEmpty();
-      assertThat(probes(workload, 4)).hasToString("[Add[delta=0]]");
-    }
-  }
-
-  @Test
-  void registersAreTriedOutByOneThreadOfEachNode() {
-    LinKvWorkload workload = new LinKvWorkload(setting);
-    assertThat(probes(workload, 2))
-        .hasToString("[Write[key=3, value=0], Cas[key=3, from=0, to=1], Read[key=3]]");
+  void linKvProbesWriteCasAndReadAFreshKeyOncePerNode() {
+    Workload workload = new LinKvWorkload(setting);
+    assertThat(describeAll(probes(workload, 2)))
+        .containsExactly("write [3, 0]", "cas [3, [0, 1]]", "read [3, null]");
     assertThat(probes(workload, 3)).isEmpty();
     assertThat(workload.hasFinal()).isFalse();
   }
 
   @Test
-  void registersAreReadByHalfOfTheFirstGroup() {
-    LinKvWorkload workload = new LinKvWorkload(setting);
-    for (int thread = 0; thread < THREADS; thread++) {
-      assertThat(workload.next(thread, 0).toString().startsWith("Read")).isEqualTo(thread < 3);
+  void linKvReservesHalfOfTheThreadsForReadsAndPicksThemHalfOfTheTime() {
+    Workload workload = new LinKvWorkload(setting);
+    for (int thread = 0; thread < THREAD_COUNT; thread++) {
+      assertThat(describe(workload.next(thread, 0)).startsWith("read")).isEqualTo(thread < 3);
     }
-    BitSet free = new BitSet();
-    free.set(1);
-    free.set(5);
-    int readers = 0;
+    int reader = 1;
+    int writer = 5;
+    BitSet idleThreads = new BitSet();
+    idleThreads.set(reader);
+    idleThreads.set(writer);
+    int readerPicks = 0;
     for (int i = 0; i < 100; i++) {
-      BitSet drawn = workload.candidates(free);
-      assertThat(drawn.cardinality()).isEqualTo(1);
-      readers += drawn.get(1) ? 1 : 0;
+      BitSet picked = workload.candidates(idleThreads);
+      assertThat(picked.cardinality()).isEqualTo(1);
+      readerPicks += picked.get(reader) ? 1 : 0;
     }
-    assertThat(readers).isBetween(30, 70);
+    assertThat(readerPicks).isBetween(30, 70);
   }
 
   @Test
-  void registersAreWaitedForTenTimesAsLongAsAMessageTakes() {
-    assertThat(new LinKvWorkload(setting).timeout()).isEqualTo(Duration.ofMillis(1500));
-    Setting fast = new Setting(setting.nodes(), test(99), setting.random());
-    assertThat(new LinKvWorkload(fast).timeout()).isEqualTo(Duration.ofSeconds(1));
+  void linKvTimeoutIsTenTimesTheNetworkLatencyButAtLeastOneSecond() {
+    assertThat(new LinKvWorkload(settingWithLatency(150)).timeout())
+        .isEqualTo(Duration.ofMillis(1500));
+    assertThat(new LinKvWorkload(settingWithLatency(99)).timeout())
+        .isEqualTo(Duration.ofSeconds(1));
   }
 
   @Test
-  void whatIsRefusedDidNotHappenUnlessMaelstromDoesNotTell() {
-    Record put = new TxnWorkload(setting).next(0, 0);
-    assertThat(new TxnWorkload(setting).failed(put, refusal)).isEqualTo(Outcome.FAIL);
-    assertThat(new TxnWorkload(setting).failed(put, timeout)).isEqualTo(Outcome.INFO);
-    assertThat(new SetWorkload(setting).failed(put, refusal)).isEqualTo(Outcome.INFO);
-    assertThat(new CounterWorkload(setting, true).failed(put, refusal)).isEqualTo(Outcome.INFO);
+  void refusalIsRecordedAsFailForTransactionsButAsUnknownForSetsAndCounters() {
+    Record request = new TxnWorkload(setting).next(0, 0);
+    assertThat(new TxnWorkload(setting).failed(request, refusal)).isEqualTo(Outcome.FAIL);
+    assertThat(new TxnWorkload(setting).failed(request, timeout)).isEqualTo(Outcome.INFO);
+    assertThat(new SetWorkload(setting).failed(request, refusal)).isEqualTo(Outcome.INFO);
+    assertThat(new CounterWorkload(setting, true).failed(request, refusal)).isEqualTo(Outcome.INFO);
   }
 
   @Test
-  void aReadThatFailedNeedNotBeKnownToHaveHappened() {
-    BroadcastWorkload broadcast = new BroadcastWorkload(setting);
+  void timedOutReadIsRecordedAsFailButTimedOutWriteAsUnknown() {
+    Workload broadcast = new BroadcastWorkload(setting);
     Record read = broadcast.nextFinal(0, 0, 0).orElseThrow();
     Record add = broadcast.nextProbe(0, 0).orElseThrow();
     assertThat(broadcast.failed(read, timeout)).isEqualTo(Outcome.FAIL);
     assertThat(broadcast.failed(add, timeout)).isEqualTo(Outcome.INFO);
     assertThat(broadcast.failed(add, refusal)).isEqualTo(Outcome.FAIL);
-    LinKvWorkload registers = new LinKvWorkload(setting);
-    assertThat(registers.failed(registers.next(0, 0), timeout)).isEqualTo(Outcome.FAIL);
-    assertThat(registers.failed(registers.next(5, 0), timeout)).isEqualTo(Outcome.INFO);
-    assertThat(registers.failed(registers.next(5, 0), refusal)).isEqualTo(Outcome.FAIL);
+
+    // In lin-kv, thread 0 only reads and thread 5 only writes.
+    Workload linKv = new LinKvWorkload(setting);
+    assertThat(linKv.failed(linKv.next(0, 0), timeout)).isEqualTo(Outcome.FAIL);
+    assertThat(linKv.failed(linKv.next(5, 0), timeout)).isEqualTo(Outcome.INFO);
+    assertThat(linKv.failed(linKv.next(5, 0), refusal)).isEqualTo(Outcome.FAIL);
+  }
+
+  private static Setting settingWithLatency(int latencyMillis) {
+    OfficialTest test =
+        OfficialTest.of("kafka")
+            .nodeCount(3)
+            .concurrency(String.valueOf(THREAD_COUNT))
+            .latency(latencyMillis)
+            .build();
+    return new Setting(List.of("n0", "n1", "n2"), test, new SplittableRandom(1));
+  }
+
+  private static List<Record> probes(Workload workload, int thread) {
+    List<Record> probes = new ArrayList<>();
+    Optional<Record> next = workload.nextProbe(thread, 0);
+    while (next.isPresent() && probes.size() < MAX_PROBES) {
+      probes.add(next.get());
+      next = workload.nextProbe(thread, probes.size());
+    }
+    return probes;
+  }
+
+  /** Draws enough transactions that the keys in use do not fit in a single probe. */
+  private static int drawTransactionsAndFindHighestKey(Workload workload) {
+    return Stream.generate(() -> workload.next(0, 0))
+        .limit(2000)
+        .flatMap(transaction -> microOperations(transaction).stream())
+        .mapToInt(microOperation -> (Integer) microOperation.get(1))
+        .max()
+        .orElseThrow();
+  }
+
+  /**
+   * Asserts that the transactions only read, cover the keys 0, 1, 2 and so on in order, and are as
+   * few as the size limit of a probe allows. Returns the number of keys that they read.
+   */
+  private static int assertReadsConsecutiveKeys(List<Record> transactions) {
+    int keyCount = 0;
+    for (Record transaction : transactions) {
+      List<List<?>> microOperations = microOperations(transaction);
+      assertThat(microOperations).hasSizeLessThanOrEqualTo(MAX_KEYS_PER_PROBE);
+      for (List<?> microOperation : microOperations) {
+        assertThat(microOperation).isEqualTo(Arrays.asList(READ, keyCount, null));
+        keyCount++;
+      }
+    }
+    assertThat(transactions).hasSize((keyCount + MAX_KEYS_PER_PROBE - 1) / MAX_KEYS_PER_PROBE);
+    return keyCount;
+  }
+
+  /** Returns a transaction's reads and writes as Jepsen's triples of function, key and value. */
+  private static List<List<?>> microOperations(Record transaction) {
+    List<?> triples = (List<?>) Objects.requireNonNull(((JepsenForm) transaction).invoked());
+    return triples.stream().<List<?>>map(triple -> (List<?>) triple).toList();
+  }
+
+  /** Returns a request's type, followed by its value in a Jepsen history if it has one. */
+  private static String describe(Record request) {
+    Object value = ((JepsenForm) request).invoked();
+    return Body.type(request.getClass()) + (value == null ? "" : " " + value);
+  }
+
+  private static List<String> describeAll(List<Record> requests) {
+    return requests.stream().map(WorkloadOperationsTest::describe).toList();
   }
 }

@@ -1,0 +1,140 @@
+package dev.glomers.simulation.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
+import dev.glomers.protocol.RpcException;
+import dev.glomers.simulation.workload.CounterWorkload.Add;
+import dev.glomers.simulation.workload.CounterWorkload.AddOk;
+import dev.glomers.simulation.workload.CounterWorkload.Read;
+import dev.glomers.simulation.workload.CounterWorkload.ReadOk;
+import dev.glomers.simulation.workload.EchoWorkload.Echo;
+import dev.glomers.simulation.workload.EchoWorkload.EchoOk;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests the clauses by which anomalies describe operations to the author of a failing node. */
+class OperationTextTest {
+  private static final long INVOKED_AT_NANOS = 1_204_000_000;
+  private static final long COMPLETED_AT_NANOS = 1_300_000_000;
+  private static final String SENDER = "client 3, sent at 1.204 s)";
+
+  private final History history = new History();
+
+  /** A request whose value in a Jepsen history is a pair of a key and an argument. */
+  private record Access(int key, @Nullable Object argument) implements JepsenForm {
+    @Override
+    public Object invoked() {
+      return Arrays.asList(key, argument);
+    }
+  }
+
+  private record Send(int key, int msg) {}
+
+  private record Crash() {}
+
+  /** A request that has a {@code toString()} of its own. */
+  private record Txn(String text) {
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  @Test
+  void replyWithoutDataIsDescribedAsAnAcknowledgment() {
+    String expected = "n1 acknowledged add 3 at 1.300 s (" + SENDER;
+    assertThat(succeed(new Add(3), new AddOk())).hasToString(expected);
+    assertThat(succeed(new Add(3), null)).hasToString(expected);
+  }
+
+  @Test
+  void resultIsShownWithoutRecordSyntax() {
+    assertThat(succeed(new Read(), new ReadOk(7)))
+        .hasToString("n1 replied to read with 7 at 1.300 s (" + SENDER);
+    assertThat(succeed(new Echo("hi"), new EchoOk(Json.of("ho"))))
+        .hasToString("n1 replied to echo \"hi\" with \"ho\" at 1.300 s (" + SENDER);
+  }
+
+  @Test
+  void requestOnAKeyShowsTheKeyAndThenItsArguments() {
+    assertThat(invoke(new Access(3, null)).toString()).contains(" access 3 (");
+    assertThat(invoke(new Access(3, 1)).toString()).contains(" access 3: 1 (");
+    assertThat(invoke(new Access(3, List.of(1, 2))).toString()).contains(" access 3: 1 -> 2 (");
+  }
+
+  @Test
+  void requestWithSeveralFieldsShowsTheFieldNames() {
+    assertThat(invoke(new Send(1, 2)).toString()).contains(" send (key=1, msg=2) (");
+  }
+
+  @Test
+  void requestWithItsOwnToStringIsPrefixedWithItsTypeExactlyOnce() {
+    assertThat(invoke(new Txn("[r 1]")).toString()).contains(" to txn [r 1] (");
+    assertThat(invoke(new Txn("txn [r 1]")).toString()).contains(" to txn [r 1] (");
+  }
+
+  @Test
+  void pendingOperationIsDescribedAsAwaitingAReply() {
+    assertThat(invoke(new Add(3))).hasToString("n1 has not replied to add 3 (" + SENDER);
+  }
+
+  @Test
+  void definiteErrorIsDescribedAsARefusalWithItsCodeAndText() {
+    assertThat(fail(new Add(3), new RpcException(ErrorCode.ABORT, "busy")))
+        .hasToString("n1 refused add 3 at 1.300 s (error 14: busy; " + SENDER);
+  }
+
+  @Test
+  void indefiniteErrorIsNotDescribedAsARefusal() {
+    assertThat(fail(new Add(3), new RpcException(ErrorCode.CRASH, "bug")))
+        .hasToString(
+            "n1 returned an indefinite error for add 3 at 1.300 s (error 13: bug; " + SENDER);
+  }
+
+  @Test
+  void timeoutIsDescribedWithItsReason() {
+    assertThat(fail(new Add(3), new RpcException(ErrorCode.TIMEOUT, "no reply")))
+        .hasToString("n1 timed out on add 3 (no reply; " + SENDER);
+  }
+
+  @Test
+  void malformedReplyIsDescribedOnASingleLine() {
+    assertThat(fail(new Read(), new IllegalArgumentException("value: missing\n    {}")))
+        .hasToString("n1 sent an invalid reply to read at 1.300 s (value: missing {}; " + SENDER);
+  }
+
+  @Test
+  void deliberateClientCrashIsNotBlamedOnTheNode() {
+    assertThat(fail(new Crash(), new RpcException(ErrorCode.CRASH, "on purpose")))
+        .hasToString("client 3 of n1 crashed on purpose at 1.204 s");
+  }
+
+  @Test
+  void resultIsTruncatedAfter200Characters() {
+    String longestResult = "x".repeat(200);
+    assertThat(succeed(new Read(), longestResult).end()).isEqualTo("ok, " + longestResult);
+    Operation truncated = succeed(new Read(), longestResult + "x");
+    assertThat(truncated.end()).isEqualTo("ok, " + longestResult + "...");
+    assertThat(truncated.toString()).contains(" with " + longestResult + "... at ");
+  }
+
+  private Operation invoke(Record request) {
+    return history.invoke(3, 1, "n1", request, Operation.Turn.MAIN, INVOKED_AT_NANOS);
+  }
+
+  private Operation succeed(Record request, @Nullable Object result) {
+    Operation operation = invoke(request);
+    history.complete(operation, Outcome.OK, result, null, COMPLETED_AT_NANOS);
+    return operation;
+  }
+
+  private Operation fail(Record request, Throwable failure) {
+    Operation operation = invoke(request);
+    history.complete(operation, Outcome.INFO, null, failure, COMPLETED_AT_NANOS);
+    return operation;
+  }
+}
