@@ -13,14 +13,15 @@ import java.util.Set;
  *     never ended, and then only safety can be checked.
  * @param nodes the solution object of each node's last incarnation, in the order of the node ids,
  *     for checkers that inspect the nodes' state
- * @param killsNanos for each node, the times at which it was killed
- * @param lasting the nodes that have a disk, and so must not lose acknowledged data when killed
+ * @param killTimesNanos for each node, the times at which it was killed
+ * @param durableNodes the nodes that have a disk, and so must not lose acknowledged data when
+ *     killed
  */
 public record EndState(
     Set<String> core,
     Map<String, Challenge> nodes,
-    Map<String, List<Long>> killsNanos,
-    Set<String> lasting) {
+    Map<String, List<Long>> killTimesNanos,
+    Set<String> durableNodes) {
   /** Returns whether the faults ended for at least some nodes, which must then have converged. */
   public boolean converged() {
     return !core.isEmpty();
@@ -32,7 +33,7 @@ public record EndState(
   }
 
   public boolean anyKilled() {
-    return !killsNanos.values().stream().allMatch(List::isEmpty);
+    return !killTimesNanos.values().stream().allMatch(List::isEmpty);
   }
 
   /** Returns whether an operation was sent to one of the nodes for which the faults ended. */
@@ -59,16 +60,16 @@ public record EndState(
    * node without a disk loses its state at every kill, and a node with a disk never does.
    */
   public int memory(Operation operation) {
-    return lasting.contains(operation.node()) ? 0 : life(operation);
+    return durableNodes.contains(operation.node()) ? 0 : life(operation);
   }
 
   /** Returns whether an operation's node has no disk and was killed after the invocation. */
   public boolean forgot(Operation operation) {
     boolean killedLater = life(operation) < killTimesOfNode(operation).size();
-    return killedLater && !lasting.contains(operation.node());
+    return killedLater && !durableNodes.contains(operation.node());
   }
 
   private List<Long> killTimesOfNode(Operation operation) {
-    return killsNanos.getOrDefault(operation.node(), List.of());
+    return killTimesNanos.getOrDefault(operation.node(), List.of());
   }
 }

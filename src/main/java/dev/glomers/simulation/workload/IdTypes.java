@@ -56,7 +56,7 @@ final class IdTypes {
     return true;
   }
 
-  /** Returns whether Maelstrom can sort the ids: certainly, certainly not, or possibly. */
+  /** Predicts whether Maelstrom can sort the collected ids, and objects if it cannot. */
   MaelstromVerdict verdict() {
     if (nonNullIdCount < 2) {
       return MaelstromVerdict.NO_OBJECTION;

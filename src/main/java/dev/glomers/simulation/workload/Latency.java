@@ -6,7 +6,8 @@ import java.util.Optional;
 
 /**
  * The median, 95th percentile, 99th percentile and maximum of a sample of latencies, computed as
- * Jepsen computes them. The JSON field names omit the unit, which the enclosing field names.
+ * Jepsen computes them. The JSON field names omit the unit, because the name of the enclosing JSON
+ * field states it.
  *
  * @param count the number of latencies in the sample
  */

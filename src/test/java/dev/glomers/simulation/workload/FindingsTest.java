@@ -34,10 +34,10 @@ class FindingsTest {
   @Test
   void anomaliesThatMaelstromMissesDoNotDisplaceAnAnomalyThatItFinds() {
     for (int i = 0; i < 10; i++) {
-      findings.add("lost", true, text("second"));
+      findings.add("lost", true, text("missed"));
     }
-    findings.add("lost", false, text("first"));
-    assertThat(findings.anomalies()).hasSize(9).contains(new Anomaly("lost", "first"));
+    findings.add("lost", false, text("found"));
+    assertThat(findings.anomalies()).hasSize(9).contains(new Anomaly("lost", "found"));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 11));
   }
 

@@ -41,8 +41,8 @@ class PlantedBugsTest {
   @ParameterizedTest
   @MethodSource("bugs")
   void checkersReportTheExpectedAnomaliesForEachPlantedBug(PlantedBug bug) {
-    assertThat(bug.missed())
-        .as("the anomalies of the seeds that did not report %s", bug.finding().words())
+    assertThat(bug.runAndCollectMisses())
+        .as("the anomalies of the seeds that did not report %s", bug.expectation().description())
         .hasSizeLessThanOrEqualTo(bug.allowedMisses());
   }
 
@@ -54,7 +54,7 @@ class PlantedBugsTest {
   void plantedBugThatNoSeedExposesFailsItsCheck(int minHits, int maxHits) {
     Simulation correct = Runs.simulation("echo", 1, 1, unused -> new Echo());
     PlantedBug bug = new PlantedBug("no bug", correct, Finding.any("lost"), minHits);
-    assertThat(bug.missed(maxHits)).hasSizeGreaterThan(bug.allowedMisses());
+    assertThat(bug.runAndCollectMisses(maxHits)).hasSizeGreaterThan(bug.allowedMisses());
   }
 
   @Test
