@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Prints a shell script that completes our commands, options and parts. */
+/** The command {@code glomers generate-completion}, which prints a shell completion script. */
 @Command(
     name = "generate-completion",
-    description = "Print a script that completes commands, options and parts in bash and zsh.",
+    description = "Print a bash and zsh script for tab completion of commands, options and parts.",
     footerHeading = "%nExample:%n",
     footer = "  source <(glomers generate-completion)")
 final class CompletionCommand implements Runnable {

@@ -6,76 +6,101 @@ import dev.glomers.runtime.StorageException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Prints on stderr why a command failed: a user's mistake in one line, a bug in full. */
+/**
+ * Explains why a command failed. An error that the user can correct takes one line; any other
+ * exception is a bug and gets its full stack trace.
+ */
 final class ErrorReport {
+  /**
+   * Matches a message that begins with the name of a property, environment variable or option. The
+   * other packages reject an invalid setting with a plain JDK exception, so this prefix is the only
+   * sign that the user can correct the error.
+   */
+  private static final Pattern NAMES_A_SETTING = Pattern.compile("(?is)(glomers[._]|--).*");
+
+  /** Matches the exception class names and error codes in the messages of SmallRye Config. */
+  private static final String SMALLRYE_NOISE = "[\\w.]+Exception: |SRCFG\\d+: ";
+
   private ErrorReport() {}
 
-  static void report(Throwable failure) {
-    String mistake = mistake(failure);
-    if (mistake != null) {
-      System.err.println("glomers: " + mistake.replaceAll("\\s+", " "));
-    } else {
-      failure.printStackTrace();
-    }
+  /** Prints the failure on stderr. */
+  static void print(Throwable failure) {
+    userMessage(failure)
+        .ifPresentOrElse(
+            message -> System.err.println("glomers: " + message.replaceAll("\\s+", " ")),
+            failure::printStackTrace);
   }
 
-  /** One sentence about a command line that cannot be read, with what was probably meant. */
-  static String misuse(CommandLine.ParameterException failure) {
+  /** Describes an invalid command line in one line, and suggests a correction for a likely typo. */
+  static String describeUsageError(CommandLine.ParameterException failure) {
     CommandSpec command = failure.getCommandLine().getCommandSpec();
-    String help = "; see " + command.qualifiedName() + " --help";
+    String seeHelp = "; see " + command.qualifiedName() + " --help";
     if (!(failure instanceof CommandLine.UnmatchedArgumentException unmatched)
         || unmatched.getUnmatched().isEmpty()) {
-      return failure.getMessage() + help;
+      return failure.getMessage() + seeHelp;
     }
-    String word = unmatched.getUnmatched().get(0).split("=", 2)[0];
-    boolean option = word.startsWith("-");
-    Set<String> names =
-        new TreeSet<>(option ? command.optionsMap().keySet() : command.subcommands().keySet());
-    // Any two short options are one slip apart.
-    names.removeIf(name -> name.length() == 2);
-    if (names.isEmpty()) {
-      return word + " is a word too many" + help;
+    String argument = unmatched.getUnmatched().get(0).split("=", 2)[0];
+    boolean isOption = argument.startsWith("-");
+    Set<String> validNames =
+        new TreeSet<>(isOption ? command.optionsMap().keySet() : command.subcommands().keySet());
+    // Never suggest a short option such as -h: any two of them differ by only one character.
+    validNames.removeIf(name -> name.length() == 2);
+    if (validNames.isEmpty()) {
+      return "unexpected argument: " + argument + seeHelp;
     }
-    return (option ? "no option " : "no command ")
-        + word
-        + Spelling.nearest(word, names)
-            .or(() -> names.stream().filter(name -> name.startsWith(word)).findFirst())
+    String advice =
+        Spelling.nearest(argument, validNames)
+            .or(() -> validNames.stream().filter(name -> name.startsWith(argument)).findFirst())
             .map(name -> "; did you mean " + name + "?")
-            .orElse(help);
+            .orElse(seeHelp);
+    return (isOption ? "unknown option: " : "unknown command: ") + argument + advice;
   }
 
-  static @Nullable String mistake(Throwable failure) {
+  /**
+   * Returns a message for the user if the failure, or one of its causes, is an error that the user
+   * can correct. Returns empty if the failure is a bug.
+   */
+  static Optional<String> userMessage(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConfigValidationException invalid) {
-        return IntStream.range(0, invalid.getProblemCount())
-            .mapToObj(i -> invalid.getProblem(i).getMessage())
-            .collect(Collectors.joining("; "))
-            .replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
+        return Optional.of(describeProblems(invalid));
       }
       if (cause instanceof OutOfMemoryError) {
-        return "out of memory: make the test smaller, or allow more, as by JAVA_TOOL_OPTIONS=-Xmx8g";
+        return Optional.of(
+            "out of memory: make the test smaller, or enlarge the heap, for example with"
+                + " JAVA_TOOL_OPTIONS=-Xmx8g");
       }
       if (cause instanceof IOException) {
-        return cause.toString();
+        return Optional.of(cause.toString());
       }
-      String message = cause.getMessage();
-      // Our own checks start with the name of the property, variable or option
-      boolean ours = message != null && message.matches("(?is)(glomers[._]|--).*");
-      if (ours
-          || cause instanceof UserError
-          || cause instanceof StorageException
-          || cause instanceof ConfigurationException) {
-        return message;
+      if (hasMessageForUsers(cause)) {
+        return Optional.ofNullable(cause.getMessage());
       }
     }
-    return null;
+    return Optional.empty();
+  }
+
+  private static boolean hasMessageForUsers(Throwable failure) {
+    String message = failure.getMessage();
+    return failure instanceof UserError
+        || failure instanceof StorageException
+        || failure instanceof ConfigurationException
+        || (message != null && NAMES_A_SETTING.matcher(message).matches());
+  }
+
+  private static String describeProblems(ConfigValidationException invalid) {
+    return IntStream.range(0, invalid.getProblemCount())
+        .mapToObj(i -> invalid.getProblem(i).getMessage())
+        .collect(Collectors.joining("; "))
+        .replaceAll(SMALLRYE_NOISE, "");
   }
 }

@@ -7,11 +7,12 @@ import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The top command. {@link Main} starts a node without it. */
+/** The root picocli command, which lists the subcommands. {@link Main} bypasses it for a node. */
 @TopCommand
 @Command(
     name = "glomers",
-    description = "Solutions to the Gossip Glomers distributed systems challenges.",
+    description =
+        "Solutions to the Gossip Glomers distributed systems challenges, a deterministic simulator, and a tester for your own solutions.",
     versionProvider = Glomers.class,
     synopsisSubcommandLabel = "<command>",
     subcommands = {
@@ -43,7 +44,7 @@ final class Glomers implements IVersionProvider {
   @Option(
       names = {"-V", "--version"},
       versionHelp = true,
-      description = "Show the version and its commit.")
+      description = "Show the version and the Git commit.")
   boolean version;
 
   @Override

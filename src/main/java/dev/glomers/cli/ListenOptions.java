@@ -16,7 +16,7 @@ final class ListenOptions {
       paramLabel = "<address>",
       description =
           "The address on which the visualizer listens (default: 127.0.0.1, which only this machine"
-              + " can reach). In a container, give 0.0.0.0 and publish the port.")
+              + " can reach). In a container, use 0.0.0.0 and publish the port.")
   @Nullable String host;
 
   @Option(
@@ -26,20 +26,23 @@ final class ListenOptions {
       description = "The port on which the visualizer listens (default: any free port).")
   @Nullable Integer port;
 
+  /** Returns whether the user passed {@code --host} or {@code --port}. */
   boolean isGiven() {
     return host != null || port != null;
   }
 
   /**
-   * Starts a server for the page and its runs.
+   * Starts the visualizer's web server.
    *
+   * @param html the visualizer's HTML document
+   * @param runs the source of the runs that the visualizer shows
    * @throws UserError if the address is unknown, belongs to another machine, or is in use
    */
-  WatchServer listen(String page, WatchServer.Runs runs) {
+  WatchServer listen(String html, WatchServer.Runs runs) {
     String chosenHost = host == null ? LOOPBACK : host;
     int chosenPort = port == null ? 0 : port;
     try {
-      return new WatchServer(new InetSocketAddress(chosenHost, chosenPort), page, runs);
+      return new WatchServer(new InetSocketAddress(chosenHost, chosenPort), html, runs);
     } catch (IOException | IllegalArgumentException e) {
       throw new UserError(
           "cannot listen on " + chosenHost + ":" + chosenPort + ": " + e.getMessage());

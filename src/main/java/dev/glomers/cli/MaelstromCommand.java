@@ -2,6 +2,7 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.ResultRow;
+import dev.glomers.cli.sweep.ResultTable;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.maelstrom.Maelstrom;
 import dev.glomers.maelstrom.MaelstromResults;
@@ -26,12 +27,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Runs official tests on the real Maelstrom. */
+/** The command {@code glomers maelstrom}, which runs official tests on the real Maelstrom. */
 @Command(
     name = "maelstrom",
-    description =
-        "Run a part's official test on the real Maelstrom, and check the official limits."
-            + " Maelstrom keeps its results in store/ in the working directory.",
+    description = {
+      "Run a part's official test on the real Maelstrom, and check the challenge's performance limits.",
+      "Maelstrom saves its results under store/ in the working directory."
+    },
     footerHeading = "%nExamples:%n",
     footer = {
       "  glomers maelstrom 3d",
@@ -39,7 +41,40 @@ import picocli.CommandLine.Spec;
       "  glomers maelstrom 3d -- --nemesis partition --nemesis-interval 2",
     })
 final class MaelstromCommand implements Callable<Integer> {
-  private static final Duration GLANCE = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** The result of one test on Maelstrom, with its label in the table and its exit status. */
+  private enum Verdict {
+    VALID("valid", ExitStatus.OK),
+    VALID_WITHOUT_PARTITION_EFFECT("valid, partitions had no effect", ExitStatus.OK),
+    OVER_GOAL("over the goal", ExitStatus.TEST_FAILED),
+    OVER_LIMIT("over the limit", ExitStatus.TEST_FAILED),
+    INVALID("invalid", ExitStatus.TEST_FAILED),
+    UNKNOWN("unknown", ExitStatus.ERROR),
+    NO_RESULT("no result", ExitStatus.ERROR);
+
+    private final String label;
+    private final ExitStatus status;
+
+    Verdict(String label, ExitStatus status) {
+      this.label = label;
+      this.status = status;
+    }
+  }
+
+  /**
+   * Everything that the command reports about one test.
+   *
+   * @param faults a description of the partitions and their effects; empty if there were none
+   * @param notes the explanations to print below the table
+   */
+  private record Outcome(
+      TestCase testCase, Verdict verdict, Figures figures, String faults, List<String> notes) {
+    ResultRow toRow() {
+      return new ResultRow(
+          testCase, verdict.label, verdict.status == ExitStatus.OK, figures, faults);
+    }
+  }
 
   @Spec CommandSpec spec;
 
@@ -50,101 +85,114 @@ final class MaelstromCommand implements Callable<Integer> {
   @Parameters(
       index = "1..*",
       paramLabel = "<flag>",
-      description = "After --: passed to maelstrom test; override the official ones.")
-  List<String> flags = new ArrayList<>();
+      description =
+          "Flags after -- are passed to maelstrom test, where they override the flags of the official test.")
+  List<String> extraFlags = new ArrayList<>();
 
-  @Option(names = "--goals", description = "Also fail a run that misses one of our own goals.")
-  boolean goals;
+  @Option(
+      names = "--goals",
+      description =
+          "Also fail a run that misses this project's own performance goals, which are stricter than the official limits.")
+  boolean enforceGoals;
 
   @Option(
       names = "--attempts",
       paramLabel = "<n>",
       defaultValue = "3",
       description =
-          "How often to run a test whose partitions cut nothing, by chance, before its result"
-              + " counts (default: ${DEFAULT-VALUE}).")
-  int attempts;
-
-  private final List<ResultRow> rows = new ArrayList<>();
-  private final List<String> remarks = new ArrayList<>();
-  private int status;
+          "Rerun a valid test whose partitions happened to have no effect, up to this many runs in total (default: ${DEFAULT-VALUE}).")
+  int maxAttempts;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     Parts parts = Parts.find();
-    List<Part> chosen = PartArgument.named(part.part);
+    List<Part> selected = PartArgument.resolve(part.name);
     Maelstrom installed = maelstrom.find();
-    for (Part next : chosen) {
-      Path launcher = parts.launcher(next.name());
-      for (TestCase testCase : TestCase.of(next, UnaryOperator.identity())) {
-        run(installed, testCase, launcher);
+    List<Outcome> outcomes = new ArrayList<>();
+    for (Part selectedPart : selected) {
+      Path launcher = parts.launcher(selectedPart.name());
+      for (TestCase testCase : TestCase.allOf(selectedPart, UnaryOperator.identity())) {
+        outcomes.add(runTest(installed, testCase, launcher));
       }
     }
-    ResultRow.print(rows, spec.commandLine());
-    remarks.forEach(remark -> System.err.println("glomers: " + remark));
-    return status;
+    ResultTable.print(outcomes.stream().map(Outcome::toRow).toList(), spec.commandLine());
+    for (Outcome outcome : outcomes) {
+      for (String note : outcome.notes) {
+        System.err.println("glomers: " + outcome.testCase.name() + ": " + note);
+      }
+    }
+    return outcomes.stream()
+        .mapToInt(outcome -> outcome.verdict.status.code())
+        .max()
+        .orElse(ExitStatus.OK.code());
   }
 
-  private void run(Maelstrom installed, TestCase testCase, Path launcher)
+  /** Runs a test, and repeats it while it is valid only in a run whose partitions had no effect. */
+  private Outcome runTest(Maelstrom installed, TestCase testCase, Path launcher)
       throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(List.of("--bin", launcher.toString()));
-    command.addAll(testCase.test().flags());
-    command.addAll(flags);
-    boolean partitioned = command.contains("--nemesis");
+    List<String> arguments = new ArrayList<>(List.of("--bin", launcher.toString()));
+    arguments.addAll(testCase.test().flags());
+    arguments.addAll(extraFlags);
+    boolean partitioned = arguments.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
-      System.err.println("maelstrom test " + String.join(" ", command));
-      MaelstromRun run = installed.test(command);
-      try (Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
-        long runningMillis = 0;
-        while (!run.await(GLANCE)) {
-          runningMillis += run.phase() == Phase.RUNNING ? GLANCE.toMillis() : 0;
-          progress.show(runningMillis / 1000, run.phase().toString());
-        }
-      } finally {
-        run.kill();
-      }
+      System.err.println("maelstrom test " + String.join(" ", arguments));
+      MaelstromRun run = installed.test(arguments);
+      awaitWithProgress(run, testCase);
       Optional<MaelstromResults> results = run.results();
       if (results.isEmpty()) {
         run.lastLines().forEach(System.err::println);
-        row(testCase, "no result", Main.FAILURE, Figures.NONE, "");
-        return;
+        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", List.of());
       }
-      if (!partitioned || !results.get().valid() || results.get().cut() || attempt >= attempts) {
-        judge(testCase, results.get(), partitioned);
-        return;
+      boolean inconclusive = partitioned && results.get().valid() && !results.get().cut();
+      if (!inconclusive || attempt >= maxAttempts) {
+        return evaluate(testCase, results.get(), partitioned);
       }
-      System.err.println("The partitions cut nothing: this proves nothing, so it runs again.");
+      System.err.println("glomers: the partitions had no effect, so the test runs again");
     }
   }
 
-  private void judge(TestCase testCase, MaelstromResults results, boolean partitioned) {
+  /** Waits for Maelstrom to exit, and kills it if the wait ends with an exception. */
+  private static void awaitWithProgress(MaelstromRun run, TestCase testCase)
+      throws IOException, InterruptedException {
+    try (Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
+      Duration workloadTime = Duration.ZERO;
+      while (!run.await(POLL_INTERVAL)) {
+        if (run.phase() == Phase.RUNNING) {
+          workloadTime = workloadTime.plus(POLL_INTERVAL);
+        }
+        progress.update(workloadTime.toSeconds(), run.phase().toString());
+      }
+    } finally {
+      run.kill();
+    }
+  }
+
+  private Outcome evaluate(TestCase testCase, MaelstromResults results, boolean partitioned) {
     Figures figures = results.figures();
     List<String> overLimit = figures.overLimit(testCase.part().limit());
     List<String> overGoal = figures.overGoal(testCase.part().goal());
-    String faults = partitioned ? new FaultEffects().add(results.effects()).toString() : "";
+    Verdict verdict;
     if (results.unknown()) {
-      row(testCase, "unknown", Main.FAILURE, figures, faults);
+      verdict = Verdict.UNKNOWN;
     } else if (!results.valid()) {
-      row(testCase, "invalid", 1, figures, faults);
+      verdict = Verdict.INVALID;
     } else if (!overLimit.isEmpty()) {
-      row(testCase, "over the limit", 1, figures, faults);
-    } else if (goals && !overGoal.isEmpty()) {
-      row(testCase, "over the goal", 1, figures, faults);
+      verdict = Verdict.OVER_LIMIT;
+    } else if (enforceGoals && !overGoal.isEmpty()) {
+      verdict = Verdict.OVER_GOAL;
     } else if (partitioned && !results.cut()) {
-      row(testCase, "valid, nothing cut", 0, figures, faults);
+      verdict = Verdict.VALID_WITHOUT_PARTITION_EFFECT;
     } else {
-      row(testCase, "valid", 0, figures, faults);
+      verdict = Verdict.VALID;
     }
-    for (List<String> words : List.of(results.complaints(), overLimit, overGoal)) {
-      words.forEach(word -> remarks.add(testCase.name() + ": " + word));
-    }
-    if (!results.valid()) {
-      remarks.add(testCase.name() + ": see " + results.store());
-    }
-  }
 
-  private void row(TestCase testCase, String verdict, int code, Figures figures, String faults) {
-    rows.add(new ResultRow(testCase, verdict, code == 0, figures, faults));
-    status = Math.max(status, code);
+    List<String> notes = new ArrayList<>(results.complaints());
+    notes.addAll(overLimit);
+    notes.addAll(overGoal);
+    if (!results.valid()) {
+      notes.add("see " + results.store());
+    }
+    String faults = partitioned ? new FaultEffects().add(results.effects()).toString() : "";
+    return new Outcome(testCase, verdict, figures, faults, notes);
   }
 }

@@ -6,23 +6,23 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Where the commands that need the real Maelstrom find it. */
+/** The option that locates Maelstrom, for the commands that start the real Maelstrom. */
 final class MaelstromOption {
   @Option(
       names = "--maelstrom",
       paramLabel = "<file>",
       description =
-          "Maelstrom's script or its directory (default: the variable MAELSTROM, then the path).")
-  Optional<Path> given = Optional.empty();
+          "The maelstrom script, or the directory that contains it (default: the environment variable MAELSTROM, or else the PATH).")
+  Optional<Path> location = Optional.empty();
 
   Maelstrom find() {
-    return Maelstrom.find(given, System.getenv())
+    return Maelstrom.find(location, System.getenv())
         .orElseThrow(
             () ->
                 new UserError(
-                    "no Maelstrom: unpack release 0.2.4 from"
-                        + " https://github.com/jepsen-io/maelstrom/releases/tag/v0.2.4 and give it"
-                        + " by --maelstrom, by the variable MAELSTROM or on the path;"
-                        + " glomers simulate needs none"));
+                    "Maelstrom was not found: unpack release 0.2.4 from"
+                        + " https://github.com/jepsen-io/maelstrom/releases/tag/v0.2.4 and name it"
+                        + " with --maelstrom or the variable MAELSTROM, or put it on the PATH;"
+                        + " glomers simulate works without Maelstrom"));
   }
 }

@@ -25,30 +25,27 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
- * {@code glomers node <part>} goes straight to the node: picocli's model of the commands would slow
- * down every node's start. {@link Glomers} has the other commands.
+ * The entry point of {@code glomers}. It starts {@code glomers node <part>} directly, because
+ * building picocli's model of the commands would slow down the start of every node. All other
+ * command lines go through picocli; {@link Glomers} lists the subcommands.
  */
 @QuarkusMain
 public final class Main {
-  static final int FAILURE = 2;
-
-  /** The exit status of a node whose journal is unusable or no longer reliable. */
-  static final int STORAGE_FAILURE = 3;
 
   public static void main(String... args) {
     if (System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
-      startNative();
+      initializeNativeImage();
     }
-    // Figures and reports look the same everywhere
+    // Format numbers and reports identically in every locale.
     Locale.setDefault(Locale.ROOT);
-    // Quarkus sets it too, but JDK 25 needs it at an earlier exit
+    // Quarkus sets this property too, but JDK 25 also needs it if we exit before Quarkus starts.
     System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
-    Terminal terminal = Terminal.filter();
+    Terminal terminal = Terminal.installFilter();
     try {
-      List<String> words = new ArrayList<>(List.of(args));
-      Parts.choose(PartsOption.take(words));
+      List<String> arguments = new ArrayList<>(List.of(args));
+      Parts.choose(PartsOption.removeFrom(arguments));
       Parts parts = Parts.find();
-      Optional<String> part = part(parts, words);
+      Optional<String> part = nodePart(parts, arguments);
       if (part.isPresent()) {
         StdioNode.open();
         parts.select(part.get());
@@ -58,7 +55,7 @@ public final class Main {
         Quarkus.run(CommandApplication.class, Main::exit, args);
       }
     } catch (ExceptionInInitializerError | RuntimeException failure) {
-      exit(FAILURE, failure);
+      exit(ExitStatus.ERROR.code(), failure);
     } finally {
       // Dev mode and tests call this method again in the same JVM.
       terminal.close();
@@ -66,22 +63,24 @@ public final class Main {
   }
 
   /** Makes a native executable behave as the JVM does. */
-  private static void startNative() {
-    // Installs the handlers of signals, which an executable that parses no options leaves to us
+  private static void initializeNativeImage() {
+    // Install the signal handlers. GraalVM skips that when its option parsing is disabled.
     VMRuntime.initialize();
-    // The log has taken hold of stdout already, which a node needs for its messages
+    // The logger has already captured stdout, which a node needs for its protocol messages.
     System.setProperty("quarkus.log.console.stderr", "true");
-    // It would warn that the profile, which names a part, is not that of the build
+    // Silence the warning that the run-time profile, which names a part, differs from the build's.
     String recorder = "io.quarkus.runtime.configuration.ConfigRecorder";
     System.setProperty("quarkus.log.category.\"" + recorder + "\".level", "ERROR");
   }
 
-  /** The part whose node to start, if the arguments are a valid node command. */
-  private static Optional<String> part(Parts parts, List<String> args) {
+  /**
+   * Returns the part whose node to start, or empty unless the arguments are a valid node command.
+   */
+  private static Optional<String> nodePart(Parts parts, List<String> args) {
     if (args.isEmpty() || args.size() > 2 || !args.get(0).equals("node")) {
       return Optional.empty();
     }
-    // Quarkus's profile, read before Quarkus starts, because the start depends on it
+    // The part decides how Quarkus starts, so we cannot ask Quarkus for its profile.
     String profile = System.getProperty("quarkus.profile", System.getenv("QUARKUS_PROFILE"));
     return Optional.ofNullable(args.size() == 2 ? args.get(1) : profile).flatMap(parts::named);
   }
@@ -98,7 +97,7 @@ public final class Main {
     @Override
     public int run(String... args) {
       node.run();
-      return 0;
+      return ExitStatus.OK.code();
     }
   }
 
@@ -117,53 +116,61 @@ public final class Main {
           commands
               .addMixin("parts", new PartsOption())
               .setExecutionStrategy(CommandApplication::execute)
-              .setParameterExceptionHandler(CommandApplication::misused)
-              .setExecutionExceptionHandler(CommandApplication::failed)
+              .setParameterExceptionHandler(CommandApplication::handleUsageError)
+              .setExecutionExceptionHandler(CommandApplication::handleException)
               .execute(args);
-      return System.out.checkError() ? unwritten(status) : status;
+      return System.out.checkError() ? handleStdoutError(status) : status;
     }
 
     private static int execute(CommandLine.ParseResult args) {
       if (args.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
-        // The help has colours, and quotes no text from nodes or results.
+        // The help needs its colors and quotes no text from nodes or files, so it bypasses the
+        // filter.
         PrintWriter out = new PrintWriter(Terminal.unfiltered(System.out), true, UTF_8);
         args.commandSpec().commandLine().setOut(out);
       }
       return new CommandLine.RunLast().execute(args);
     }
 
-    private static int unwritten(int status) {
-      // A PrintStream hides the cause of an error; another write to the file shows it.
+    /** Returns the exit status of a command that could not write all of its output to stdout. */
+    private static int handleStdoutError(int status) {
+      // PrintStream swallows the exception, so write once more to learn what went wrong.
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
         out.write('\n');
       } catch (IOException e) {
-        // A reader that has enough, as grep -q or head, is no failure
+        // A reader such as head or grep -q may close the pipe early, which is not an error.
         if ("Broken pipe".equals(e.getMessage())) {
           return status;
         }
         System.err.println("glomers: cannot write to stdout: " + e.getMessage());
       }
-      return FAILURE;
+      return ExitStatus.ERROR.code();
     }
 
-    private static int misused(CommandLine.ParameterException e, String... args) {
-      System.err.println("glomers: " + ErrorReport.misuse(e));
-      return FAILURE;
+    private static int handleUsageError(CommandLine.ParameterException e, String... args) {
+      System.err.println("glomers: " + ErrorReport.describeUsageError(e));
+      return ExitStatus.ERROR.code();
     }
 
-    private static int failed(Exception e, CommandLine command, CommandLine.ParseResult args) {
-      ErrorReport.report(e);
-      return FAILURE;
+    private static int handleException(
+        Exception e, CommandLine command, CommandLine.ParseResult args) {
+      ErrorReport.print(e);
+      return ExitStatus.ERROR.code();
     }
   }
 
-  /** Quarkus's default handler ends the process, but in a test it only passes on the status. */
+  /**
+   * Reports the failure, if any, and exits through Quarkus's default handler. That handler ends the
+   * process, except in a test, where it only records the status.
+   */
   private static void exit(int status, @Nullable Throwable failure) {
-    int actual = status;
+    int exitCode = status;
     if (failure != null) {
-      ErrorReport.report(failure);
-      actual = failure instanceof StorageException ? STORAGE_FAILURE : FAILURE;
+      ErrorReport.print(failure);
+      exitCode =
+          (failure instanceof StorageException ? ExitStatus.STORAGE_FAILURE : ExitStatus.ERROR)
+              .code();
     }
-    ApplicationLifecycleManager.getDefaultExitCodeHandler().accept(actual, null);
+    ApplicationLifecycleManager.getDefaultExitCodeHandler().accept(exitCode, null);
   }
 }

@@ -7,12 +7,16 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Explains how to start a node. If the arguments are valid, {@link Main} has already done it. */
+/**
+ * The help text and the usage errors of {@code glomers node}. This class never starts a node: if
+ * the arguments are valid, {@link Main} starts the node without picocli.
+ */
 @Command(
     name = "node",
-    description =
-        "Run one node of a cluster on stdin and stdout, until its input ends. Maelstrom runs it"
-            + " through target/nodes/<part>.",
+    description = {
+      "Run one node, which exchanges messages on stdin and stdout until stdin ends.",
+      "Maelstrom starts this command through the launcher target/nodes/<part>."
+    },
     footerHeading = "%nExample:%n",
     footer = "  maelstrom test -w echo --bin target/nodes/1-echo --node-count 1")
 final class NodeCommand implements Runnable {
@@ -20,13 +24,14 @@ final class NodeCommand implements Runnable {
 
   @Parameters(
       paramLabel = "<part>",
-      completionCandidates = PartArgument.Names.class,
-      description = "Such as 3d-broadcast or 3d (default: QUARKUS_PROFILE, if it is set).")
+      completionCandidates = PartArgument.Completions.class,
+      description =
+          "The part whose solution to run, such as 3d or 3d-broadcast (default: the environment variable QUARKUS_PROFILE).")
   String part;
 
   @Override
   public void run() {
-    String parts = String.join(" ", Parts.find().names());
-    throw new ParameterException(spec.commandLine(), "no part " + part + ", only " + parts);
+    String message = PartArgument.unknownPartMessage(part, Parts.find().names());
+    throw new ParameterException(spec.commandLine(), message);
   }
 }

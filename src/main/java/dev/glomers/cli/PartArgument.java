@@ -11,52 +11,72 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Parameters;
 
-/** The part, or all parts, to test. */
+/** The positional argument that selects one part, or all parts, to test. */
 final class PartArgument {
+  /** The argument that selects every part. */
+  static final String ALL = "all";
+
   @Parameters(
       index = "0",
       arity = "0..1",
       paramLabel = "<part|all>",
-      completionCandidates = Names.class,
-      description = "Such as 3d-broadcast or 3d; all runs each in turn.")
-  @Nullable String part;
+      completionCandidates = Completions.class,
+      description =
+          "The part of a challenge, such as 3d or 3d-broadcast (see glomers parts), or all to run"
+              + " every part in turn.")
+  @Nullable String name;
 
-  /** The parts that a word means. */
-  static List<Part> named(@Nullable String word) {
+  /**
+   * Returns the parts that an argument selects.
+   *
+   * @throws UserError if the argument is missing or names no part
+   */
+  static List<Part> resolve(@Nullable String argument) {
     Parts parts = Parts.find();
-    String names = String.join(" ", parts.names());
-    if (word == null) {
-      throw new UserError("which part? One of " + names + ", or all");
+    List<String> names = parts.names();
+    if (argument == null) {
+      throw new UserError("missing part: choose one of " + String.join(" ", names) + ", or all");
     }
-    List<Part> chosen = parts.matching(word);
-    if (chosen.isEmpty()) {
-      String lower = word.toLowerCase(Locale.ROOT);
-      List<String> meant =
-          parts.names().stream()
-              .filter(name -> name.startsWith(lower) || name.endsWith("-" + lower))
-              .toList();
-      meant = meant.isEmpty() ? Spelling.nearest(word, parts.names()).stream().toList() : meant;
-      throw new UserError(
-          "no part "
-              + word
-              + (meant.isEmpty()
-                  ? ", only " + names
-                  : "; did you mean " + String.join(" or ", meant) + "?"));
+    List<Part> selected = parts.matching(argument);
+    if (!selected.isEmpty()) {
+      return selected;
     }
-    return chosen;
+    List<String> suggestions = suggestions(argument, names);
+    throw new UserError(
+        suggestions.isEmpty()
+            ? unknownPartMessage(argument, names)
+            : "unknown part: %s; did you mean %s?"
+                .formatted(argument, String.join(" or ", suggestions)));
   }
 
-  /** The part to watch. */
-  static Part one(@Nullable String word) {
-    List<Part> parts = named(word);
-    UserError.unless(parts.size() == 1, "one part can be watched at a time");
+  /** Returns the part that an argument selects for the visualizer, which shows only one part. */
+  static Part resolveSingle(@Nullable String argument) {
+    List<Part> parts = resolve(argument);
+    UserError.throwUnless(parts.size() == 1, "only one part can be watched at a time");
     return parts.get(0);
   }
 
-  static final class Names implements Iterable<String> {
+  static String unknownPartMessage(String argument, List<String> names) {
+    return "unknown part: " + argument + "; the parts are " + String.join(" ", names);
+  }
+
+  /** Returns the names that begin or end with the argument, or else the most similar name. */
+  private static List<String> suggestions(String argument, List<String> names) {
+    String lowerCase = argument.toLowerCase(Locale.ROOT);
+    List<String> partialMatches =
+        names.stream()
+            .filter(name -> name.startsWith(lowerCase) || name.endsWith("-" + lowerCase))
+            .toList();
+    return partialMatches.isEmpty()
+        ? Spelling.nearest(argument, names).stream().toList()
+        : partialMatches;
+  }
+
+  /** The values that shell completion offers for a part argument. */
+  static final class Completions implements Iterable<String> {
     @Override
     public Iterator<String> iterator() {
-      return Stream.concat(Parts.find().names().stream(), Stream.of("all")).iterator();
+      return Stream.concat(Parts.find().names().stream(), Stream.of(ALL)).iterator();
     }
   }
 }

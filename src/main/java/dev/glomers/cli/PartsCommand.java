@@ -7,10 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** Lists the parts, each with the challenge that solves it. */
+/** The command {@code glomers parts}, which lists each part with the challenge that solves it. */
 @Command(
     name = "parts",
-    description = "List the parts and the challenge that each configures.",
+    description = "List the parts, such as 3d-broadcast, and the solution that each part runs.",
     footerHeading = "%nExample:%n",
     footer = "  glomers parts")
 final class PartsCommand implements Runnable {
@@ -19,7 +19,7 @@ final class PartsCommand implements Runnable {
   @Override
   public void run() {
     PrintWriter out = spec.commandLine().getOut();
-    for (Part part : Parts.find().matching("all")) {
+    for (Part part : Parts.find().matching(PartArgument.ALL)) {
       out.printf("%-14s %s%n", part, part.challenge());
     }
     out.flush();

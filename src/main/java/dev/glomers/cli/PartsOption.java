@@ -6,27 +6,32 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The folder of one's own parts. picocli explains the option, but would read it too late. */
+/**
+ * The option {@code --parts}, which names a directory of user-defined parts. Its value is needed
+ * before Quarkus starts, so {@link #removeFrom} extracts it by hand. The picocli option exists only
+ * so that every command accepts the option and shows it in its help.
+ */
 final class PartsOption {
   @Option(
       names = Parts.OPTION,
-      paramLabel = "<folder>",
+      paramLabel = "<directory>",
       scope = ScopeType.INHERIT,
       description =
-          "Parts of your own, as files application-<part>.properties (default: the variable "
+          "A directory that defines your own parts, as files named application-<part>.properties"
+              + " (default: the environment variable "
               + Parts.VARIABLE
               + ").")
-  @Nullable String folder;
+  @Nullable String directory;
 
-  /** Removes the option from a command line; its value. */
-  static @Nullable String take(List<String> words) {
-    for (int i = 0; i < words.size() && !words.get(i).equals("--"); i++) {
-      if (words.get(i).startsWith(Parts.OPTION + "=")) {
-        return words.remove(i).substring(Parts.OPTION.length() + 1);
+  /** Removes the option and its value from the arguments. Returns the value, or null if absent. */
+  static @Nullable String removeFrom(List<String> arguments) {
+    for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
+      if (arguments.get(i).startsWith(Parts.OPTION + "=")) {
+        return arguments.remove(i).substring(Parts.OPTION.length() + 1);
       }
-      if (words.get(i).equals(Parts.OPTION) && i + 1 < words.size()) {
-        words.remove(i);
-        return words.remove(i);
+      if (arguments.get(i).equals(Parts.OPTION) && i + 1 < arguments.size()) {
+        arguments.remove(i);
+        return arguments.remove(i);
       }
     }
     return null;

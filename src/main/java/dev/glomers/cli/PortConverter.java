@@ -3,7 +3,7 @@ package dev.glomers.cli;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads the value of {@code --port}. */
+/** Parses the value of {@code --port}, and checks that it is a valid TCP port or 0. */
 final class PortConverter implements ITypeConverter<Integer> {
   private static final int MAX_PORT = 65_535;
 
@@ -15,8 +15,9 @@ final class PortConverter implements ITypeConverter<Integer> {
         return port;
       }
     } catch (NumberFormatException e) {
-      // Reported below, together with the range.
+      // The exception below covers this case too.
     }
-    throw new TypeConversionException("not a port from 0 to " + MAX_PORT + ": " + text);
+    throw new TypeConversionException(
+        "expected a port from 0 to " + MAX_PORT + ", but got: " + text);
   }
 }

@@ -11,10 +11,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Serves Maelstrom's stored test results. */
+/** The command {@code glomers serve}, which starts Maelstrom's web server for stored results. */
 @Command(
     name = "serve",
-    description = "Serve Maelstrom's web page of the results in store/, until interrupted.",
+    description =
+        "Start Maelstrom's web server, to browse the test results in store/. Stop it with Ctrl-C.",
     footerHeading = "%nExample:%n",
     footer = "  glomers serve --port 8080")
 final class ServeCommand implements Callable<Integer> {
@@ -36,12 +37,17 @@ final class ServeCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     Maelstrom installed = maelstrom.find();
+    requireBindable();
+    return installed.serve(List.of("--host", host, "--port", Integer.toString(port)));
+  }
+
+  /** Binds the address briefly, so that an unusable address is reported before Maelstrom starts. */
+  private void requireBindable() {
     try (ServerSocket socket = new ServerSocket()) {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(host, port));
     } catch (IOException | IllegalArgumentException e) {
       throw new UserError("cannot listen on " + host + ":" + port + ": " + e.getMessage());
     }
-    return installed.serve(List.of("--host", host, "--port", Integer.toString(port)));
   }
 }

@@ -1,183 +1,160 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Seeds;
+import dev.glomers.cli.sweep.SeedRange;
 import dev.glomers.cli.sweep.Shard;
 import dev.glomers.cli.sweep.UserError;
-import io.quarkus.runtime.configuration.DurationConverter;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
-/** The seeds of a test, and when to stop before the last one. */
+/** The options that choose which seeds a simulated test runs, and when to stop early. */
 final class SweepOptions {
   private static final String RANDOM = "random";
+
+  /** The bound of a random seed: short enough to type, yet far more seeds than anyone can run. */
+  private static final long RANDOM_SEED_BOUND = 1_000_000_000_000L;
 
   @Option(
       names = "--seed",
       paramLabel = "<n>",
-      completionCandidates = SeedWords.class,
+      completionCandidates = SeedCompletions.class,
       description =
-          "The seed, or the first of many; random draws one and prints it (default: 1, or the first"
-              + " whose faults have an effect).")
+          "The seed, or the first seed if several run. The value random picks a seed and prints it"
+              + " (default: 1; a single run skips seeds whose faults have no effect).")
   @Nullable String seed;
 
   @Option(
       names = "--seeds",
       paramLabel = "<n>",
       description =
-          "How many seeds to run, on all cores and in all shards together (default: 1; without end"
-              + " if --budget or --until-marked is given).")
-  @Nullable Long seeds;
+          "How many seeds to run, counting all shards. Seeds run in parallel on all cores (default:"
+              + " 1, or unlimited with --budget or --until-marked).")
+  @Nullable Long seedCount;
 
   @Option(
       names = "--budget",
       paramLabel = "<time>",
-      converter = Time.class,
+      converter = TimeConverter.class,
       description =
-          "Start no run after this time, such as 90s, 10m or 8h. Several tests get equal shares of"
-              + " it, and at least one run each.")
+          "Stop starting new runs after this much real time, such as 90s, 10m or 8h. Several tests"
+              + " share the time equally, and each test runs at least once.")
   @Nullable Duration budget;
 
   @Option(
       names = "--fail-fast",
       paramLabel = "<n>",
-      description = "Stop after this many runs that are invalid or over a limit.")
-  @Nullable Integer failFast;
+      description = "Stop after this many runs were invalid or exceeded a performance limit.")
+  @Nullable Integer maxFailedRuns;
 
   @Option(
       names = "--shard",
       paramLabel = "<i/n>",
-      completionCandidates = ShardWords.class,
+      completionCandidates = ShardCompletions.class,
       description =
-          "Run only the seeds of machine i of n, from 0/n to n-1/n: every n-th, so that no two run"
-              + " the same one, however far they get. auto takes i and n from JOB_COMPLETION_INDEX"
-              + " and JOB_COMPLETIONS (Kubernetes sets the first, its manifest the second), from an"
-              + " array job of AWS Batch or Slurm, or from GitLab's parallel jobs. Without this"
-              + " option a command typed on such a machine runs all seeds.")
+          "Divide the seeds among n machines, and run only the share of machine i (0 to n-1). Each"
+              + " machine runs every n-th seed, so shards never overlap. The value auto reads i and"
+              + " n from the environment: from an AWS Batch or Slurm array job, from GitLab's"
+              + " parallel jobs, or from JOB_COMPLETION_INDEX (set by Kubernetes) and"
+              + " JOB_COMPLETIONS (set by your manifest). Without this option, these variables are"
+              + " ignored.")
   @Nullable String shard;
 
   @Option(
       names = "--swarm",
       description =
-          "Draw the whole setting from each seed: nodes, clients, rate, latencies, and some of the"
-              + " faults in --nemesis, or else some of those that the part withstands.")
+          "Swarm testing: each seed also picks the number of nodes and clients, the rate, the"
+              + " latencies and a subset of the faults. The faults come from --nemesis, or else"
+              + " from those that the part claims to tolerate.")
   boolean swarm;
 
   @Option(
       names = "--until-marked",
-      description = "Continue until every situation that the nodes name was reached.")
-  boolean untilMarked;
+      description =
+          "Keep running seeds until every coverage point has been reached. A coverage point is a"
+              + " rare state that the nodes' code declares worth testing.")
+  boolean untilCovered;
 
-  private final long begunNanos = System.nanoTime();
-  private @Nullable Long budgetOfTestNanos;
-  private int failures;
-
-  /** Why no test may continue, in words; null if tests may. */
-  @Nullable String over;
-
+  /** Returns whether the options ask for a sweep over many seeds instead of a single run. */
   boolean isSweep() {
-    return seeds != null || budget != null || untilMarked;
+    return seedCount != null || budget != null || untilCovered;
   }
 
-  /** Begins one of the tests that are left; it may take an equal share of the time. */
-  void begin(int left) {
-    if (budget != null) {
-      long spentNanos = System.nanoTime() - begunNanos;
-      budgetOfTestNanos = spentNanos + (budget.toNanos() - spentNanos) / left;
-    }
+  /** Returns whether the options ask for a sweep without a fixed number of seeds. */
+  boolean isUnbounded() {
+    return isSweep() && seedCount == null;
   }
 
-  void failed() {
-    if (failFast != null && ++failures == failFast) {
-      over = "enough runs have failed";
-    }
+  Shard parseShard() {
+    return shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
   }
 
-  /** Why the current test may not continue, in words; null if it may. */
-  @Nullable String overForTest() {
-    boolean late = budgetOfTestNanos != null && System.nanoTime() - begunNanos >= budgetOfTestNanos;
-    return over == null && late ? "its time is over" : over;
-  }
-
-  Shard share() {
-    return shard == null ? Shard.WHOLE : Shard.of(shard, System.getenv());
-  }
-
-  /** Checks the options, and chooses the seeds. */
-  Seeds seeds() {
-    Shard share = share();
-    if ("auto".equals(shard) && share.count() == 1) {
+  /**
+   * Validates the options and chooses this machine's seeds. With {@code --seed random}, each call
+   * picks and prints a new first seed.
+   */
+  SeedRange chooseSeeds() {
+    Shard thisShard = parseShard();
+    if (Shard.AUTO.equals(shard) && thisShard.count() == 1) {
       System.err.println(
-          "glomers: the only shard runs all seeds; to repeat one of many, say --shard i/n");
+          "glomers: --shard auto found only one shard, which runs all seeds;"
+              + " to rerun one of several shards, pass --shard i/n");
     }
-    UserError.unless(seeds == null || seeds > 0, "--seeds must be more than 0");
-    UserError.unless(
-        budget == null || budget.compareTo(Duration.ZERO) > 0, "--budget must be more than 0");
-    UserError.unless(failFast == null || failFast > 0, "--fail-fast must be more than 0");
-    UserError.unless(shard == null || isSweep(), "--shard needs --seeds or --budget");
-    UserError.unless(
-        seeds == null || seeds >= share.count(), "--seeds must be at least one for each shard");
-    long start = start(share);
-    long room = Long.MAX_VALUE - Math.max(start, 0);
-    long most = seeds != null ? seeds : isSweep() ? room : 1;
-    UserError.unless(
-        most <= room,
-        "--seed must leave room for --seeds: the sum may be at most " + Long.MAX_VALUE);
-    return Seeds.of(share, start, most);
+    validate(thisShard);
+    long start = chooseStart(thisShard);
+    long maxCount = Long.MAX_VALUE - Math.max(start, 0);
+    if (isUnbounded()) {
+      return SeedRange.of(thisShard, start, maxCount);
+    }
+    long count = seedCount == null ? 1 : seedCount;
+    UserError.throwUnless(
+        count <= maxCount, "--seed plus --seeds must be at most " + Long.MAX_VALUE);
+    return SeedRange.of(thisShard, start, count);
   }
 
-  private long start(Shard share) {
+  private void validate(Shard thisShard) {
+    UserError.throwUnless(seedCount == null || seedCount > 0, "--seeds must be positive");
+    UserError.throwUnless(
+        budget == null || budget.compareTo(Duration.ZERO) > 0, "--budget must be positive");
+    UserError.throwUnless(
+        maxFailedRuns == null || maxFailedRuns > 0, "--fail-fast must be positive");
+    UserError.throwUnless(shard == null || isSweep(), "--shard requires --seeds or --budget");
+    UserError.throwUnless(
+        seedCount == null || seedCount >= thisShard.count(),
+        "--seeds must be at least the number of shards");
+  }
+
+  /** Returns the first seed of shard 0. Shard i begins i seeds later. */
+  private long chooseStart(Shard thisShard) {
     if (RANDOM.equals(seed)) {
-      // Short enough to type, and far more than anyone runs. Each shard draws its own, but all are
-      // multiples of the number of shards, so that no two run the same seed.
-      long drawn = ThreadLocalRandom.current().nextLong(1_000_000_000_000L) * share.count();
-      System.err.println("glomers: the first seed is " + (drawn + share.index()));
-      return drawn;
+      // Each shard picks its own start. All starts are multiples of the number of shards, so that
+      // the shards still cannot overlap.
+      long start = ThreadLocalRandom.current().nextLong(RANDOM_SEED_BOUND) * thisShard.count();
+      System.err.println("glomers: the first seed is " + (start + thisShard.index()));
+      return start;
     }
     try {
       return seed == null ? 1 : Long.parseLong(seed);
     } catch (NumberFormatException e) {
-      throw new UserError("--seed: neither a 64-bit integer nor random: " + seed);
+      throw new UserError("--seed: expected a 64-bit integer or random, but got: " + seed);
     }
   }
 
-  /** Times as in the configuration. */
-  static final class Time implements ITypeConverter<Duration> {
-    /** Deadlines are computed in nanoseconds, which overflow after 292 years. */
-    private static final Duration MAX = Duration.ofDays(36_500);
-
+  /** The values that shell completion offers for {@code --seed}. */
+  static final class SeedCompletions implements Iterable<String> {
     @Override
-    public Duration convert(String text) {
-      Duration time = parse(text);
-      if (time.abs().compareTo(MAX) > 0) {
-        throw new TypeConversionException(text + " is beyond the limit of " + MAX.toDays() + "d");
-      }
-      return time;
-    }
-
-    private static Duration parse(String text) {
-      try {
-        return DurationConverter.parseDuration(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException("not a time such as 90s or 10m: " + text);
-      }
+    public Iterator<String> iterator() {
+      return List.of(RANDOM).iterator();
     }
   }
 
-  static final class SeedWords extends ArrayList<String> {
-    SeedWords() {
-      super(List.of(RANDOM));
-    }
-  }
-
-  static final class ShardWords extends ArrayList<String> {
-    ShardWords() {
-      super(List.of("auto"));
+  /** The values that shell completion offers for {@code --shard}. */
+  static final class ShardCompletions implements Iterable<String> {
+    @Override
+    public Iterator<String> iterator() {
+      return List.of(Shard.AUTO).iterator();
     }
   }
 }

@@ -1,344 +1,192 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.cli.sweep.SweepLine;
+import dev.glomers.cli.sweep.SweepReport;
 import dev.glomers.cli.sweep.TestCase;
-import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
-import dev.glomers.cli.test.FailedTest;
+import dev.glomers.cli.test.ChallengeGuide;
 import dev.glomers.cli.test.Program;
-import dev.glomers.cli.test.Repertoire;
-import dev.glomers.cli.test.Stages;
-import dev.glomers.limits.SizeLimits;
+import dev.glomers.cli.test.ShrinkableFailure;
+import dev.glomers.cli.test.WorkloadDetector;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.Page;
-import dev.glomers.page.Recording;
 import dev.glomers.page.WatchServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
-import dev.glomers.processes.ProcessPlatform;
-import dev.glomers.simulation.Run;
-import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.cause.Cause;
-import dev.glomers.simulation.cause.Causes;
-import dev.glomers.simulation.cause.Transcript;
-import dev.glomers.simulation.network.JsonLinesTrace;
-import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Operation;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Tests any program, as processes on the real clock. Maelstrom's options mean the same here, except
- * for the hidden ones: those that change only the form of its log are ignored, and those that name
- * the nodes or let them outlive the test are refused.
+ * The command {@code glomers test}, which tests any program as real processes on the real clock. It
+ * accepts the command line of {@code maelstrom test}, with the exceptions in {@link JepsenOptions}.
+ * This class selects the tests and reports the results; {@link ProcessTestRunner} runs the tests.
  */
 @Command(
     name = "test",
-    description =
-        "Test any program that speaks Maelstrom's protocol, by Maelstrom's command line: processes"
-            + " on the real clock, and the simulation's network, clients, faults and checks.",
+    description = {
+      "Test any program that speaks Maelstrom's protocol.",
+      "The nodes run as real processes on the real clock, with the simulator's network, clients,"
+          + " faults and checkers. The options of maelstrom test work here too."
+    },
     footerHeading = "%nExamples:%n",
     footer = {
-      "  glomers test -w broadcast --bin ./my-node --node-count 5 --time-limit 20 --rate 10",
+      "  glomers test -w broadcast --bin ./my-node --node-count 5 --time-limit 20",
       "  glomers test 3d --bin ./my-node",
       "  glomers test 3 --bin ./my-node",
-      "  glomers test -w g-set --bin ./my-node --nemesis partition,kill --report report.html",
+      "  glomers test -w g-set --bin ./my-node --nemesis kill --report report.html",
       "  glomers test -w echo --bin python3 -- /home/me/echo.py",
     })
 final class TestCommand implements Callable<Integer> {
+  private static final Duration DEFAULT_SHRINK_BUDGET = Duration.ofSeconds(60);
+
   @Spec CommandSpec spec;
 
-  @Option(
-      names = {"-w", "--workload"},
-      paramLabel = "<name>",
-      description = "A workload with Maelstrom's defaults, instead of a part.")
-  @Nullable String workload;
+  @Mixin TargetOptions target;
 
-  @Parameters(
-      arity = "0..*",
-      paramLabel = "<part|word>",
-      completionCandidates = PartArgument.Names.class,
-      description =
-          "Without -w, the part whose official test to run, such as 3d; a challenge, such as 3,"
-              + " whose parts run until one fails; or all, which with --bin are the parts that the"
-              + " program answers. Then, after --, the arguments of the program.")
-  List<String> words = new ArrayList<>();
+  @Mixin TestOptions testOptions;
 
-  @Option(
-      names = "--bin",
-      paramLabel = "<file>",
-      description =
-          "The program: a file, or a name on the PATH (default: this application's node of the"
-              + " part).")
-  @Nullable Path bin;
+  @Mixin ProcessOptions processOptions;
 
-  @Mixin TestOptions options;
+  @Mixin ListenOptions listenOptions;
 
-  @Option(
-      names = "--log-stderr",
-      description = "Pass on the nodes' stderr, each line with its node's name.")
-  boolean logStderr;
+  @Mixin OutputOptions outputOptions;
 
-  @Option(
-      names = "--log-net-send",
-      description = "Print each message on stderr, as in --trace, when it is sent.")
-  boolean logNetSend;
-
-  @Option(
-      names = "--log-net-recv",
-      description = "Print each message's id on stderr when its receiver gets it.")
-  boolean logNetRecv;
-
-  @Option(
-      names = "--test-count",
-      paramLabel = "<n>",
-      defaultValue = "1",
-      description =
-          "How often to run a test, unless it fails earlier (default: ${DEFAULT-VALUE}). Files"
-              + " show the last run.")
-  int testCount;
-
-  @Option(
-      names = "--seed",
-      paramLabel = "<n>",
-      description =
-          "Draws the operations and the faults (default: a new one each time). The seed does not"
-              + " determine the timing.")
-  @Nullable Long seed;
+  @Mixin JepsenOptions jepsenOptions;
 
   @Option(
       names = "--shrink",
       paramLabel = "<time>",
-      converter = SweepOptions.Time.class,
+      converter = TimeConverter.class,
       description =
-          "About how long to look for a smaller test that fails in the same way (default: 60s; with"
-              + " --json or --watch, 0s).")
-  @Nullable Duration shrink;
-
-  @Option(
-      names = "--watch",
-      description =
-          "Print the address of a page that shows the run live. Kill nodes and cut links there by a"
-              + " click. It stays open until Ctrl-C.")
-  boolean watch;
-
-  @Mixin ListenOptions listenOptions;
-
-  @Mixin OutputFiles files;
-
-  @Option(names = "--json", description = "Print one JSON object for each run, not a table.")
-  boolean json;
-
-  @Option(
-      names = {"--no-ssh", "--strict-host-key-checking", "--logging-json"},
-      hidden = true)
-  boolean[] ignored = {};
-
-  @Option(
-      names = {"--username", "--password", "--ssh-private-key"},
-      hidden = true)
-  List<String> ignoredWords = List.of();
-
-  @Option(
-      names = {"-n", "--node", "--nodes", "--nodes-file"},
-      hidden = true)
-  List<String> names = List.of();
-
-  @Option(names = "--leave-db-running", hidden = true)
-  boolean leaving;
-
-  /** Whether all tests ran: after a failed run without operations, no node has even started. */
-  private boolean ran = true;
-
-  private final LiveRun live = new LiveRun();
-
-  /** The first failure of which a smaller test would show more. */
-  private @Nullable FailedTest failed;
+          "Roughly how long to search for a smaller test that fails in the same way (default: 60s,"
+              + " or 0s with --json or --watch).")
+  @Nullable Duration shrinkBudget;
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    requireFit();
-    if (!watch) {
-      return test();
+    validate();
+    LiveRun liveRun = new LiveRun();
+    if (!processOptions.watch) {
+      return testAndReport(liveRun).code();
     }
-    try (WatchServer page = listenOptions.listen(Page.live(), live)) {
-      System.err.println("glomers: " + page.address());
-      int status = test();
-      System.err.println("glomers: the page stays open until Ctrl-C: " + page.address());
+    try (WatchServer server = listenOptions.listen(Page.live(), liveRun)) {
+      System.err.println("glomers: " + server.address());
+      ExitStatus status = testAndReport(liveRun);
+      System.err.println(
+          "glomers: the visualizer stays available until Ctrl-C: " + server.address());
       Quarkus.waitForExit();
-      return status;
+      return status.code();
     }
   }
 
-  private int test() throws IOException, InterruptedException, ExecutionException {
-    List<Part> stages = workload == null ? Stages.of(words.get(0), Parts.find()) : List.of();
-    List<Sweep> sweeps = new ArrayList<>();
-    for (Part part : stages.isEmpty() ? parts() : stages) {
-      Program program = program(part);
-      for (TestCase testCase : TestCase.of(part, options::changed)) {
-        if (stages.isEmpty() || sweeps.stream().allMatch(Sweep::passed)) {
-          sweeps.add(sweep(testCase, program, testCase.suffix(isAll() || !stages.isEmpty())));
-        }
+  private void validate() {
+    outputOptions.validate();
+    jepsenOptions.rejectUnsupported();
+    UserError.throwUnless(
+        processOptions.watch || !listenOptions.isGiven(), "--host and --port require --watch");
+    UserError.throwUnless(processOptions.runsPerTest > 0, "--test-count must be positive");
+    target.validate();
+  }
+
+  private ExitStatus testAndReport(LiveRun liveRun)
+      throws IOException, InterruptedException, ExecutionException {
+    CommandLine command = spec.commandLine();
+    ProcessTestRunner runner =
+        new ProcessTestRunner(processOptions, outputOptions, liveRun, command.getOut());
+    List<Part> challengeParts =
+        target
+            .partArgument()
+            .map(name -> ChallengeGuide.partsOf(name, Parts.find()))
+            .orElse(List.of());
+    boolean isChallenge = !challengeParts.isEmpty();
+    List<Sweep> sweeps =
+        runTests(isChallenge ? challengeParts : selectParts(), isChallenge, runner);
+
+    PrintWriter out = processOptions.json ? command.getErr() : command.getOut();
+    if (!processOptions.json) {
+      SweepReport.print(sweeps, command);
+      if (isChallenge) {
+        ChallengeGuide.printProgress(challengeParts, sweeps, out);
       }
     }
-    PrintWriter out = json ? spec.commandLine().getErr() : spec.commandLine().getOut();
-    if (!json) {
-      Sweep.tell(sweeps, spec.commandLine());
-      if (!stages.isEmpty()) {
-        Stages.tell(stages, sweeps, out);
-      }
-    }
-    Duration budget = shrink != null ? shrink : Duration.ofSeconds(json || watch ? 0 : 60);
-    if (failed != null && !budget.isZero() && !options.has(TestOption.FAULTS)) {
-      failed.shrink(budget, this::again, out);
-    }
+    shrinkFirstFailure(runner, out);
     out.flush();
-    boolean done = ran && !files.failed;
-    return !done ? Main.FAILURE : sweeps.stream().allMatch(Sweep::passed) ? 0 : 1;
+    if (runner.hadError()) {
+      return ExitStatus.ERROR;
+    }
+    return sweeps.stream().allMatch(Sweep::passed) ? ExitStatus.OK : ExitStatus.TEST_FAILED;
   }
 
-  private void requireFit() {
-    files.requireDirectories();
-    for (String word : words) {
-      UserError.unless(
-          !word.matches("[\u2010-\u2015\u2212].*"), word + ": type hyphens, this is another dash");
+  /** Returns the parts to test when the user has named a workload, a single part or all parts. */
+  private List<Part> selectParts() throws IOException, InterruptedException, ExecutionException {
+    if (target.workload != null) {
+      return List.of(Parts.find().ofWorkload(target.workload));
     }
-    UserError.unless(
-        names.isEmpty(), "nodes are n0, n1 and so on: give --node-count, not their names");
-    UserError.unless(!leaving, "--leave-db-running: no process outlives a test");
-    UserError.unless(watch || !listenOptions.isGiven(), "--host and --port need --watch");
-    UserError.unless(testCount > 0, "--test-count must be more than 0");
-    UserError.unless(workload != null || !words.isEmpty(), "give a part, or a workload by -w");
-    if (bin == null && !arguments().isEmpty()) {
-      throw new UserError("did you mean --bin " + arguments().get(0) + "?");
-    }
-    UserError.unless(bin != null || workload == null, "--bin must name the program to test");
-  }
-
-  private boolean isAll() {
-    return workload == null && words.get(0).equals("all");
-  }
-
-  private List<Part> parts() throws IOException, InterruptedException, ExecutionException {
-    if (workload != null) {
-      return List.of(Parts.find().ofWorkload(workload));
-    }
-    List<Part> parts = PartArgument.named(words.get(0));
-    if (!isAll() || bin == null) {
+    List<Part> parts = PartArgument.resolve(target.partArgument().orElseThrow());
+    if (!target.selectsAllParts() || target.bin == null) {
       return parts;
     }
-    List<Part> answered = Repertoire.of(program(parts.get(0)), parts);
-    if (answered.isEmpty()) {
-      System.err.println("glomers: " + bin + " answers no workload; the first part shows why");
+    List<Part> implemented =
+        WorkloadDetector.implementedParts(target.findProgram(parts.get(0)), parts);
+    if (implemented.isEmpty()) {
+      System.err.printf(
+          "glomers: %s implements no known workload; testing the first part to show why%n",
+          target.bin);
       return parts.subList(0, 1);
     }
-    String names = answered.stream().map(Part::name).collect(Collectors.joining(", "));
-    System.err.println("glomers: testing only what " + bin + " answers: " + names);
-    return answered;
+    String names = implemented.stream().map(Part::name).collect(Collectors.joining(", "));
+    System.err.printf(
+        "glomers: testing only the parts that %s implements: %s%n", target.bin, names);
+    return implemented;
   }
 
-  private Program program(Part part) throws IOException {
-    return Program.named(bin == null ? Parts.find().launcher(part.name()) : bin, arguments());
-  }
-
-  private Sweep sweep(TestCase testCase, Program program, String suffix)
-      throws IOException, InterruptedException {
-    SizeLimits.requireFeasible(testCase.test());
-    long first = seed == null ? ThreadLocalRandom.current().nextLong(1_000_000) : seed;
-    String given = options.given();
-    Sweep sweep = new Sweep(testCase, each -> again(testCase.part(), given, each), given.isEmpty());
-    while (sweep.runs() < testCount && sweep.passed()) {
-      run(sweep, program, suffix, first + sweep.runs());
-    }
-    return sweep;
-  }
-
-  private List<String> arguments() {
-    return workload == null ? words.subList(1, words.size()) : words;
-  }
-
-  private void run(Sweep sweep, Program program, String suffix, long drawn) throws IOException {
-    TestCase testCase = sweep.testCase();
-    Transcript transcript = new Transcript();
-    Recording watched = sweep.recording(drawn);
-    live.show(watched);
-    Run run;
-    try (ProcessPlatform platform = program.platform(logStderr);
-        Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
-      Simulation simulation = Simulation.of(testCase.test(), platform).directed(live::direct);
-      Trace told = Trace.all(telling(progress), transcript, watch ? watched.trace() : Trace.NONE);
-      run = files.run(sweep, drawn, suffix, file -> simulation.run(drawn, Trace.all(told, file)));
-      if (watch) {
-        watched.end(run, sweep.official());
-      }
-    }
-    sweep.add(run.withoutHistory());
-    List<Cause> causes = sweep.findCauses(run, transcript);
-    if (failed == null && !causes.isEmpty() && !Causes.isPlain(causes.get(0))) {
-      failed = new FailedTest(testCase, program, run, causes.get(0));
-    }
-    ran &= run.operations() > 0 || run.valid();
-    if (json) {
-      spec.commandLine().getOut().println(SweepLine.of(sweep, run));
-      spec.commandLine().getOut().flush();
-    }
-  }
-
-  /** Prints on stderr how far a run is, and the messages if they are asked for. */
-  private Trace telling(Progress progress) {
-    Trace lines = new JsonLinesTrace(System.err::println);
-    return new Trace() {
-      @Override
-      public void invoked(long timeNanos, Operation operation) {
-        progress.show(timeNanos / 1_000_000_000, "");
-      }
-
-      @Override
-      public void sent(long timeNanos, Packet packet) {
-        if (logNetSend) {
-          lines.sent(timeNanos, packet);
+  /** Runs the tests of the parts in order. The parts of a challenge stop at the first failure. */
+  private List<Sweep> runTests(List<Part> parts, boolean isChallenge, ProcessTestRunner runner)
+      throws IOException {
+    String changes = testOptions.asCommandLine();
+    boolean official = changes.isEmpty();
+    List<Sweep> sweeps = new ArrayList<>();
+    for (Part part : parts) {
+      Program program = target.findProgram(part);
+      for (TestCase testCase : TestCase.allOf(part, testOptions::applyTo)) {
+        Sweep sweep =
+            new Sweep(testCase, seed -> target.replayCommand(part, changes, seed), official);
+        runner.run(sweep, program, testCase.fileSuffix(isChallenge || target.selectsAllParts()));
+        sweeps.add(sweep);
+        if (isChallenge && !sweep.passed()) {
+          return sweeps;
         }
       }
-
-      @Override
-      public void delivered(long timeNanos, Packet packet) {
-        if (logNetRecv) {
-          lines.delivered(timeNanos, packet);
-        }
-      }
-    };
+    }
+    return sweeps;
   }
 
-  /** The command that repeats a seed. */
-  private String again(Part part, String changes, long seed) {
-    StringBuilder again = new StringBuilder("glomers test ");
-    again.append(workload == null ? part.name() : "-w " + workload);
-    if (bin != null) {
-      again.append(" --bin ").append(TestText.quoted(bin.toString()));
+  private void shrinkFirstFailure(ProcessTestRunner runner, PrintWriter out)
+      throws InterruptedException, ExecutionException {
+    Duration defaultBudget =
+        processOptions.json || processOptions.watch ? Duration.ZERO : DEFAULT_SHRINK_BUDGET;
+    Duration budget = shrinkBudget == null ? defaultBudget : shrinkBudget;
+    // A test with --faults is itself the result of shrinking.
+    boolean alreadyShrunk = testOptions.isGiven(TestOption.FAULTS);
+    Optional<ShrinkableFailure> failure = runner.firstShrinkableFailure();
+    if (failure.isPresent() && !budget.isZero() && !alreadyShrunk) {
+      failure.get().shrinkAndPrint(budget, target::replayCommand, out);
     }
-    again.append(changes).append(" --seed ").append(seed);
-    again.append(arguments().isEmpty() ? "" : " --");
-    arguments().forEach(argument -> again.append(' ').append(TestText.quoted(argument)));
-    return again.toString();
   }
 }

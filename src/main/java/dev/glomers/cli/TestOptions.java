@@ -14,76 +14,86 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@linkplain TestOption options of a test} on the command line. */
+/**
+ * The options that change a part's official test, such as {@code --rate} and {@code --nemesis}.
+ * They are generated from {@link TestOption#ALL} instead of being declared as fields.
+ */
 @Command(modelTransformer = TestOptions.class)
 final class TestOptions implements IModelTransformer {
   @Spec(Spec.Target.MIXEE)
   CommandSpec command;
 
-  /** The former name of {@code --heal none}. */
+  /** A deprecated alias of {@code --heal none}. */
   @Option(names = "--safety", hidden = true)
   boolean safety;
 
   @Override
-  public CommandSpec transform(CommandSpec given) {
-    TestOption.ALL.forEach(option -> given.addOption(spec(option)));
-    return given;
+  public CommandSpec transform(CommandSpec mixin) {
+    TestOption.ALL.forEach(option -> mixin.addOption(toPicocli(option)));
+    return mixin;
   }
 
-  private static OptionSpec spec(TestOption<?> option) {
+  private static OptionSpec toPicocli(TestOption<?> option) {
     OptionSpec.Builder spec =
         OptionSpec.builder("--" + option.name()).description(option.description());
-    if (option.label().isEmpty()) {
+    if (isFlag(option)) {
       return spec.type(boolean.class).build();
     }
     spec.paramLabel(option.label()).arity("1").type(String.class);
-    if (option.form() instanceof TestOption.OneOf one) {
-      spec.completionCandidates(one.words());
+    if (option.form() instanceof TestOption.OneOf choices) {
+      spec.completionCandidates(choices.words());
     } else if (option.form() instanceof TestOption.ListOf) {
       spec.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
     }
-    if (option == TestOption.NEMESIS) {
+    if (option.equals(TestOption.NEMESIS)) {
       spec.completionCandidates(Stream.concat(Faults.names().stream(), Stream.of("none")).toList());
     }
     return spec.build();
   }
 
-  /** The names and texts of the options that were given. */
-  private Map<String, String> texts() {
-    Map<String, String> texts = new LinkedHashMap<>();
+  private static boolean isFlag(TestOption<?> option) {
+    return option.label().isEmpty();
+  }
+
+  /** Returns the unparsed value of each test option on the command line, keyed by option name. */
+  private Map<String, String> givenValues() {
+    Map<String, String> values = new LinkedHashMap<>();
     if (safety) {
-      texts.put(TestOption.HEAL.name(), "none");
+      values.put(TestOption.HEAL.name(), "none");
     }
     for (OptionSpec option : command.commandLine().getParseResult().matchedOptions()) {
-      String name = option.longestName().substring(2);
-      if (TestOption.ALL.stream().anyMatch(each -> each.name().equals(name))) {
-        texts.put(name, String.join(",", option.originalStringValues()));
+      String name = option.longestName().substring("--".length());
+      if (TestOption.ALL.stream().anyMatch(known -> known.name().equals(name))) {
+        values.put(name, String.join(",", option.originalStringValues()));
       }
     }
-    return texts;
+    return values;
   }
 
-  boolean has(TestOption<?> option) {
-    return texts().containsKey(option.name());
+  boolean isGiven(TestOption<?> option) {
+    return givenValues().containsKey(option.name());
   }
 
-  /** The part's test, changed by the options given. */
-  OfficialTest changed(OfficialTest test) {
-    OfficialTest.Builder changed = test.but();
-    texts().forEach((name, text) -> changed.read(TestOption.named(name), text));
-    return changed.build();
+  /** Returns a copy of the test with the given options applied. */
+  OfficialTest applyTo(OfficialTest test) {
+    OfficialTest.Builder builder = test.but();
+    givenValues().forEach((name, text) -> builder.read(TestOption.named(name), text));
+    return builder.build();
   }
 
-  /** These options as given, each after a space; empty if the test is the official one. */
-  String given() {
-    StringBuilder given = new StringBuilder();
-    for (Map.Entry<String, String> option : texts().entrySet()) {
-      String text = option.getValue();
-      given.append(" --").append(option.getKey());
-      if (!TestOption.named(option.getKey()).label().isEmpty()) {
-        given.append(' ').append(text.contains(" ") ? '"' + text + '"' : text);
+  /**
+   * Returns the given options as text for a replay command, each preceded by a space. The result is
+   * empty if the user did not change the official test.
+   */
+  String asCommandLine() {
+    StringBuilder text = new StringBuilder();
+    for (Map.Entry<String, String> option : givenValues().entrySet()) {
+      text.append(" --").append(option.getKey());
+      if (!isFlag(TestOption.named(option.getKey()))) {
+        String value = option.getValue();
+        text.append(' ').append(value.contains(" ") ? '"' + value + '"' : value);
       }
     }
-    return given.toString();
+    return text.toString();
   }
 }

@@ -20,13 +20,17 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Shows a simulated cluster at work. */
+/**
+ * The command {@code glomers watch}, which serves the visualizer for a simulated run. The fragment
+ * of the printed URL is the run's {@link Address}: the part, seed, options and injected faults that
+ * determine the run.
+ */
 @Command(
     name = "watch",
-    description =
-        "Serve a page that shows a part's nodes at work in the simulation:"
-            + " step by step, at any speed, back to any moment. Kill nodes and cut links by a"
-            + " click. The address contains everything that you did. Ends with Ctrl-C.",
+    description = {
+      "Show a simulated run in the browser, in the visualizer.",
+      "You can step through the run, change its speed, rewind it, and click to kill nodes or partition links. The URL records everything that you do; pass such a URL instead of a part to reopen the run. Stop the server with Ctrl-C."
+    },
     footerHeading = "%nExamples:%n",
     footer = {
       "  glomers watch 3c",
@@ -35,6 +39,10 @@ import picocli.CommandLine.Spec;
       "  glomers watch 'http://127.0.0.1:1234/.../#part=3c-broadcast&seed=7'",
     })
 final class WatchCommand implements Callable<Integer> {
+  /** The options that do not define the run, and therefore do not belong in its address. */
+  private static final List<String> NON_ADDRESS_OPTIONS =
+      List.of("host", "port", "replay", "parts");
+
   @Spec CommandSpec spec;
 
   @Mixin PartArgument part;
@@ -50,32 +58,33 @@ final class WatchCommand implements Callable<Integer> {
 
   @Option(
       names = "--do",
-      paramLabel = "<what>",
+      paramLabel = "<action>",
       description =
-          "An intervention, as in the page's address, such as '2.5 kill n1'. Verbs: kill, start,"
-              + " pause, resume, cut, mend, lose, ask.")
-  List<String> done = List.of();
+          "Intervene in the run at a time in seconds, such as '2.5 kill n1'. The verbs are kill, start, pause and resume (a node); cut and mend (partition and heal one link, or all links of a node); lose (drop the next message from one node to another); and ask (send a client request to a node).")
+  List<String> interventions = List.of();
 
-  @Option(names = "--at", paramLabel = "<s>", description = "The moment that the page shows first.")
-  @Nullable String at;
+  @Option(
+      names = "--at",
+      paramLabel = "<s>",
+      description = "The time in the run, in seconds, at which the visualizer opens.")
+  @Nullable String startTime;
 
   @Option(
       names = "--replay",
       paramLabel = "<file>",
       description =
-          "Show a failure that glomers simulate has shrunk and saved, at the moment when it is"
-              + " found.")
-  @Nullable Path replay;
+          "Show a failure that glomers simulate saved, starting at the moment when the anomaly is detected.")
+  @Nullable Path replayFile;
 
   @Mixin ListenOptions listenOptions;
 
   @Override
   public Integer call() {
     Address address = address();
-    // A mistake is better reported here than on the page
-    WatchedRun first = run(address);
-    // So that the link is the same run without this environment
-    first.part().overridden().forEach((name, value) -> address.remove(name).add(name, value));
+    // Build the run now, so that an invalid option is reported in the terminal, not in the browser.
+    WatchedRun run = toRun(address);
+    // Copy overridden properties into the URL, so that it shows the same run in any environment.
+    run.part().overridden().forEach((name, value) -> address.remove(name).add(name, value));
     try (WatchServer server = serve(listenOptions)) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(server.address() + "#" + address);
@@ -85,39 +94,21 @@ final class WatchCommand implements Callable<Integer> {
     }
   }
 
+  /** Starts a server that simulates whichever run the visualizer requests. */
   static WatchServer serve(ListenOptions options) {
-    return options.listen(Page.served(Parts.find().names()), address -> run(address)::tell);
+    return options.listen(Page.served(Parts.find().names()), address -> toRun(address)::tell);
   }
 
-  private static WatchedRun run(Address address) {
-    return WatchedRun.of(address, PartArgument::one);
+  private static WatchedRun toRun(Address address) {
+    return WatchedRun.of(address, PartArgument::resolveSingle);
   }
 
-  /** The page's address: from a link, from a file, or from options. */
+  /** Returns the address of the run to show. Options override the values from a URL or a file. */
   Address address() {
-    Address address;
-    if (replay != null) {
-      SavedFailure saved = SavedFailure.read(replay);
-      saved.doubt(List.of()).ifPresent(words -> System.err.println("glomers: " + words));
-      address = Address.of(saved.part()).add("seed", Long.toString(saved.seed()));
-      saved
-          .options()
-          .forEach(
-              (name, value) -> address.add(name.substring(2), value.isEmpty() ? "true" : value));
-      saved.properties().forEach(address::add);
-      address.add("at", "failure");
-    } else if (part.part != null && part.part.contains("#")) {
-      try {
-        address = Address.parse(part.part.substring(part.part.indexOf('#') + 1));
-      } catch (IllegalArgumentException e) {
-        throw new UserError("a % that begins no escape such as %20: " + part.part);
-      }
-    } else {
-      address = Address.of(PartArgument.one(part.part).name());
-    }
+    Address address = baseAddress();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
-      String name = option.longestName().substring(2);
-      if (!List.of("host", "port", "replay", "parts").contains(name)) {
+      String name = withoutDashes(option.longestName());
+      if (!NON_ADDRESS_OPTIONS.contains(name)) {
         if (!option.isMultiValue()) {
           address.remove(name);
         }
@@ -125,5 +116,39 @@ final class WatchCommand implements Callable<Integer> {
       }
     }
     return address;
+  }
+
+  private Address baseAddress() {
+    if (replayFile != null) {
+      return addressOfFailure(SavedFailure.read(replayFile));
+    }
+    if (part.name != null && part.name.contains("#")) {
+      return addressInUrl(part.name);
+    }
+    return Address.of(PartArgument.resolveSingle(part.name).name());
+  }
+
+  private static Address addressOfFailure(SavedFailure saved) {
+    saved.versionWarning(List.of()).ifPresent(warning -> System.err.println("glomers: " + warning));
+    Address address = Address.of(saved.part()).add("seed", Long.toString(saved.seed()));
+    saved
+        .options()
+        .forEach(
+            (name, value) -> address.add(withoutDashes(name), value.isEmpty() ? "true" : value));
+    saved.properties().forEach(address::add);
+    address.add("at", "failure");
+    return address;
+  }
+
+  private static Address addressInUrl(String url) {
+    try {
+      return Address.parse(url.substring(url.indexOf('#') + 1));
+    } catch (IllegalArgumentException e) {
+      throw new UserError("invalid percent-encoding in the URL: " + url);
+    }
+  }
+
+  private static String withoutDashes(String option) {
+    return option.substring("--".length());
   }
 }

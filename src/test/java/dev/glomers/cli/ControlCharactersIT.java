@@ -12,11 +12,14 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An escape sequence from a node or a file is printed as text, on stdout and on stderr. */
+/**
+ * Checks that a terminal escape sequence from a node or a file is printed as harmless text, on both
+ * stdout and stderr.
+ */
 class ControlCharactersIT {
   private static final String ESC = "\033";
 
-  /** The sequence that clears the screen, as JSON spells it and as we print it. */
+  /** The sequence that clears the screen, in the escaped form that both JSON and our output use. */
   private static final String CLEAR = "\\u001b[2J";
 
   private static final String SWEEP_LINE =
@@ -32,12 +35,12 @@ class ControlCharactersIT {
   private Result glomers(Map<String, String> variables, String input, List<String> arguments)
       throws Exception {
     List<String> command = new ArrayList<>(arguments);
-    command.add(0, Path.of("target/glomers").toAbsolutePath().toString());
-    return new Shell(directory, variables).pipe(input, command.toArray(String[]::new));
+    command.add(0, Shell.GLOMERS);
+    return new Shell(directory, variables).run(input, command.toArray(String[]::new));
   }
 
   @Test
-  void inTheErrorTextAndTheStderrOfANode() throws Exception {
+  void controlCharactersInANodesErrorReplyAndStderrAreEscaped() throws Exception {
     String test = "test -w echo --node-count 1 --time-limit 1 --shrink 0s --log-stderr --bin";
     List<String> arguments = new ArrayList<>(List.of(test.split(" ")));
     arguments.addAll(List.of(EchoProgram.program().toString(), "--"));
@@ -48,14 +51,14 @@ class ControlCharactersIT {
   }
 
   @Test
-  void inAMergedLine() throws Exception {
+  void controlCharactersInAMergedSweepLineAreEscaped() throws Exception {
     Result result = glomers(Map.of(), SWEEP_LINE, List.of("merge", "-"));
     assertThat(result.status()).as(result.err()).isOne();
     assertThat(result.out() + result.err()).contains(CLEAR).doesNotContain(ESC);
   }
 
   @Test
-  void inASavedFailure() throws Exception {
+  void controlCharactersInASavedFailureAreEscaped() throws Exception {
     String saved = "{\"part\":\"1-echo\",\"seed\":1,\"options\":{},\"anomaly\":\"" + CLEAR + "\"}";
     Files.writeString(directory.resolve("failure.json"), saved);
     Result result = glomers(Map.of(), "", List.of("simulate", "--replay", "failure.json"));
@@ -63,19 +66,19 @@ class ControlCharactersIT {
   }
 
   @Test
-  void inTheLogOfOurOwnNode() throws Exception {
+  void controlCharactersInTheLogOfOurOwnNodeAreEscaped() throws Exception {
     String message = "{\"src\":\"c" + CLEAR + "\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\"}}\n";
     Result result = glomers(Map.of(), message, List.of("node", "1"));
     assertThat(result.err()).contains(CLEAR).doesNotContain(ESC);
   }
 
   @Test
-  void onlyOurOwnColoursReachTheTerminal() throws Exception {
-    Map<String, String> colours = Map.of("CLICOLOR_FORCE", "1");
-    assertThat(glomers(colours, SWEEP_LINE, List.of("merge", "-")).out())
+  void coloredOutputContainsOnlyOurOwnEscapeSequences() throws Exception {
+    Map<String, String> forceColors = Map.of("CLICOLOR_FORCE", "1");
+    assertThat(glomers(forceColors, SWEEP_LINE, List.of("merge", "-")).out())
         .contains(ESC + "[31m", CLEAR)
         .doesNotContain(ESC + "[2J", ESC + "[5m");
-    assertThat(glomers(colours, "", List.of("merge", "--help")).out())
+    assertThat(glomers(forceColors, "", List.of("merge", "--help")).out())
         .contains(ESC)
         .doesNotContain("\\u001b");
   }

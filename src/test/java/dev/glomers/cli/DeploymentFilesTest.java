@@ -19,13 +19,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks the workflows and the Docker files by reading them, since no test can run them. */
+/** Checks the GitHub workflows and the Docker and Kubernetes files, which no test can execute. */
 @ExtendWith(InProcess.class)
 @Isolated("replaces stdout")
 class DeploymentFilesTest {
+  /** The default size at which Kubernetes rotates the log of a container. */
   private static final int KUBELET_LOG_BYTES = 10 << 20;
 
-  /** The first major version of each action that runs on Node 24 instead of Node 20. */
+  /** The first major version of each action that runs on Node.js 24 instead of Node.js 20. */
   private static final Map<String, Integer> FIRST_VERSION_ON_NODE_24 =
       Map.of(
           "actions/checkout", 5,
@@ -41,7 +42,7 @@ class DeploymentFilesTest {
     "maelstrom.yml, part, maelstrom %s",
     "nightly.yml, swarm, simulate %s --swarm --seeds 20000"
   })
-  void theJobRunsEveryPart(String file, String jobName, String command) throws IOException {
+  void workflowMatrixRunsEveryPart(String file, String jobName, String command) throws IOException {
     JsonNode job = workflow(file).at("/jobs/" + jobName);
     Parts parts = Parts.find();
     assertThat(job.at("/strategy/matrix/part"))
@@ -51,7 +52,7 @@ class DeploymentFilesTest {
   }
 
   @Test
-  void maelstromRepeatsTheConsensusTests() throws IOException {
+  void maelstromWorkflowRunsEachConsensusTestFiveTimes() throws IOException {
     JsonNode job = workflow("maelstrom.yml").at("/jobs/part");
     assertThat(job.at("/strategy/matrix/include"))
         .filteredOn(entry -> entry.path("test-count").asInt() == 5)
@@ -81,24 +82,24 @@ class DeploymentFilesTest {
 
   @ParameterizedTest
   @MethodSource("workflows")
-  void noActionOrRunnerIsRetired(String file) throws IOException {
+  void workflowUsesNoDeprecatedActionVersionOrRunnerImage(String file) throws IOException {
     JsonNode workflow = workflow(file);
     for (String action : workflow.findValuesAsText("uses")) {
       String[] nameAndVersion = action.split("@v", 2);
       assertThat(FIRST_VERSION_ON_NODE_24)
           .hasEntrySatisfying(
               nameAndVersion[0],
-              first ->
+              minVersion ->
                   assertThat(Integer.parseInt(nameAndVersion[1]))
                       .as(action)
-                      .isGreaterThanOrEqualTo(first));
+                      .isGreaterThanOrEqualTo(minVersion));
     }
     assertThat(workflow.toString()).doesNotContainPattern("ubuntu-2[02]|macos-1[0-4]");
   }
 
   @Test
   void composeBuildsEveryImageInsteadOfPullingIt() throws IOException {
-    // A service with the merge key << inherits the policy of the service glomers.
+    // A service with the YAML merge key << inherits its pull policy from the service "glomers".
     assertThat(yaml("docker/compose.yaml").path("services"))
         .filteredOn(service -> !service.has("<<"))
         .isNotEmpty()
@@ -106,7 +107,7 @@ class DeploymentFilesTest {
   }
 
   @Test
-  void aSweepPodHasLimitsAndKnowsTheNumberOfShards() throws IOException {
+  void kubernetesSweepJobSetsResourceLimitsAndTheNumberOfShards() throws IOException {
     JsonNode job = yaml("docker/sweep.yaml").path("spec");
     JsonNode container = job.at("/template/spec/containers/0");
     assertThat(container.at("/resources/limits").fieldNames())
@@ -119,7 +120,8 @@ class DeploymentFilesTest {
   }
 
   @Test
-  void theOutputOfASweepPodFitsItsLog(QuarkusMainLauncher launcher) throws IOException {
+  void outputOfOneSweepPodFitsTheKubernetesLogLimit(QuarkusMainLauncher launcher)
+      throws IOException {
     JsonNode job = yaml("docker/sweep.yaml").path("spec");
     List<String> arguments =
         job.at("/template/spec/containers/0/args").valueStream().map(JsonNode::asText).toList();
@@ -127,10 +129,10 @@ class DeploymentFilesTest {
     int seeds = Integer.parseInt(arguments.get(arguments.indexOf("--seeds") + 1));
     int seedsPerPod = seeds / job.path("completions").asInt();
 
-    // The line of a short run has the same fields as that of an official test.
+    // A short run suffices: its JSON line has the same fields as the line of a full-length run.
     String oneSeed = "simulate all --seeds 1 --time-limit 1 --rate 10 --json --shrink 0s";
     int bytesPerSeed = launcher.launch(oneSeed.split(" ")).getOutput().length();
-    // The remaining third is for the longer lines of failed runs.
+    // Leave a third of the log free for failed runs, whose lines are longer.
     assertThat(bytesPerSeed * seedsPerPod).isBetween(1, KUBELET_LOG_BYTES * 2 / 3);
   }
 

@@ -9,18 +9,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher uses a class archive only with the JDK that made it, even behind a shim. */
+/**
+ * Checks that the launcher uses a class data sharing archive only with the JDK that created it,
+ * even if {@code java} is a shim that forwards to one of several JDKs.
+ */
 @DisabledIf(Shell.NATIVE)
 class JdkChoiceIT {
-  private static final String GLOMERS = Path.of("target/glomers").toAbsolutePath().toString();
 
-  /** Starts the JDK that a variable selects, as the shims of macOS and asdf do. */
+  /** A {@code java} shim like those of macOS and asdf. It starts the JDK named in $SELECTED_JDK. */
   private static final String SHIM =
       """
       #!/bin/sh
@@ -29,8 +30,9 @@ class JdkChoiceIT {
       """;
 
   /**
-   * Stands in for a JDK's java. It signs the archives that it makes with its own path, and prints
-   * the signature of the archive that it is started with.
+   * A fake {@code java}. Asked to create a class archive, it writes its own path into that file.
+   * Otherwise it prints the archive that it was given, which reveals the JDK that created the
+   * archive.
    */
   private static final String FAKE_JAVA =
       """
@@ -59,7 +61,7 @@ class JdkChoiceIT {
   }
 
   @Test
-  void aShimForTheJdkOfTheBuildUsesTheArchiveOfTheBuild() throws Exception {
+  void shimThatSelectsTheBuildJdkUsesTheClassArchiveFromTheBuild() throws Exception {
     variables.put("SELECTED_JDK", System.getProperty("java.home"));
     variables.put("_JAVA_OPTIONS", "-Xlog:class+load:stderr");
     assertThat(glomers("node", "1").err()).contains("cli.Main source: shared objects file");
@@ -67,45 +69,45 @@ class JdkChoiceIT {
   }
 
   @Test
-  void eachJdkBehindAShimGetsItsOwnArchiveOnce() throws Exception {
+  void eachJdkBehindAShimGetsItsOwnCachedClassArchive() throws Exception {
     Path first = fakeJdk("first", "25.0.1");
     Path second = fakeJdk("second", "25.0.1");
-    // Nix, for example, gives all files the same modification time.
+    // The launcher must not rely on timestamps alone: Nix gives all files the same timestamp.
     Files.setLastModifiedTime(java(second), Files.getLastModifiedTime(java(first)));
 
     variables.put("SELECTED_JDK", first.toString());
-    assertMakesAnArchive(first);
+    assertLauncherCreatesArchiveFor(first);
     variables.put("SELECTED_JDK", second.toString());
-    assertMakesAnArchive(second);
+    assertLauncherCreatesArchiveFor(second);
     variables.put("SELECTED_JDK", first.toString());
     assertThat(glomers("parts")).isEqualTo(new Result(0, java(first) + "\n", ""));
   }
 
   @Test
-  void aJdkThatIsUpgradedInPlaceGetsANewArchive() throws Exception {
+  void jdkUpgradedInPlaceGetsANewClassArchive() throws Exception {
     Path jdk = fakeJdk("jdk", "25.0.1");
     variables.put("JAVA_HOME", jdk.toString());
-    assertMakesAnArchive(jdk);
+    assertLauncherCreatesArchiveFor(jdk);
     Files.setLastModifiedTime(java(jdk), FileTime.fromMillis(1_000_000));
-    assertMakesAnArchive(jdk);
+    assertLauncherCreatesArchiveFor(jdk);
   }
 
   @Test
-  void aShimWithoutAJdkIsReportedWithStatus2() throws Exception {
+  void shimWithoutAJdkIsReportedWithStatus2() throws Exception {
     Result result = glomers("parts");
     assertThat(result.err()).startsWith("glomers: ").contains("Java 17", "No version is set");
     assertThat(result.status()).isEqualTo(2);
   }
 
   @Test
-  void aJdkBefore17IsReportedWithStatus2() throws Exception {
+  void jdkOlderThan17IsReportedWithStatus2() throws Exception {
     variables.put("SELECTED_JDK", fakeJdk("old", "11.0.2").toString());
     Result result = glomers("parts");
     assertThat(result.err()).contains("too old", "Java 17").hasLineCount(1);
     assertThat(result.status()).isEqualTo(2);
   }
 
-  private void assertMakesAnArchive(Path jdk) throws Exception {
+  private void assertLauncherCreatesArchiveFor(Path jdk) throws Exception {
     Result result = glomers("parts");
     assertThat(result.err()).contains(directory.resolve("cache").toString());
     assertThat(result.out()).isEqualTo(java(jdk) + "\n");
@@ -130,8 +132,6 @@ class JdkChoiceIT {
   }
 
   private Result glomers(String... arguments) throws IOException, InterruptedException {
-    String[] command =
-        Stream.concat(Stream.of(GLOMERS), Stream.of(arguments)).toArray(String[]::new);
-    return new Shell(directory, variables).pipe("", command);
+    return new Shell(directory, variables).run("", Shell.glomersCommand(arguments));
   }
 }

@@ -16,124 +16,142 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The packaged node, killed by SIGKILL on a real disk: what it acknowledged is there when it starts
- * again.
+ * Tests durability on a real disk: a packaged node is killed with SIGKILL, and after its restart it
+ * must still have every write that it acknowledged.
  *
- * <p>A hundred rounds: {@code ./mvnw verify -Dtest=none -Dsurefire.failIfNoSpecifiedTests=false
- * -Dit.test=KillIT -Dkill.rounds=100}; {@code -Dkill.seed=7} for other ones.
+ * <p>To run 100 rounds, use {@code ./mvnw verify -Dtest=none
+ * -Dsurefire.failIfNoSpecifiedTests=false -Dit.test=KillIT -Dkill.rounds=100}. Add {@code
+ * -Dkill.seed=7} to vary the requests and the kills.
  */
 class KillIT {
   private static final int ROUNDS = Integer.getInteger("kill.rounds", 5);
   private static final long SEED = Long.getLong("kill.seed", 1);
   private static final int KEYS = 3;
-  private static final int MOST_AT_ONCE = 200;
+  private static final int MAX_BURST_SIZE = 200;
 
-  @TempDir Path data;
+  @TempDir Path dataDirectory;
 
   private final Random random = new Random(SEED);
 
-  /** What was asked for, by the number of the request. */
-  private final Map<Long, Integer> asked = new HashMap<>();
+  /** The value of each write sent to the current node process, keyed by the request's id. */
+  private final Map<Long, Integer> valuesByRequestId = new HashMap<>();
 
-  private int last;
+  /** The highest value written so far. The tests write the values 1, 2, 3 and so on. */
+  private int lastValue;
 
-  @BeforeEach
-  void noRequestIsOpen() {
-    asked.clear();
-  }
-
-  private ProcessBuilder node(String part, String... before) {
-    List<String> command = new ArrayList<>(List.of(before));
+  /**
+   * Returns the command that starts a node with a journal on disk.
+   *
+   * @param wrapper a command that receives the node's launcher as its last argument, if any
+   */
+  private ProcessBuilder node(String part, String... wrapper) {
+    List<String> command = new ArrayList<>(List.of(wrapper));
     command.add(Path.of("target/nodes", part).toAbsolutePath().toString());
     ProcessBuilder builder =
-        new ProcessBuilder(command).redirectError(data.resolve("stderr").toFile());
+        new ProcessBuilder(command).redirectError(dataDirectory.resolve("stderr").toFile());
     builder
         .environment()
         .putAll(
             Map.of(
                 "GLOMERS_DURABILITY", "disk",
-                "GLOMERS_DATA_DIR", data.toString(),
+                "GLOMERS_DATA_DIR", dataDirectory.toString(),
                 "GLOMERS_KAFKA_MAX_POLL_ENTRIES", "1000000"));
     return builder;
   }
 
-  /** What clients know of a node, and what it must therefore tell in its next life. */
+  /** A client that remembers a node's acknowledgments, and checks later reads against them. */
   private interface Client {
-    /** A request that changes something, in the course of which that is new. */
-    String change(int number);
+    /** Returns the body of a request that writes a value that was never written before. */
+    String writeRequest(int value);
 
-    /** Notes what an acknowledgement says. */
-    void acknowledged(int number, Message reply);
+    /** Records that the node acknowledged the write of a value. */
+    void recordAck(int value, Message reply);
 
-    String question();
+    /** Returns the body of a request that reads the node's whole state. */
+    String readRequest();
 
-    void check(Message answer);
+    /** Asserts that the reply to a {@link #readRequest} contains every acknowledged write. */
+    void checkRead(Message reply);
   }
 
-  private void killAgainAndAgain(String part, Client client) throws IOException {
+  /**
+   * Repeatedly starts a node, checks its state, and kills it in the middle of a burst of writes.
+   */
+  private void killAndRestartRepeatedly(String part, Client client) throws IOException {
     for (int round = 0; round < ROUNDS; round++) {
       try (NodeProcess node = new NodeProcess(node(part))) {
-        // The node has not even begun to read its journal.
-        List<Message> first = node.ask(client.question());
-        client.check(first.get(first.size() - 1));
-        asked.clear();
-        for (int burst = random.nextInt(3); burst >= 0; burst--) {
-          int count = 1 + random.nextInt(MOST_AT_ONCE);
-          for (int i = 0; i < count; i++) {
-            asked.put(node.request(client.change(++last)), last);
+        // This read is sent before the node has even begun to recover from its journal.
+        readAndCheck(node, client);
+        valuesByRequestId.clear();
+        for (int burstsLeft = random.nextInt(3); burstsLeft >= 0; burstsLeft--) {
+          int size = 1 + random.nextInt(MAX_BURST_SIZE);
+          for (int i = 0; i < size; i++) {
+            sendWrite(node, client);
           }
           node.flush();
-          for (int left = burst > 0 ? count : random.nextInt(count); left > 0; left--) {
-            note(client, Objects.requireNonNull(node.reply()));
+          // Read only some replies of the last burst, so that the kill can hit writes in progress.
+          int repliesToAwait = burstsLeft > 0 ? size : random.nextInt(size);
+          for (int i = 0; i < repliesToAwait; i++) {
+            recordAck(client, Objects.requireNonNull(node.reply()));
           }
         }
-        node.kill().forEach(reply -> note(client, reply));
+        node.kill().forEach(reply -> recordAck(client, reply));
       }
-      assertThat(data.resolve("stderr")).isEmptyFile();
+      assertThat(dataDirectory.resolve("stderr")).isEmptyFile();
     }
     try (NodeProcess node = new NodeProcess(node(part))) {
-      List<Message> first = node.ask(client.question());
-      client.check(first.get(first.size() - 1));
+      readAndCheck(node, client);
     }
   }
 
-  private void note(Client client, Message reply) {
+  private void sendWrite(NodeProcess node, Client client) throws IOException {
+    lastValue++;
+    valuesByRequestId.put(node.request(client.writeRequest(lastValue)), lastValue);
+  }
+
+  private static void readAndCheck(NodeProcess node, Client client) throws IOException {
+    List<Message> replies = node.ask(client.readRequest());
+    client.checkRead(replies.get(replies.size() - 1));
+  }
+
+  private void recordAck(Client client, Message reply) {
     assertThat(reply.type()).as("%s", reply).isNotEqualTo("error");
-    client.acknowledged(Objects.requireNonNull(asked.get(reply.inReplyTo())), reply);
+    client.recordAck(Objects.requireNonNull(valuesByRequestId.get(reply.inReplyTo())), reply);
   }
 
   private record ReadOk(List<Integer> messages) {}
 
   @Test
-  void valuesThatWereAcknowledgedAreThere() throws IOException {
+  void acknowledgedBroadcastsSurviveSigkill() throws IOException {
     Set<Integer> acknowledged = new HashSet<>();
-    killAgainAndAgain(
+    killAndRestartRepeatedly(
         "3a-broadcast",
         new Client() {
           @Override
-          public String change(int number) {
-            return "\"type\":\"broadcast\",\"message\":" + number;
+          public String writeRequest(int value) {
+            return "\"type\":\"broadcast\",\"message\":" + value;
           }
 
           @Override
-          public void acknowledged(int number, Message reply) {
-            acknowledged.add(number);
+          public void recordAck(int value, Message reply) {
+            acknowledged.add(value);
           }
 
           @Override
-          public String question() {
+          public String readRequest() {
             return "\"type\":\"read\"";
           }
 
           @Override
-          public void check(Message answer) {
-            Set<Integer> read = new HashSet<>(answer.body(ReadOk.class).messages());
-            assertThat(read).containsAll(acknowledged).allMatch(value -> value <= last);
+          public void checkRead(Message reply) {
+            Set<Integer> read = new HashSet<>(reply.body(ReadOk.class).messages());
+            assertThat(read)
+                .containsAll(acknowledged)
+                .allMatch(readValue -> readValue <= lastValue);
           }
         });
     assertThat(acknowledged).isNotEmpty();
@@ -146,83 +164,92 @@ class KillIT {
 
   private record PollOk(Map<String, List<Entry>> msgs) {}
 
-  /** A log's client: each message goes to the key that its number says. */
+  /** A client of the Kafka-style log. It appends each value to the key {@code value % KEYS}. */
   private static final class LogClient implements Client {
-    /** What is at each place of each key, as far as anybody was told. */
-    private final List<Map<Long, Integer>> known = new ArrayList<>();
+    /** For each key, the value at each offset, according to all replies so far. */
+    private final List<Map<Long, Integer>> valuesByOffset = new ArrayList<>();
 
+    /** For each key, the offsets whose sends the node has acknowledged. */
     private final List<Set<Long>> acknowledged = new ArrayList<>();
 
     LogClient() {
       for (int key = 0; key < KEYS; key++) {
-        known.add(new HashMap<>());
+        valuesByOffset.add(new HashMap<>());
         acknowledged.add(new HashSet<>());
       }
     }
 
     @Override
-    public String change(int number) {
-      return "\"type\":\"send\",\"key\":\"" + number % KEYS + "\",\"msg\":" + number;
+    public String writeRequest(int value) {
+      return "\"type\":\"send\",\"key\":\"" + value % KEYS + "\",\"msg\":" + value;
     }
 
     @Override
-    public void acknowledged(int number, Message reply) {
+    public void recordAck(int value, Message reply) {
       long offset = reply.body(SendOk.class).offset();
-      acknowledged.get(number % KEYS).add(offset);
-      isAt(number % KEYS, offset, number);
+      acknowledged.get(value % KEYS).add(offset);
+      observe(value % KEYS, offset, value);
     }
 
-    private void isAt(int key, long offset, int number) {
-      Integer before = known.get(key).put(offset, number);
-      assertThat(before).as("offset %d of key %d", offset, key).isIn(null, number);
+    /**
+     * Records the value at an offset, and asserts that no earlier reply had another value there.
+     */
+    private void observe(int key, long offset, int value) {
+      Integer previous = valuesByOffset.get(key).put(offset, value);
+      assertThat(previous).as("offset %d of key %d", offset, key).isIn(null, value);
     }
 
     @Override
-    public String question() {
+    public String readRequest() {
       return "\"type\":\"poll\",\"offsets\":{\"0\":0,\"1\":0,\"2\":0}";
     }
 
     @Override
-    public void check(Message answer) {
-      Map<String, List<Entry>> polled = answer.body(PollOk.class).msgs();
+    public void checkRead(Message reply) {
+      Map<String, List<Entry>> polled = reply.body(PollOk.class).msgs();
       for (int key = 0; key < KEYS; key++) {
         List<Entry> entries = polled.getOrDefault(String.valueOf(key), List.of());
-        // Not containsAll, which searches the list for each offset
+        // AssertJ's containsAll would take quadratic time here.
         Set<Long> lost = new HashSet<>(acknowledged.get(key));
         entries.forEach(entry -> lost.remove(entry.offset()));
         assertThat(lost).as("lost offsets of key %d", key).isEmpty();
         assertThat(entries).extracting(Entry::msg).doesNotHaveDuplicates();
         for (Entry entry : entries) {
-          isAt(key, entry.offset(), entry.msg());
+          observe(key, entry.offset(), entry.msg());
         }
       }
     }
 
-    int count() {
+    int acknowledgedCount() {
       return acknowledged.stream().mapToInt(Set::size).sum();
     }
   }
 
   @Test
-  void messagesThatWereAcknowledgedAreWhereTheyWere() throws IOException {
+  void acknowledgedLogMessagesKeepTheirOffsetsAfterSigkill() throws IOException {
     LogClient client = new LogClient();
-    killAgainAndAgain("5a-kafka", client);
-    assertThat(client.count()).isPositive();
+    killAndRestartRepeatedly("5a-kafka", client);
+    assertThat(client.acknowledgedCount()).isPositive();
   }
 
-  /** This JVM stands in for a Maelstrom that runs two tests and restarts a node in the first. */
+  /**
+   * This JVM plays a Maelstrom process that runs two tests, and restarts the node during the first
+   * test. An {@code init} with id 0 marks the beginning of a new test.
+   */
   @Test
-  void theDefaultJournalSurvivesAKillButNotTheStartOfAnotherTest() throws IOException {
+  void journalInTheDefaultDirectorySurvivesAKillButNotTheStartOfAnotherTest() throws IOException {
     String read = "\"type\":\"read\",\"key\":1";
-    assertThat(startAndAsk(0, "c0", "\"type\":\"write\",\"key\":1,\"value\":7").type())
+    assertThat(startAndCall(0, "c0", "\"type\":\"write\",\"key\":1,\"value\":7").type())
         .isEqualTo("write_ok");
-    assertThat(startAndAsk(4, "c2", read).type()).isEqualTo("read_ok");
-    assertThat(startAndAsk(0, "c0", read).body(Failure.class).code())
+    assertThat(startAndCall(4, "c2", read).type()).isEqualTo("read_ok");
+    assertThat(startAndCall(0, "c0", read).body(ErrorBody.class).code())
         .isEqualTo(ErrorCode.KEY_DOES_NOT_EXIST.code());
   }
 
-  /** Starts lin-kv with its default directory, returns its reply to one request, and kills it. */
-  private Message startAndAsk(long initId, String initClient, String request) throws IOException {
+  /**
+   * Starts lin-kv with its default data directory, returns its reply to one request, and kills it.
+   */
+  private Message startAndCall(long initId, String initClient, String request) throws IOException {
     ProcessBuilder command = node("lin-kv");
     command.environment().remove("GLOMERS_DATA_DIR");
     try (NodeProcess node = new NodeProcess(command, initId, initClient)) {
@@ -231,38 +258,38 @@ class KillIT {
     }
   }
 
-  private record Failure(int code) {}
+  private record ErrorBody(int code) {}
 
   @Test
-  void aFullDiskEndsNothingButSends() throws IOException {
+  void fullDiskRejectsSendsButPollsKeepWorkingAndNothingIsLost() throws IOException {
     LogClient client = new LogClient();
-    int refused = 0;
-    String[] limited = {"bash", "-c", "ulimit -f 64; exec \"$0\""};
-    try (NodeProcess node = new NodeProcess(node("5a-kafka", limited))) {
-      while (refused < 10) {
-        asked.put(node.request(client.change(++last)), last);
-        for (Message reply : node.ask(client.question())) {
+    int rejectedSends = 0;
+    // The limit of 64 KiB on the size of files stands in for a full disk.
+    String[] withFileSizeLimit = {"bash", "-c", "ulimit -f 64; exec \"$0\""};
+    try (NodeProcess node = new NodeProcess(node("5a-kafka", withFileSizeLimit))) {
+      while (rejectedSends < 10) {
+        sendWrite(node, client);
+        for (Message reply : node.ask(client.readRequest())) {
           if ("error".equals(reply.type())) {
-            assertThat(reply.body(Failure.class).code())
+            assertThat(reply.body(ErrorBody.class).code())
                 .isEqualTo(ErrorCode.TEMPORARILY_UNAVAILABLE.code());
-            refused++;
+            rejectedSends++;
           } else if ("send_ok".equals(reply.type())) {
-            note(client, reply);
+            recordAck(client, reply);
           } else if ("poll_ok".equals(reply.type())) {
-            client.check(reply);
+            client.checkRead(reply);
           }
         }
       }
       node.kill();
     }
-    assertThat(client.count()).isPositive();
-    assertThat(Files.size(data.resolve("n0.journal"))).isLessThanOrEqualTo(64 * 1024);
+    assertThat(client.acknowledgedCount()).isPositive();
+    assertThat(Files.size(dataDirectory.resolve("n0.journal"))).isLessThanOrEqualTo(64 * 1024);
     try (NodeProcess node = new NodeProcess(node("5a-kafka"))) {
-      List<Message> first = node.ask(client.question());
-      client.check(first.get(first.size() - 1));
-      asked.put(node.request(client.change(++last)), last);
+      readAndCheck(node, client);
+      sendWrite(node, client);
       node.flush();
-      note(client, Objects.requireNonNull(node.reply()));
+      recordAck(client, Objects.requireNonNull(node.reply()));
     }
   }
 }

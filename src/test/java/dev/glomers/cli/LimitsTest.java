@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A command refuses an input that is too large with status 2 and one line that names the limit. */
+/** Checks that an oversized input is rejected with status 2 and one line that names the limit. */
 @ExtendWith(InProcess.class)
 @Isolated("replaces stdout")
 class LimitsTest {
@@ -23,10 +23,10 @@ class LimitsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "simulate 3b --node-count 2000                 | --node-count   | is 1500",
-        "simulate all --node-count 2000                | --node-count   | is 1500",
-        "watch http://x/#part=3b&node-count=100000     | --node-count   | is 1500",
-        "test 1 --bin true --rate 1000000 --time-limit 999 | --rate     | is 200000000",
+        "simulate 3b --node-count 2000                 | --node-count   | 1500",
+        "simulate all --node-count 2000                | --node-count   | 1500",
+        "watch http://x/#part=3b&node-count=100000     | --node-count   | 1500",
+        "test 1 --bin true --rate 1000000 --time-limit 999 | --rate     | 200000000",
         "simulate 1 --rate 10000000                    | rate           | 1/86400 to 1000000",
         "simulate 1 --node-count 0                     | node-count     | 1 to 2147483647",
         "simulate 1 --time-limit 99999999999           | time-limit     | 1 to 2147483647",
@@ -39,22 +39,22 @@ class LimitsTest {
         "simulate 1 --budget 9999999d                  | --budget       | 36500d",
         "watch 1 --port 65536                          | --port         | 0 to 65535",
       })
-  void anOptionBeyondItsLimitIsRefused(
+  void optionValueBeyondItsLimitIsRejected(
       String command, String option, String limit, QuarkusMainLauncher launcher) {
-    assertRefused(launcher.launch(command.split(" ")), option, limit);
+    assertRejected(launcher.launch(command.split(" ")), option, limit);
   }
 
   @Test
-  void aHugeLineIsNotMerged(QuarkusMainLauncher launcher, @TempDir Path directory)
+  void mergeRejectsALineLongerThan64MiB(QuarkusMainLauncher launcher, @TempDir Path directory)
       throws IOException {
     Path file = Files.writeString(directory.resolve("huge.jsonl"), "{\"test\":\"");
     try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
       sparse.setLength(65 << 20);
     }
-    assertRefused(launcher.launch("merge", file.toString()), "huge.jsonl", "67108864");
+    assertRejected(launcher.launch("merge", file.toString()), "huge.jsonl", "67108864");
   }
 
-  private static void assertRefused(LaunchResult result, String input, String limit) {
+  private static void assertRejected(LaunchResult result, String input, String limit) {
     assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.getOutput()).isEmpty();
     assertThat(result.getErrorStream()).singleElement().asString().contains(input, limit);

@@ -2,6 +2,7 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.cli.Shell.Result;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -15,15 +16,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The packaged command with a stand-in for Maelstrom, whose results the test gives. */
+/** Tests {@code glomers maelstrom} and {@code glomers serve} against a fake Maelstrom script. */
 class MaelstromCommandIT {
-  private static final Path GLOMERS = Path.of("target", "glomers").toAbsolutePath();
-  private static final String STAND_IN =
+  /**
+   * A fake Maelstrom that appends its arguments to the file {@code calls}. It then stores the
+   * {@code results.edn} that the test has prepared, or fails if there is none.
+   */
+  private static final String FAKE_MAELSTROM =
       """
       #!/bin/sh
       echo "$@" >> calls
       echo 'INFO [jepsen test runner] jepsen.core: Relative time begins now'
-      echo 'no more to say'
+      echo 'last line of the output'
       [ -f results.edn ] || exit 255
       test=store/test/$(grep -c '' calls)
       mkdir -p "$test"
@@ -34,14 +38,14 @@ class MaelstromCommandIT {
   @TempDir Path directory;
 
   @BeforeEach
-  void install() throws IOException {
-    Path script = Files.writeString(directory.resolve("maelstrom"), STAND_IN);
+  void installFakeMaelstrom() throws IOException {
+    Path script = Files.writeString(directory.resolve("maelstrom"), FAKE_MAELSTROM);
     assertThat(script.toFile().setExecutable(true)).isTrue();
   }
 
   @Test
-  void runsTheOfficialCommandAndPrintsATable() throws Exception {
-    found(0.98, 10, 10);
+  void maelstromRunsWithTheOfficialFlagsAndItsResultIsPrintedAsATable() throws Exception {
+    prepareValidResults(0.98, 10, 10);
     Result result = glomers("maelstrom", "1");
     assertThat(calls())
         .singleElement()
@@ -49,28 +53,28 @@ class MaelstromCommandIT {
         .matches("test --bin .*/target/nodes/1-echo -w echo --node-count 1 --time-limit 10");
     assertThat(result.out().lines())
         .satisfiesExactly(
-            head -> assertThat(head).contains("part", "verdict", "msgs/op"),
+            header -> assertThat(header).contains("part", "verdict", "msgs/op"),
             row -> assertThat(row).startsWith("1-echo").contains("valid", "0.98"));
     assertThat(result.status()).isZero();
   }
 
   @Test
-  void maelstromGetsTheUsersLocale() throws Exception {
+  void maelstromInheritsTheUsersLocale() throws Exception {
     Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho \"$LC_ALL\" >> calls\n");
     glomers(Map.of("LC_ALL", "POSIX"), "maelstrom", "1");
     assertThat(calls()).containsExactly("POSIX");
   }
 
   @Test
-  void furtherFlagsComeLast() throws Exception {
-    found(0.98, 10, 10);
+  void extraFlagsFollowTheOfficialFlags() throws Exception {
+    prepareValidResults(0.98, 10, 10);
     glomers("maelstrom", "1-echo", "--", "--rate", "7");
     assertThat(calls()).singleElement().asString().endsWith("--time-limit 10 --rate 7");
   }
 
   @Test
-  void whatIsOverTheLimitFailsThoughItIsValid() throws Exception {
-    found(0.98, 10, 10);
+  void validRunOverAPerformanceLimitFails() throws Exception {
+    prepareValidResults(0.98, 10, 10);
     Result result = glomers(Map.of("GLOMERS_PART_LIMIT_MSGS_PER_OP", "0.5"), "maelstrom", "1");
     assertThat(result.out()).contains("over the limit");
     assertThat(result.err()).contains("0.98 msgs/op, limit 0.5");
@@ -78,25 +82,25 @@ class MaelstromCommandIT {
   }
 
   @Test
-  void whatMissesTheGoalFailsOnlyIfAsked() throws Exception {
-    found(0.98, 10, 10);
+  void runThatMissesAPerformanceGoalFailsOnlyWithTheGoalsOption() throws Exception {
+    prepareValidResults(0.98, 10, 10);
     Map<String, String> goal = Map.of("GLOMERS_PART_GOAL_MSGS_PER_OP", "0.5");
     assertThat(glomers(goal, "maelstrom", "1").status()).isZero();
     assertThat(glomers(goal, "maelstrom", "1", "--goals").status()).isEqualTo(1);
   }
 
   @Test
-  void partitionsThatCutNothingAreTriedAgainAndToldApart() throws Exception {
-    found(0.98, 10, 10);
+  void runWhosePartitionsDropNoMessageIsAttemptedThreeTimesAndThenLabeled() throws Exception {
+    prepareValidResults(0.98, 10, 10);
     Result result = glomers("maelstrom", "2");
     assertThat(calls()).hasSize(3);
-    assertThat(result.out()).contains("valid, nothing cut");
+    assertThat(result.out()).contains("valid, partitions had no effect");
     assertThat(result.status()).isZero();
   }
 
   @Test
-  void partitionsThatCutSomethingAreTriedOnce() throws Exception {
-    found(0.98, 10, 4);
+  void runWhosePartitionsDropMessagesIsNotRepeated() throws Exception {
+    prepareValidResults(0.98, 10, 4);
     Result result = glomers("maelstrom", "2");
     assertThat(calls()).hasSize(1);
     assertThat(result.out()).contains("dropped 6");
@@ -104,7 +108,7 @@ class MaelstromCommandIT {
   }
 
   @Test
-  void anInvalidRunSaysWhatIsWrongAndWhereToLook() throws Exception {
+  void invalidRunNamesTheFailedCheckerAndTheResultsDirectory() throws Exception {
     Files.writeString(
         directory.resolve("results.edn"), "{:workload {:valid? false :lost (3)} :valid? false}");
     Result result = glomers("maelstrom", "1");
@@ -114,32 +118,32 @@ class MaelstromCommandIT {
   }
 
   @Test
-  void aTestThatBreaksShowsTheEndOfMaelstromsOutput() throws Exception {
+  void runWithoutResultsPrintsTheEndOfMaelstromsOutput() throws Exception {
     Result result = glomers("maelstrom", "1");
     assertThat(result.out()).contains("no result");
-    assertThat(result.err()).contains("no more to say");
+    assertThat(result.err()).contains("last line of the output");
     assertThat(result.status()).isEqualTo(2);
   }
 
   @Test
-  void whereThereIsNoMaelstromItSaysWhereOneIs() throws Exception {
+  void errorForAMissingMaelstromSaysWhereToDownloadIt() throws Exception {
     Result result = glomers("maelstrom", "1", "--maelstrom", "nowhere");
     assertThat(result.err()).contains("0.2.4", "https://github.com/jepsen-io/maelstrom");
-    assertThat(result.err()).contains("glomers simulate needs none").hasLineCount(1);
+    assertThat(result.err()).contains("glomers simulate works without Maelstrom").hasLineCount(1);
     assertThat(result.status()).isEqualTo(2);
   }
 
   @Test
-  void whatHoldsAnAddressIsToldInOneLine() throws Exception {
-    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Result result = glomers("serve", "--port", Integer.toString(taken.getLocalPort()));
+  void serveReportsAPortInUseInOneLine() throws Exception {
+    try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      Result result = glomers("serve", "--port", Integer.toString(occupied.getLocalPort()));
       assertThat(result.err()).startsWith("glomers: cannot listen on").hasLineCount(1);
       assertThat(result.status()).isEqualTo(2);
     }
   }
 
   @Test
-  void whenItEndsMaelstromEndsToo() throws Exception {
+  void terminatingServeAlsoTerminatesMaelstrom() throws Exception {
     Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho $$ > pid\nexec sleep 100\n");
     Process glomers = start(Map.of(), "serve", "--port", "0");
     Path pid = directory.resolve("pid");
@@ -152,7 +156,8 @@ class MaelstromCommandIT {
     maelstrom.onExit().get(30, TimeUnit.SECONDS);
   }
 
-  private void found(double msgsPerOp, int sent, int received) throws IOException {
+  /** Makes the fake Maelstrom report a valid run with these counts of messages between servers. */
+  private void prepareValidResults(double msgsPerOp, int sent, int received) throws IOException {
     Files.writeString(
         directory.resolve("results.edn"),
         """
@@ -161,11 +166,10 @@ class MaelstromCommandIT {
             .formatted(msgsPerOp, sent, received));
   }
 
+  /** Returns the arguments of each invocation of the fake Maelstrom. */
   private List<String> calls() throws IOException {
     return Files.readAllLines(directory.resolve("calls"));
   }
-
-  private record Result(int status, String out, String err) {}
 
   private Result glomers(String... arguments) throws IOException, InterruptedException {
     return glomers(Map.of(), arguments);
@@ -179,7 +183,7 @@ class MaelstromCommandIT {
   }
 
   private Process start(Map<String, String> environment, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of(GLOMERS.toString()));
+    List<String> command = new ArrayList<>(List.of(Shell.GLOMERS));
     command.addAll(List.of(arguments));
     ProcessBuilder builder =
         new ProcessBuilder(command)

@@ -8,18 +8,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
 
+/** Tests the simple commands, and the error messages for invalid command lines. */
 @ExtendWith(InProcess.class)
 @Isolated("replaces stdout")
 class MainTest {
   @Test
   @Launch("parts")
-  void listsTheParts(LaunchResult result) {
+  void partsCommandListsEachPartWithItsChallenge(LaunchResult result) {
     assertThat(result.getOutputStream()).anyMatch(line -> line.matches("1-echo +echo"));
   }
 
   @Test
   @Launch("--version")
-  void tellsVersionAndCommit(LaunchResult result) {
+  void versionOptionPrintsTheVersionAndTheCommit(LaunchResult result) {
     assertThat(result.getOutput()).matches("glomers \\S+ \\([^$]+\\)");
   }
 
@@ -27,27 +28,27 @@ class MainTest {
   @Launch(
       value = {"node", "7"},
       exitCode = 2)
-  void namesTheKnownPartsWhenAskedForAnother(LaunchResult result) {
+  void nodeCommandListsTheKnownPartsForAnUnknownPart(LaunchResult result) {
     assertThat(result.getErrorStream())
         .singleElement()
         .asString()
-        .startsWith("glomers: no part 7, only 1-echo 2-unique-ids");
+        .startsWith("glomers: unknown part: 7; the parts are 1-echo 2-unique-ids");
   }
 
   @Test
   @Launch(
       value = {"node", "1-echo", "surplus"},
       exitCode = 2)
-  void refusesSurplusArguments(LaunchResult result) {
+  void nodeCommandRejectsAnExtraArgument(LaunchResult result) {
     assertThat(result.getErrorStream())
         .singleElement()
         .asString()
-        .contains("surplus", "see glomers node --help");
+        .contains("unexpected argument: surplus", "see glomers node --help");
   }
 
   @Test
   @Launch(value = "frobnicate", exitCode = 2)
-  void refusesAnUnknownCommand(LaunchResult result) {
+  void unknownCommandIsRejected(LaunchResult result) {
     assertThat(result.getErrorStream())
         .singleElement()
         .asString()
@@ -58,7 +59,7 @@ class MainTest {
   @Launch(
       value = {"watch", "http://x/#part=3c&colour=red"},
       exitCode = 2)
-  void refusesAnAddressWithAnUnknownOption(LaunchResult result) {
+  void watchRejectsAUrlWithAnUnknownOption(LaunchResult result) {
     assertThat(result.getErrorStream()).singleElement().asString().contains("--colour");
   }
 
@@ -66,7 +67,7 @@ class MainTest {
   @Launch(
       value = {"watch", "http://x/#part=3c&do=50%"},
       exitCode = 2)
-  void refusesAnAddressThatCannotBeDecoded(LaunchResult result) {
+  void watchRejectsAUrlWithInvalidPercentEncoding(LaunchResult result) {
     assertThat(result.getErrorStream()).singleElement().asString().endsWith("do=50%");
   }
 }

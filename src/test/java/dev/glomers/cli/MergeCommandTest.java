@@ -20,12 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
+/** Tests {@code glomers merge} with real sweep output and with edited copies of one valid line. */
 @ExtendWith(InProcess.class)
 @Isolated("replaces stdout")
 class MergeCommandTest {
-  private static final String SWEEP =
+  private static final String FAILING_SWEEP =
       "simulate 4 --nemesis loss --recovery 0 --rate 20 --time-limit 5 --seeds 6 --shrink 0s";
-  private static final String LINE =
+  private static final String VALID_LINE =
       """
       {"test":"1-echo","seed":1,"valid":true,"official":true,"over_limit":[],"operations":10,\
       "messages":20,"server_messages":0,"msgs_per_op":0.0,"all_msgs_per_op":2.0,\
@@ -34,10 +35,13 @@ class MergeCommandTest {
       """;
 
   @TempDir Path directory;
-  private final StringWriter told = new StringWriter();
 
-  private Path shard(QuarkusMainLauncher launcher, String shard) throws IOException {
-    String[] command = (SWEEP + " --json --shard " + shard).split(" ");
+  /** The stdout and stderr of all calls of {@link #merge} in the current test. */
+  private final StringWriter output = new StringWriter();
+
+  /** Runs one shard of the failing sweep, and returns the file with its JSON lines. */
+  private Path runShard(QuarkusMainLauncher launcher, String shard) throws IOException {
+    String[] command = (FAILING_SWEEP + " --json --shard " + shard).split(" ");
     List<String> lines = launcher.launch(command).getOutputStream();
     assertThat(lines)
         .hasSize(3)
@@ -46,64 +50,70 @@ class MergeCommandTest {
   }
 
   @Test
-  void shardsAreMergedToWhatOneMachineSays(QuarkusMainLauncher launcher) throws IOException {
-    LaunchResult whole = launcher.launch(SWEEP.split(" "));
-    Path even = shard(launcher, "0/2");
-    Path odd = shard(launcher, "1/2");
-    LaunchResult merged = launcher.launch("merge", odd.toString(), even.toString());
-    assertThat(whole.getOutput()).contains("invalid", "6 seeds", "again: ");
-    // Only the machine that ran a seed can add its cause.
-    assertThat(verdicts(merged)).isEqualTo(verdicts(whole));
-    assertThat(merged.exitCode()).isEqualTo(whole.exitCode()).isEqualTo(1);
+  void mergedShardsGiveTheSameVerdictsAsAnUnshardedSweep(QuarkusMainLauncher launcher)
+      throws IOException {
+    LaunchResult unsharded = launcher.launch(FAILING_SWEEP.split(" "));
+    Path firstShard = runShard(launcher, "0/2");
+    Path secondShard = runShard(launcher, "1/2");
+    LaunchResult merged = launcher.launch("merge", secondShard.toString(), firstShard.toString());
+    assertThat(unsharded.getOutput()).contains("invalid", "6 seeds", "to reproduce: ");
+    // A merged report has no diagnosis, which would require rerunning a seed, so compare the rest.
+    assertThat(verdicts(merged)).isEqualTo(verdicts(unsharded));
+    assertThat(merged.exitCode()).isEqualTo(unsharded.exitCode()).isEqualTo(1);
   }
 
+  /** Returns the table row, the notes, the headings of failed seeds and the replay commands. */
   private static List<String> verdicts(LaunchResult result) {
     return result.getOutputStream().stream()
         .dropWhile(line -> !line.startsWith("part "))
-        .filter(line -> line.startsWith("4-g-counter") || line.contains("again: "))
+        .filter(line -> line.startsWith("4-g-counter") || line.contains("to reproduce: "))
         .toList();
   }
 
+  /** Merges a file with this content, and returns the exit status. */
   private int merge(String lines) throws IOException {
     MergeCommand command = new MergeCommand();
-    new CommandLine(command).setOut(new PrintWriter(told)).setErr(new PrintWriter(told));
+    new CommandLine(command).setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
     command.files = List.of(Files.writeString(directory.resolve("file"), lines).toString());
     return command.call();
   }
 
   @Test
-  void whatIsValidIsMergedToZero() throws IOException {
-    assertThat(merge(LINE + LINE.replace("ed\":1", "ed\":2").replace("ed 1", "ed 2"))).isZero();
+  void validRunsExitWithStatus0() throws IOException {
+    assertThat(merge(VALID_LINE + lineOfSeed(2, ""))).isZero();
   }
 
   @Test
-  void anAnomalyIsMergedToOne() throws IOException {
+  void runWithAnAnomalyExitsWithStatus1() throws IOException {
     String anomaly = "[{\"kind\":\"lost\",\"words\":\"a value\",\"beyond_maelstrom\":false}]";
-    assertThat(merge(LINE.replace("\"anomalies\":[]", "\"anomalies\":" + anomaly))).isOne();
+    assertThat(merge(VALID_LINE.replace("\"anomalies\":[]", "\"anomalies\":" + anomaly))).isOne();
   }
 
   @Test
-  void whatIsOverTheLimitIsMergedToOne() throws IOException {
+  void runOverAPerformanceLimitFailsOnlyIfItsTestIsOfficial() throws IOException {
     String line =
-        LINE.replace("1-echo", "3d-broadcast")
+        VALID_LINE
+            .replace("1-echo", "3d-broadcast")
             .replace("\"server_messages\":0", "\"server_messages\":300");
     assertThat(merge(line)).isOne();
     assertThat(merge(line.replace("\"official\":true", "\"official\":false"))).isZero();
   }
 
   @Test
-  void aChangedTestNamesTheLimitsThatItWouldExceed() throws IOException {
+  void modifiedTestPassesButReportsTheOfficialLimitsThatItExceeds() throws IOException {
     String latency = "{\"count\":1,\"p50\":1500000000,\"p95\":0,\"p99\":0,\"max\":1500000000}";
     String changed =
-        LINE.replace("1-echo", "3e-broadcast").replace("\"official\":true", "\"official\":false");
+        VALID_LINE
+            .replace("1-echo", "3e-broadcast")
+            .replace("\"official\":true", "\"official\":false");
     merge(changed);
-    assertThat(told.toString()).doesNotContain("limits apply");
+    assertThat(output.toString()).doesNotContain("limits apply");
     String costly =
         changed
             .replace("\"server_messages\":0", "\"server_messages\":239")
             .replace("null", latency);
     assertThat(merge(costly)).isZero();
-    assertThat(told.toString())
+    assertThat(output.toString())
         .contains("limits apply only to the unchanged official test")
         .contains("23.9 msgs/op, limit 20", "1500 median ms, limit 1000");
   }
@@ -118,98 +128,113 @@ class MergeCommandTest {
           '"maelstrom_predictable":false,'                                            | false | false
           ''                                                                          | false | false
           """)
-  void maelstromsVerdictIsPrintedOnlyIfItIsKnown(String fields, boolean passes, boolean objects)
-      throws IOException {
+  void maelstromsVerdictIsPrintedOnlyIfItIsKnown(
+      String fields, boolean printsPass, boolean printsObjection) throws IOException {
     String anomaly = "[{\"kind\":\"unanswered\",\"words\":\"an echo\",\"beyond_maelstrom\":true}]";
-    merge(LINE.replace("\"anomalies\":[]", fields + "\"anomalies\":" + anomaly));
-    assertThat(told.toString().contains("Maelstrom would pass this")).isEqualTo(passes);
-    assertThat(told.toString().contains("does not pass a run in which no echo succeeds"))
-        .isEqualTo(objects);
+    merge(VALID_LINE.replace("\"anomalies\":[]", fields + "\"anomalies\":" + anomaly));
+    assertThat(output.toString().contains("Maelstrom would pass this")).isEqualTo(printsPass);
+    assertThat(output.toString().contains("does not pass a run in which no echo succeeds"))
+        .isEqualTo(printsObjection);
   }
 
   @ParameterizedTest
   @CsvSource({
     "anomalies, anomalys, 'file:2: the field anomalies is missing'",
-    "'\"log\":[]', '\"log\":7', 'file:2: not a run: the field log has a wrong value'",
+    "'\"log\":[]', '\"log\":7', 'file:2: not a valid result line: the field log has an invalid value'",
     "'\"log\":[]', '\"format\":2', 'file:2: format 2 needs a later version'",
-    "'\"1.0\"}', '\"1.0\"', 'file:2: not a run: it is cut off'",
-    "'\"1.0\"}', '\"1.0\"}{}', 'file:2: not a run: '",
-    "'\"1.0\"', '\"1.1\"', 'file:2: this run is of version 1.1, but earlier ones are of 1.0'",
-    "1-echo --seed 1, 1-echo --rate 9 --seed 1, 'file:2: this run has other options than earlier"
-        + " ones'",
-    "1-echo, 1-ecco, 'file:2: no part 1-ecco'",
+    "'\"1.0\"}', '\"1.0\"', 'file:2: not a valid result line: the JSON is truncated'",
+    "'\"1.0\"}', '\"1.0\"}{}', 'file:2: not a valid result line: '",
+    "'\"1.0\"', '\"1.1\"', 'file:2: this run is from version 1.1, but earlier runs are from 1.0'",
+    "1-echo --seed 1, 1-echo --rate 9 --seed 1, 'file:2: this run has different options"
+        + " than earlier runs'",
+    "1-echo, 1-ecco, 'file:2: unknown part: 1-ecco'",
     "'ies\":[]', 'ies\":[{\"kind\":\"lost\"}]', 'file:2: 1-echo, seed 1, occurs twice'",
-    "'{\"test', '0: {\"test', 'file:2: not a run: '",
+    "'{\"test', '0: {\"test', 'file:2: not a valid result line: '",
   })
-  void namesTheLineThatDoesNotFit(String text, String other, String words) {
-    assertThatThrownBy(() -> merge(LINE + LINE.replace(text, other)))
+  void malformedOrInconsistentLineIsRejectedWithItsLineNumber(
+      String original, String replacement, String expectedMessage) {
+    assertThatThrownBy(() -> merge(VALID_LINE + VALID_LINE.replace(original, replacement)))
         .isInstanceOf(UserError.class)
-        .hasMessageContaining(words);
+        .hasMessageContaining(expectedMessage);
   }
 
   @Test
-  void aFileWithoutRunsIsNoResult() {
+  void fileWithoutResultsIsRejected() {
     assertThatThrownBy(() -> merge(""))
         .isInstanceOf(UserError.class)
-        .hasMessageContaining("no runs");
+        .hasMessageContaining("no results");
   }
 
   @Test
-  void aLineMayHaveMoreOrFewerFields() throws IOException {
-    assertThat(merge(LINE.replace("\"log\"", "\"later\"").replace("\"situations\":{},", "")))
+  void lineWithUnknownFieldsAndMissingOptionalFieldsIsAccepted() throws IOException {
+    assertThat(merge(VALID_LINE.replace("\"log\"", "\"later\"").replace("\"situations\":{},", "")))
         .isZero();
   }
 
   @Test
-  void joinedFilesOfWindowsAreRead() throws IOException {
-    String file = "\ufeff" + LINE.replace("\n", "\r\n\r\n");
+  void concatenatedFilesWithByteOrderMarksAndCrlfAreAccepted() throws IOException {
+    String file = "\ufeff" + VALID_LINE.replace("\n", "\r\n\r\n");
     assertThat(merge(file + file.replace("1-echo", "3a-broadcast"))).isZero();
   }
 
   @Test
-  void aShardThatDiedIsNamed() throws IOException {
-    merge(ofTwoShards(4, 1, 2, 3) + "slurmstepd: error: *** JOB 3 CANCELLED ***\n");
-    assertThat(told.toString())
-        .contains("passed over: 1", "1 of 4 seeds are missing; run again with --shard 1/2\n");
+  void shardThatRanOnlySomeOfItsSeedsIsReported() throws IOException {
+    merge(linesOfTwoShards(4, 1, 2, 3) + "slurmstepd: error: *** JOB 3 CANCELLED ***\n");
+    assertThat(output.toString())
+        .contains("not results: 1", "1 of 4 seeds are missing; run again with --shard 1/2\n");
   }
 
   @Test
-  void aShardThatNeverRanIsNamedInASweepWithoutEnd() throws IOException {
-    merge(ofTwoShards(0, 2, 4));
-    assertThat(told.toString()).contains("echo: seeds are missing; run again with --shard 0/2\n");
+  void shardWithoutOutputIsReportedInAnUnboundedSweep() throws IOException {
+    merge(linesOfTwoShards(0, 2, 4));
+    assertThat(output.toString()).contains("echo: seeds are missing; run again with --shard 0/2\n");
   }
 
   @Test
-  void aTestWithoutAnyRunIsNamedAndIsNoSuccess(QuarkusMainLauncher launcher) throws IOException {
+  void plannedTestWithoutResultsIsReportedWithStatus2(QuarkusMainLauncher launcher)
+      throws IOException {
     String twoTests = "simulate 6b --seeds 1 --time-limit 1 --rate 10 --json";
     List<String> lines = launcher.launch(twoTests.split(" ")).getOutputStream();
     assertThat(merge(String.join("\n", lines))).isZero();
-    assertThat(told.toString()).doesNotContain("missing");
+    assertThat(output.toString()).doesNotContain("missing");
 
     assertThat(merge(lines.get(1))).isEqualTo(2);
-    assertThat(told.toString()).contains("1 of 2 tests are missing: 6b-txn\n");
+    assertThat(output.toString()).contains("1 of 2 tests are missing: 6b-txn\n");
   }
 
   @Test
-  void anAnomalyOutranksAMissingTest() throws IOException {
+  void anomalyGivesStatus1EvenIfAnotherTestIsMissing() throws IOException {
     String fields = "\"tests\":[\"1-echo\",\"g-set\"],\"anomalies\":[{\"kind\":\"lost\"}]";
-    assertThat(merge(LINE.replace("\"anomalies\":[]", fields))).isOne();
-    assertThat(told.toString()).contains("missing: g-set");
+    assertThat(merge(VALID_LINE.replace("\"anomalies\":[]", fields))).isOne();
+    assertThat(output.toString()).contains("missing: g-set");
   }
 
   @Test
-  void aSeedThatWasRunAgainCountsOnce() throws IOException {
-    merge(ofTwoShards(4, 1, 2, 3, 2, 4));
-    assertThat(told.toString()).contains("valid (4 seeds)").doesNotContain("missing");
+  void duplicateSeedCountsOnce() throws IOException {
+    merge(linesOfTwoShards(4, 1, 2, 3, 2, 4));
+    assertThat(output.toString()).contains("valid (4 seeds)").doesNotContain("missing");
   }
 
-  private static String ofTwoShards(int planned, int... seeds) {
+  /**
+   * Returns valid lines of a sweep in which shard 0/2 runs the odd seeds and shard 1/2 the even
+   * seeds.
+   *
+   * @param plannedSeeds the value of {@code --seeds}, or 0 for an unbounded sweep
+   */
+  private static String linesOfTwoShards(int plannedSeeds, int... seeds) {
     StringBuilder lines = new StringBuilder();
     for (int seed : seeds) {
-      String fields =
-          "ed\":%d,\"shard\":\"%d/2\",\"seeds\":%d".formatted(seed, (seed - 1) % 2, planned);
-      lines.append(LINE.replace("ed\":1", fields).replace("ed 1", "ed " + seed));
+      String shardFields =
+          ",\"shard\":\"%d/2\",\"seeds\":%d".formatted((seed - 1) % 2, plannedSeeds);
+      lines.append(lineOfSeed(seed, shardFields));
     }
     return lines.toString();
+  }
+
+  /** Returns the valid line with another seed, and with extra JSON fields after the seed. */
+  private static String lineOfSeed(int seed, String extraFields) {
+    return VALID_LINE
+        .replace("\"seed\":1", "\"seed\":" + seed + extraFields)
+        .replace("--seed 1", "--seed " + seed);
   }
 }

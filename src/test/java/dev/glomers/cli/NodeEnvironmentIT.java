@@ -11,15 +11,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code glomers test} starts a node with the path and the environment that the user expects. */
+/** Checks the executable path and the environment with which {@code glomers test} starts a node. */
 class NodeEnvironmentIT {
-  private static final String GLOMERS = Path.of("target/glomers").toAbsolutePath().toString();
 
   @TempDir Path directory;
 
-  /** A virtualenv's {@code python3} is such a link, and finds its modules by the link's path. */
+  /**
+   * A virtualenv's {@code python3} is a symbolic link to the system's Python, and finds its modules
+   * relative to the link's own path.
+   */
   @Test
-  void aLinkToABinaryOnThePathIsNotResolved() throws Exception {
+  void symbolicLinkToABinaryIsStartedWithoutResolvingIt() throws Exception {
     Path bin = Files.createDirectories(directory.resolve("venv/bin"));
     Path link = Files.createSymbolicLink(bin.resolve("python3"), Path.of("/bin/bash"));
     String command =
@@ -28,7 +30,7 @@ class NodeEnvironmentIT {
   }
 
   @Test
-  void aLinkToAScriptIsResolvedAsInMaelstrom() throws Exception {
+  void symbolicLinkToAScriptIsResolvedAsMaelstromDoes() throws Exception {
     Path script = node("echo \"$0\"");
     Path link = Files.createSymbolicLink(directory.resolve("link"), script);
     assertThat(reportOf("\"$1\" test 1 --shrink 0s --bin \"$2\"", link))
@@ -37,13 +39,13 @@ class NodeEnvironmentIT {
 
   @ParameterizedTest
   @CsvSource({"unset LC_ALL, ''", "export LC_ALL=, LC_ALL=", "export LC_ALL=POSIX, LC_ALL=POSIX"})
-  void aNodeGetsTheUsersLocale(String setup, String expected) throws Exception {
+  void nodeInheritsTheUsersLocale(String setup, String expected) throws Exception {
     Path node = node("env | grep LC_ALL");
     assertThat(reportOf(setup + "; \"$1\" test 1 --shrink 0s --bin \"$2\"", node).strip())
         .isEqualTo(expected);
   }
 
-  /** Writes a node that saves the output of a command as its report, and then exits. */
+  /** Creates a fake node: a script that writes a command's output to the file $REPORT and exits. */
   private Path node(String command) throws IOException {
     Path node = directory.resolve("node");
     Files.writeString(node, "#!/bin/sh\n" + command + " >\"$REPORT\"\n");
@@ -51,11 +53,13 @@ class NodeEnvironmentIT {
     return node;
   }
 
-  /** Runs a shell command with the launcher as $1 and the path as $2; returns the node's report. */
+  /**
+   * Runs a shell command with glomers as $1 and the path as $2, and returns the content of $REPORT.
+   */
   private String reportOf(String command, Path path) throws IOException, InterruptedException {
     Path report = directory.resolve("report");
     new Shell(directory, Map.of("REPORT", report.toString()))
-        .pipe("", "sh", "-c", command, "sh", GLOMERS, path.toString());
+        .run("", "sh", "-c", command, "sh", Shell.GLOMERS, path.toString());
     return Files.readString(report);
   }
 }

@@ -11,24 +11,29 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A separate project, made of the files that the manual and the README print. */
+/**
+ * Builds and runs a user's own Maven project from the code listings in the manual and the README.
+ */
 class OwnProjectIT {
   private static final String VERSION = System.getProperty("build.version");
-  private static final Pattern FILE = Pattern.compile("(?s)\n`(\\S+)`:\n\n```\\w+\n(.*?)```");
+
+  /** Matches a listing in the manual. Group 1 is the file name, and group 2 is the content. */
+  private static final Pattern FILE_LISTING =
+      Pattern.compile("(?s)\n`(\\S+)`:\n\n```\\w+\n(.*?)```");
 
   @TempDir Path project;
   @TempDir Path repository;
 
   @Test
-  void itsChallengeRunsSimulatedAndAsProcesses() throws Exception {
+  void documentedProjectBuildsAndRunsInTheSimulatorAndAsProcesses() throws Exception {
     install("src/build/pom.xml", "glomers-parent", ".pom");
     install("pom.xml", "glomers", ".pom");
     install("target/glomers-" + VERSION + ".jar", "glomers", ".jar");
-    Matcher printed = FILE.matcher(Files.readString(Path.of(".github/docs/project.md")));
-    while (printed.find()) {
-      Path file = project.resolve(printed.group(1));
+    Matcher listing = FILE_LISTING.matcher(Files.readString(Path.of(".github/docs/project.md")));
+    while (listing.find()) {
+      Path file = project.resolve(listing.group(1));
       Files.createDirectories(file.getParent());
-      Files.writeString(file, printed.group(2));
+      Files.writeString(file, listing.group(2));
     }
     String example = Files.readString(Path.of("README.md")).split("```java", -1)[1];
     Files.writeString(
@@ -44,7 +49,7 @@ class OwnProjectIT {
         System.getProperty("build.maven"),
         "--quiet",
         "--offline",
-        // The user's repository is only read
+        // Write only to the temporary repository, and read dependencies from the real one.
         "-Dmaven.repo.local=" + repository,
         "-Dmaven.repo.local.tail=" + System.getProperty("build.repository"),
         "package");
@@ -59,9 +64,10 @@ class OwnProjectIT {
         .contains("7-tickets");
   }
 
+  /** Copies a build artifact into the temporary Maven repository, as {@code mvn install} would. */
   private void install(String file, String artifact, String extension) throws IOException {
-    Path folder =
+    Path directory =
         Files.createDirectories(repository.resolve(Path.of("dev/glomers", artifact, VERSION)));
-    Files.copy(Path.of(file), folder.resolve(artifact + "-" + VERSION + extension));
+    Files.copy(Path.of(file), directory.resolve(artifact + "-" + VERSION + extension));
   }
 }

@@ -12,22 +12,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The package, unpacked far from the project. */
+/** Tests the distribution archive (.tar.gz), unpacked outside the project. */
 class PackageIT {
   private static final String NAME = "glomers-" + System.getProperty("build.version");
   private static final String GLOMERS = "my tools/" + NAME + "/glomers";
 
-  @TempDir Path work;
+  @TempDir Path workDirectory;
 
-  // A cache that cannot be written, unless a test names another
+  /** The environment. The cache is unwritable by default, so that no class archive is created. */
   private final Map<String, String> variables =
       new HashMap<>(Map.of("XDG_CACHE_HOME", "/dev/null"));
+
   private Shell shell;
 
   @BeforeEach
   void unpack() throws Exception {
-    shell = new Shell(work, variables);
-    Files.createDirectory(work.resolve("my tools"));
+    shell = new Shell(workDirectory, variables);
+    Files.createDirectory(workDirectory.resolve("my tools"));
     shell.output(
         "tar",
         "xzf",
@@ -36,9 +37,9 @@ class PackageIT {
         "my tools");
   }
 
-  /** In a native executable, this finds what reflection or a page lacks. */
+  /** With a native executable, this test also detects missing reflection metadata and resources. */
   @Test
-  void itSimulatesEveryPartAndReportsIt() throws Exception {
+  void distributionSimulatesEveryPartAndWritesReports() throws Exception {
     assertThat(
             shell.output(
                 GLOMERS,
@@ -51,13 +52,14 @@ class PackageIT {
                 "--report",
                 "r.html"))
         .contains("1-echo", "txn-list-append");
-    assertThat(work).isDirectoryContaining("glob:**1-echo.html");
+    assertThat(workDirectory).isDirectoryContaining("glob:**1-echo.html");
   }
 
   @Test
-  void itRunsAPartOfOnesOwnAsProcesses() throws Exception {
+  void distributionFindsAndTestsAUserDefinedPart() throws Exception {
     Files.writeString(
-        Files.createDirectory(work.resolve("one's parts")).resolve("application-7-mine.properties"),
+        Files.createDirectory(workDirectory.resolve("one's parts"))
+            .resolve("application-7-mine.properties"),
         """
         glomers.challenge=echo
         glomers.part.workload=echo
@@ -72,15 +74,17 @@ class PackageIT {
 
   @Test
   @DisabledIf(Shell.NATIVE)
-  void theSecondStartTakesItsClassesFromAnArchive() throws Exception {
-    variables.put("XDG_CACHE_HOME", work.resolve("cache").toString());
+  void firstStartCreatesAClassArchiveThatTheSecondStartUses() throws Exception {
+    variables.put("XDG_CACHE_HOME", workDirectory.resolve("cache").toString());
     variables.put("GLOMERS_DURABILITY", "disk");
-    variables.put("GLOMERS_DATA_DIR", work.resolve("journals").toString());
-    assertThat(shell.pipe("", GLOMERS, "parts").err()).contains("once").hasLineCount(1);
-    assertThat(work.resolve("journals")).as("of the training run").doesNotExist();
+    variables.put("GLOMERS_DATA_DIR", workDirectory.resolve("journals").toString());
+    assertThat(shell.run("", GLOMERS, "parts").err()).contains("once").hasLineCount(1);
+    assertThat(workDirectory.resolve("journals"))
+        .as("the class archive's training run must not write to the user's data directory")
+        .doesNotExist();
 
     variables.put("_JAVA_OPTIONS", "-Xlog:class+load:stderr");
-    Result second = shell.pipe("", GLOMERS, "node", "1");
+    Result second = shell.run("", GLOMERS, "node", "1");
     assertThat(second.err().lines().filter(line -> line.contains("cli.Main source")))
         .singleElement()
         .asString()

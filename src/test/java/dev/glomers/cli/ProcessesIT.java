@@ -5,21 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.processes.EchoProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The packaged command, as a shell starts it. */
+/** Tests the packaged {@code glomers test} on real echo node processes, correct and faulty. */
 class ProcessesIT {
-  private static Process start(String habit, String... options) throws IOException {
+  /** Starts {@code glomers test} on an {@link EchoProgram} with the given behavior. */
+  private static Process start(String behavior, String... options) throws IOException {
     List<String> command = new ArrayList<>();
-    command.add(Path.of("target", "glomers").toAbsolutePath().toString());
+    command.add(Shell.GLOMERS);
     command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--rate", "20"));
     command.addAll(List.of(options));
     command.addAll(List.of("--bin", EchoProgram.program().toString(), "--"));
-    command.addAll(EchoProgram.arguments(habit));
+    command.addAll(EchoProgram.arguments(behavior));
     return new ProcessBuilder(command).redirectErrorStream(true).start();
   }
 
@@ -30,42 +30,43 @@ class ProcessesIT {
   }
 
   @Test
-  void aRightNodeIsValid() throws Exception {
+  void correctNodeIsValid() throws Exception {
     Process process = start("behaves", "--time-limit", "1", "--json");
     assertThat(output(process)).contains("\"test\":\"echo\"", "\"valid\":true");
     assertThat(process.waitFor()).isZero();
   }
 
   @Test
-  void aNodeThatDiesIsInvalid() throws Exception {
+  void nodeThatCrashesIsInvalidAndItsStderrIsShown() throws Exception {
     Process process = start("dies", "--time-limit", "1", "--seed", "5");
     assertThat(output(process))
         .contains("n0 exited by itself with exit status 3", "out of \\u001b[31mmemory")
-        .contains("again: glomers test -w echo", "--seed 5 -- ");
+        .contains("to reproduce: glomers test -w echo", "--seed 5 -- ");
     assertThat(process.waitFor()).isEqualTo(1);
   }
 
   @Test
-  void aTestThatNeverRanIsAFailure() throws Exception {
+  void nodeThatRejectsInitGivesStatus2() throws Exception {
     Process process = start("refuses");
     assertThat(output(process)).contains("n0 did not accept init: not me");
     assertThat(process.waitFor()).isEqualTo(2);
   }
 
   @Test
-  void aSignalEndsTheNodesToo() throws Exception {
+  void terminatingTheTesterAlsoKillsTheNodesAndTheirChildren() throws Exception {
     Process process = start("stubborn", "--log-stderr");
-    List<ProcessHandle> started = List.of();
-    // The node and its child
-    while (started.size() < 2) {
+    List<ProcessHandle> descendants = List.of();
+    // Wait until both the node and the child process that it spawns are running.
+    while (descendants.size() < 2) {
       assertThat(process.waitFor(50, TimeUnit.MILLISECONDS)).isFalse();
-      started = process.descendants().toList();
+      descendants = process.descendants().toList();
     }
-    // Not SIGINT: what a script starts in the background ignores it, and so do its children
+    // Send SIGTERM. SIGINT would be ignored if a script had started this build in the
+    // background.
     process.destroy();
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    for (ProcessHandle each : started) {
-      each.onExit().get(60, TimeUnit.SECONDS);
+    for (ProcessHandle descendant : descendants) {
+      descendant.onExit().get(60, TimeUnit.SECONDS);
     }
   }
 }

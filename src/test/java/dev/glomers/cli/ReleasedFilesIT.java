@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,19 +28,19 @@ import us.bpsm.edn.parser.Parser;
 import us.bpsm.edn.parser.Parsers;
 
 /**
- * Files that a release wrote still open and mean the same. The tests compare exit statuses, seeds,
- * kinds of anomalies, field names and JSON values. Sentences and tables are free to change.
+ * Checks that files written by earlier releases can still be read and keep their meaning. The tests
+ * compare exit statuses, seeds, kinds of anomalies, field names and JSON values. Sentences and
+ * tables are free to change.
  */
 class ReleasedFilesIT {
   private static final Path RELEASED = Path.of("src/test/resources/released").toAbsolutePath();
-  private static final String GLOMERS = Path.of("target/glomers").toAbsolutePath().toString();
   private static final JsonMapper JSON = new JsonMapper();
 
   @TempDir Path directory;
   private final List<Process> started = new ArrayList<>();
 
   @AfterEach
-  void stop() {
+  void killStartedProcesses() {
     started.forEach(process -> process.destroyForcibly().onExit().join());
   }
 
@@ -68,7 +67,8 @@ class ReleasedFilesIT {
     "lin-kv, 18dad6b/journals/lin-kv-snapshot",
     "txn-list-append, 18dad6b/journals/txn-list-append",
   })
-  void aJournalGivesTheSameReplies(String part, String name) throws IOException {
+  void nodeRecoveredFromAReleasedJournalGivesTheRecordedReplies(String part, String name)
+      throws IOException {
     Path sample = RELEASED.resolve(name);
     Files.copy(sample.resolve("n0.journal"), directory.resolve("n0.journal"));
     Process node =
@@ -87,6 +87,7 @@ class ReleasedFilesIT {
         .isEqualTo(withoutErrorTexts(Files.readAllLines(sample.resolve("expected.jsonl"))));
   }
 
+  /** Parses replies and removes the {@code text} of errors, whose wording may change. */
   private static List<JsonNode> withoutErrorTexts(List<String> replies) throws IOException {
     List<JsonNode> messages = parse(replies);
     messages.forEach(message -> ((ObjectNode) message.get("body")).remove("text"));
@@ -101,8 +102,8 @@ class ReleasedFilesIT {
     "18dad6b/failure.json, 3c-broadcast, 17, lost",
     "18dad6b/failure-properties.json, 5c-kafka, 1, poll-skip",
   })
-  void aSavedFailureFailsInTheSameWay(String file, String part, long seed, String kind)
-      throws Exception {
+  void releasedSavedFailureReplaysWithTheSameKindOfAnomaly(
+      String file, String part, long seed, String kind) throws Exception {
     Result result = glomers("simulate", "--json", "--replay", RELEASED.resolve(file).toString());
     assertThat(result.status()).as(result.err()).isOne();
     JsonNode run = JSON.readTree(result.out());
@@ -113,7 +114,7 @@ class ReleasedFilesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"bb1b943", "e6fdca0", "18dad6b"})
-  void aValidSweepIsMergedAsValid(String release) throws Exception {
+  void releasedValidSweepMergesAsValid(String release) throws Exception {
     Path sample = RELEASED.resolve(release + "/sweep.jsonl");
     Result result = glomers("merge", sample.toString());
     assertThat(result.status()).as(result.err()).isZero();
@@ -124,7 +125,7 @@ class ReleasedFilesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"bb1b943", "18dad6b"})
-  void aFailedSweepIsMergedWithItsFailures(String release) throws Exception {
+  void releasedFailedSweepMergesWithItsAnomaliesAndReplayCommands(String release) throws Exception {
     Path sample = RELEASED.resolve(release + "/sweep-failed.jsonl");
     Result result = glomers("merge", sample.toString());
     assertThat(result.status()).as(result.err()).isOne();
@@ -138,23 +139,23 @@ class ReleasedFilesIT {
   }
 
   @Test
-  void aSweepLineNamesItsShardAndTheNumberOfSeeds() throws Exception {
+  void mergeDetectsTheMissingShardOfAReleasedSweep() throws Exception {
     assertThat(glomers("merge", RELEASED.resolve("e6fdca0/sweep.jsonl").toString()).err())
         .contains("2 of 4", "--shard 0/2");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"bb1b943", "e6fdca0", "18dad6b"})
-  void anAddressOpens(String release) throws IOException {
+  void watchAcceptsAReleasedUrl(String release) throws IOException {
     String address = Files.readString(RELEASED.resolve(release + "/watch-address.txt")).strip();
     BufferedReader out = start(Map.of(), "watch " + address).inputReader(UTF_8);
     assertThat(out.lines().filter(line -> line.contains("#")).findFirst().orElseThrow())
         .contains(address.substring(address.indexOf('#')));
   }
 
-  /** Users' programs read these formats. The run is like the one that wrote the samples. */
+  /** Users' programs parse traces and histories. The test's options match the released samples. */
   @Test
-  void aTraceAndAHistoryKeepTheirFields() throws Exception {
+  void traceAndHistoryStillHaveAllReleasedFields() throws Exception {
     String test = "simulate 3b --seed 1 --time-limit 1 --rate 5 --node-count 3";
     assertThat(start(Map.of(), test + " --trace trace.jsonl --history history.edn").waitFor())
         .isZero();
@@ -164,22 +165,25 @@ class ReleasedFilesIT {
     }
   }
 
-  /** Each field with its event and its JSON type, such as {@code sent due NUMBER}. */
-  private static Set<String> traceFields(Path folder) throws IOException {
+  /**
+   * Returns each field of the trace as event, name and JSON type, such as {@code sent due NUMBER}.
+   */
+  private static Set<String> traceFields(Path runDirectory) throws IOException {
     Set<String> fields = new TreeSet<>();
-    for (JsonNode event : parse(Files.readAllLines(folder.resolve("trace.jsonl")))) {
+    for (JsonNode event : parse(Files.readAllLines(runDirectory.resolve("trace.jsonl")))) {
       fields.addAll(fields(event.path("event").asText(), event));
     }
     return fields;
   }
 
   /**
-   * Each key with its operation and the type of its value, such as {@code :ok :read :time Long}.
+   * Returns each field of the history as entry type, function, key and value type, such as {@code
+   * :ok :read :time Long}.
    */
-  private static Set<String> historyFields(Path folder) throws IOException {
+  private static Set<String> historyFields(Path runDirectory) throws IOException {
     Parser edn = Parsers.newParser(Parsers.defaultConfiguration());
     Set<String> fields = new TreeSet<>();
-    for (String line : Files.readAllLines(folder.resolve("history.edn"))) {
+    for (String line : Files.readAllLines(runDirectory.resolve("history.edn"))) {
       Map<?, ?> entry = (Map<?, ?>) edn.nextValue(Parsers.newParseable(line));
       String operation = entry.get(newKeyword("type")) + " " + entry.get(newKeyword("f"));
       entry.forEach(
@@ -192,14 +196,14 @@ class ReleasedFilesIT {
   }
 
   @Test
-  void aSweepLineKeepsItsFields() throws Exception {
+  void sweepLineStillHasAllReleasedFields() throws Exception {
     String failure = RELEASED.resolve("18dad6b/failure.json").toString();
-    Set<String> today =
+    Set<String> current =
         sweepFields(JSON.readTree(glomers("simulate", "--json", "--replay", failure).out()));
     for (String release : List.of("bb1b943", "18dad6b")) {
       Path sample = RELEASED.resolve(release + "/sweep-failed.jsonl");
       for (JsonNode run : parse(Files.readAllLines(sample))) {
-        assertThat(today).containsAll(sweepFields(run));
+        assertThat(current).containsAll(sweepFields(run));
       }
     }
   }
@@ -230,14 +234,12 @@ class ReleasedFilesIT {
   }
 
   private Result glomers(String... arguments) throws IOException, InterruptedException {
-    String[] command =
-        Stream.concat(Stream.of(GLOMERS), Stream.of(arguments)).toArray(String[]::new);
-    return new Shell(directory, Map.of()).pipe("", command);
+    return new Shell(directory, Map.of()).run("", Shell.glomersCommand(arguments));
   }
 
-  private Process start(Map<String, String> variables, String words) throws IOException {
-    ProcessBuilder command = new ProcessBuilder(words.split(" ")).directory(directory.toFile());
-    command.command().add(0, GLOMERS);
+  private Process start(Map<String, String> variables, String arguments) throws IOException {
+    ProcessBuilder command = new ProcessBuilder(arguments.split(" ")).directory(directory.toFile());
+    command.command().add(0, Shell.GLOMERS);
     command.environment().putAll(variables);
     Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     started.add(process);

@@ -27,31 +27,32 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Programs and scripts that were written against a release keep working.
+ * Checks backward compatibility: programs and scripts written against a release must keep working.
  *
- * <p>Each paragraph of a release's {@code surface.txt} is a command with its options, or a type
- * with its members. Signatures have full type names, so a type that appears in one cannot change
- * its package. {@link Surface} prints such paragraphs.
+ * <p>A release's {@code surface.txt} records its public API in sections, separated by blank lines.
+ * Each section is a command with its options, or a type with its members. Signatures use qualified
+ * names, so a type that appears in a signature cannot move to another package. {@link Surface}
+ * prints these sections.
  */
 class SurfaceTest {
   private static final Path RELEASED = Path.of("src/test/resources/released");
   static final List<String> RELEASES = List.of("bb1b943", "18dad6b");
 
-  static List<Arguments> paragraphs() throws IOException {
-    List<Arguments> paragraphs = new ArrayList<>();
+  static List<Arguments> sections() throws IOException {
+    List<Arguments> sections = new ArrayList<>();
     for (String release : RELEASES) {
       String text = Files.readString(RELEASED.resolve(release + "/surface.txt"));
-      for (String paragraph : text.split("\n\n", -1)) {
-        List<String> lines = paragraph.lines().map(String::strip).toList();
-        paragraphs.add(arguments(release, lines.get(0), lines.subList(1, lines.size())));
+      for (String section : text.split("\n\n", -1)) {
+        List<String> lines = section.lines().map(String::strip).toList();
+        sections.add(arguments(release, lines.get(0), lines.subList(1, lines.size())));
       }
     }
-    return paragraphs;
+    return sections;
   }
 
   @ParameterizedTest(name = "{0} {1}")
-  @MethodSource("paragraphs")
-  void noOptionOrMemberIsGone(String release, String name, List<String> released)
+  @MethodSource("sections")
+  void releasedOptionsAndMembersStillExist(String release, String name, List<String> released)
       throws ClassNotFoundException {
     if (!Surface.isType(name)) {
       assertThat(Surface.options(name)).as("%s of %s", name, release).containsAll(released);
@@ -59,13 +60,13 @@ class SurfaceTest {
     }
     Class<?> type = Class.forName(name);
     assertThat(type).isPublic();
-    List<String> today = Surface.members(type);
-    assertThat(withoutAbstract(today))
+    List<String> current = Surface.members(type);
+    assertThat(withoutAbstract(current))
         .as("%s of %s", name, release)
         .containsAll(withoutAbstract(released));
-    // SmallRye Config implements a mapping, which gains a method with each new property.
+    // Users never implement a @ConfigMapping, so it may gain an abstract method for a new property.
     if (!type.isAnnotationPresent(ConfigMapping.class)) {
-      assertThat(today)
+      assertThat(current)
           .as("a new abstract method of %s breaks the subclasses written for %s", name, release)
           .filteredOn(member -> member.startsWith(Surface.ABSTRACT))
           .isSubsetOf(released);
@@ -78,7 +79,8 @@ class SurfaceTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
-  void aUserProgramCompilesAndRuns(String release, @TempDir Path classes) throws Exception {
+  void programWrittenForAReleaseStillCompilesAndRuns(String release, @TempDir Path classes)
+      throws Exception {
     String source = RELEASED.resolve(release + "/UserProgram.java").toString();
     String classPath = System.getProperty("java.class.path");
     ByteArrayOutputStream errors = new ByteArrayOutputStream();
@@ -94,24 +96,24 @@ class SurfaceTest {
     }
   }
 
-  /** Each line of the file is the name of an option, followed by values that it accepts. */
+  /** Returns each released option value. A line of the file is an option followed by its values. */
   static Stream<Arguments> optionValues() throws IOException {
     return Files.readAllLines(RELEASED.resolve("18dad6b/option-values.txt")).stream()
         .map(line -> List.of(line.split(" ")))
-        .flatMap(words -> words.stream().skip(1).map(value -> arguments(words.get(0), value)));
+        .flatMap(tokens -> tokens.stream().skip(1).map(value -> arguments(tokens.get(0), value)));
   }
 
   @ParameterizedTest(name = "--{0} {1}")
   @MethodSource("optionValues")
-  void noValueOfAnOptionIsGone(String option, String value) {
+  void releasedOptionValueIsStillAccepted(String option, String value) {
     String workload = option.equals("consistency-models") ? "txn-list-append" : "broadcast";
     OfficialTest.Builder test =
         option.equals("workload")
             ? OfficialTest.of(value).concurrency("2n")
             : OfficialTest.of(workload).read(TestOption.named(option), value);
-    NodeFactory idle = with -> (cluster, on) -> {};
+    NodeFactory idleNodes = collaborators -> (cluster, handlers) -> {};
     // Some values are looked up only when a run starts.
-    assertThatCode(() -> Simulation.of(test.build(), idle).until(0).run(1))
+    assertThatCode(() -> Simulation.of(test.build(), idleNodes).until(0).run(1))
         .doesNotThrowAnyException();
   }
 }

@@ -16,17 +16,18 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Maelstrom's command line, as somebody pastes it. */
+/** Tests {@code glomers test}, including the options that users paste from Maelstrom commands. */
 @ExtendWith(InProcess.class)
 @Isolated("replaces stdout")
 class TestCommandTest {
-  private static LaunchResult test(QuarkusMainLauncher launcher, String options) {
-    List<String> words = new ArrayList<>(List.of("test", "-w", "echo", "--node-count", "1"));
-    words.addAll(List.of("--bin", EchoProgram.program().toString()));
-    words.addAll(Stream.of(options.split(" ")).filter(word -> !word.isEmpty()).toList());
-    words.add("--");
-    words.addAll(EchoProgram.arguments("behaves"));
-    return launcher.launch(words.toArray(String[]::new));
+  /** Runs {@code glomers test} on a correct echo node, with additional space-separated options. */
+  private static LaunchResult testEchoNode(QuarkusMainLauncher launcher, String options) {
+    List<String> arguments = new ArrayList<>(List.of("test", "-w", "echo", "--node-count", "1"));
+    arguments.addAll(List.of("--bin", EchoProgram.program().toString()));
+    arguments.addAll(Stream.of(options.split(" ")).filter(option -> !option.isEmpty()).toList());
+    arguments.add("--");
+    arguments.addAll(EchoProgram.arguments("behaves"));
+    return launcher.launch(arguments.toArray(String[]::new));
   }
 
   @ParameterizedTest
@@ -35,25 +36,26 @@ class TestCommandTest {
       value = {
         "--nodes n1,n2          | nodes are n0, n1 and so on",
         "-n n1 -n n2            | nodes are n0, n1 and so on",
-        "--leave-db-running     | no process outlives a test",
-        "\u2013-nemesis partition | type hyphens",
-        "--test-count 0         | must be more than 0",
-        "--rate -1              | rate: out of range",
-        "--availability lots    | availability: neither a number nor total: lots",
-        "--availability NaN     | availability: out of range: NaN",
-        "--availability 1.1     | availability: out of range: 1.1",
+        "--leave-db-running     | nodes always end with the test",
+        "\u2013-nemesis partition | type ASCII hyphens",
+        "--test-count 0         | --test-count must be positive",
+        "--rate -1              | rate: .*-1",
+        "--availability lots    | availability: .*total.*lots",
+        "--availability NaN     | availability: .*NaN",
+        "--availability 1.1     | availability: .*1[.]1",
         "--colour red           | --colour",
       })
-  void whatCannotBeTakenIsSaid(String options, String words, QuarkusMainLauncher launcher) {
-    LaunchResult result = test(launcher, options);
+  void unsupportedOrInvalidOptionIsRejectedWithAReason(
+      String options, String expectedPattern, QuarkusMainLauncher launcher) {
+    LaunchResult result = testEchoNode(launcher, options);
     assertThat(result.exitCode()).isEqualTo(2);
-    assertThat(result.getErrorStream()).singleElement().asString().contains(words);
+    assertThat(result.getErrorStream()).singleElement().asString().containsPattern(expectedPattern);
   }
 
   @Test
-  void whatChangesNothingIsTaken(QuarkusMainLauncher launcher) {
+  void maelstromsSshAndLoggingOptionsAreIgnored(QuarkusMainLauncher launcher) {
     LaunchResult result =
-        test(launcher, "--no-ssh --username me --logging-json --rate 0 --time-limit 1");
+        testEchoNode(launcher, "--no-ssh --username me --logging-json --rate 0 --time-limit 1");
     assertThat(result.getOutput()).contains("valid");
     assertThat(result.exitCode()).isZero();
   }
@@ -65,26 +67,29 @@ class TestCommandTest {
     "test 3B, 3b-broadcast?",
     "test 3b --bin sh --faults kil --operations 1, kill?"
   })
-  void whatWasMeantIsSuggested(String command, String meant, QuarkusMainLauncher launcher) {
+  void likelyTypoGetsASuggestion(String command, String suggestion, QuarkusMainLauncher launcher) {
     LaunchResult result = launcher.launch(command.split(" "));
     assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.getErrorStream())
         .singleElement()
         .asString()
-        .endsWith("did you mean " + meant);
+        .endsWith("did you mean " + suggestion);
   }
 
   @Test
-  void aChallengeStopsAtItsFirstWrongPart(QuarkusMainLauncher launcher) {
+  void testOfAWholeChallengeStopsAtTheFirstFailedPartAndGivesAHint(QuarkusMainLauncher launcher) {
     assertThat(launcher.launch("test", "3", "--bin", "true").getOutput())
         .startsWith("Cause: n0 exited by itself")
-        .contains("WRONG  3a-broadcast", "later  3b-broadcast", "Hint: ")
+        .contains("FAILED   3a-broadcast", "not run  3b-broadcast", "Hint: ")
         .doesNotContain("3b-broadcast, seed");
   }
 
-  /** The program ends at once, which the reports show. */
+  /**
+   * The program {@code true} exits at once, so {@code test all} falls back to the first part. In
+   * the second command, {@code all} is only an argument for the program.
+   */
   @Test
-  void onlyOfSeveralPartsHasEachAReportOfItsOwn(
+  void reportFileNameIncludesThePartOnlyWhenTestingAllParts(
       QuarkusMainLauncher launcher, @TempDir Path directory) {
     String options = " --bin true --node-count 1 --report " + directory;
     launcher.launch(("test all" + options + "/part.html").split(" "));
@@ -93,9 +98,10 @@ class TestCommandTest {
   }
 
   @Test
-  void itIsRunSoOftenAndTheMessagesAreToldOf(QuarkusMainLauncher launcher) {
+  void countOptionRepeatsTheTestAndLogNetOptionsPrintTheMessages(QuarkusMainLauncher launcher) {
     LaunchResult result =
-        test(launcher, "--test-count 2 --log-net-send --log-net-recv --rate 3 --time-limit 1");
+        testEchoNode(
+            launcher, "--test-count 2 --log-net-send --log-net-recv --rate 3 --time-limit 1");
     assertThat(result.getOutput()).contains("valid (2 seeds)");
     assertThat(result.getErrorOutput())
         .contains("\"event\":\"sent\"", "echo_ok", "\"event\":\"delivered\"");

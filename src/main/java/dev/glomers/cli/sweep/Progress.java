@@ -7,17 +7,20 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
-/** Shows the progress of a long command on stderr, if that is a terminal. */
+/** A progress bar on stderr. It stays invisible unless the output is a terminal. */
 public final class Progress implements AutoCloseable {
+  /** The length of a task whose number of steps is not known in advance. */
+  public static final long UNKNOWN_LENGTH = -1;
+
   private final @Nullable ProgressBar bar;
 
-  /** A task of this length; less than 0 if unknown. */
-  public Progress(String task, long max) {
+  /** Starts a bar for a task with this number of steps, or with {@link #UNKNOWN_LENGTH}. */
+  public Progress(String task, long length) {
     bar =
         Ansi.AUTO.enabled()
             ? new ProgressBarBuilder()
                 .setTaskName(Terminal.escape(task))
-                .setInitialMax(max)
+                .setInitialMax(length)
                 .setStyle(ProgressBarStyle.COLORFUL_UNICODE_BLOCK)
                 .setConsumer(new ConsoleProgressBarConsumer(Terminal.unfiltered(System.err)))
                 .hideEta()
@@ -26,9 +29,10 @@ public final class Progress implements AutoCloseable {
             : null;
   }
 
-  public void show(long done, String doing) {
+  /** Moves the bar to a number of completed steps, and shows a status text beside it. */
+  public void update(long completedSteps, String status) {
     if (bar != null) {
-      bar.stepTo(done).setExtraMessage(doing);
+      bar.stepTo(completedSteps).setExtraMessage(status);
     }
   }
 

@@ -19,11 +19,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A failed run as a file, from which it can be run again.
+ * The JSON file that describes a failed run, so that {@code --replay} can reproduce the run. The
+ * field names are a published format.
  *
- * @param options the options of {@code glomers simulate}, with their values
- * @param properties the properties that the environment set, by name
- * @param version that of the program that found it
+ * @param options the options of {@code glomers simulate} that define the test, with their values.
+ *     An option without a value maps to an empty string.
+ * @param properties the configuration properties that were overridden from outside, for example by
+ *     environment variables
+ * @param anomaly the description of the run's first anomaly, which begins with the anomaly's kind
+ * @param version the version of the program that saved the failure
+ * @param format the version of the file format
  */
 @RegisterForReflection
 public record SavedFailure(
@@ -36,7 +41,7 @@ public record SavedFailure(
     int format) {
   private static final int FORMAT = 2;
 
-  /** Brings an earlier format up to date. */
+  /** Migrates a file of format 1, which used other names for the latency distributions. */
   public SavedFailure {
     if (format < FORMAT) {
       options = new LinkedHashMap<>(options);
@@ -56,27 +61,34 @@ public record SavedFailure(
         FORMAT);
   }
 
-  /** Reads a file, to which people may have added their remarks. */
+  /** Reads a saved failure. Any text after the JSON object, such as a user's notes, is ignored. */
   public static SavedFailure read(Path file) {
     try (Reader text = TextFiles.open(file)) {
       JsonNode json = StoredJson.MAPPER.readTree(text);
-      return StoredJson.bind(json, SavedFailure.class, FORMAT, List.of("part", "seed", "options"));
+      return StoredJson.toRecord(
+          json, SavedFailure.class, FORMAT, List.of("part", "seed", "options"));
     } catch (UserError e) {
       throw new UserError("--replay: " + file + ": " + e.getMessage());
     } catch (JsonProcessingException e) {
-      throw new UserError("--replay: " + file + ": " + StoredJson.why(e));
+      throw new UserError("--replay: " + file + ": " + StoredJson.describe(e));
     } catch (IOException e) {
       throw new UserError("--replay: cannot read " + e.getMessage());
     }
   }
 
-  /** A warning, if another version saved this failure and a replay has not found it again. */
-  public Optional<String> doubt(List<Anomaly> found) {
-    if (version.equals(BuildVersion.text()) || found.stream().anyMatch(this::isSaved)) {
+  /**
+   * Returns a warning if another version saved this failure and the replay did not reproduce it.
+   * The same seed may produce a different run in another version.
+   *
+   * @param found the anomalies that the replay found
+   */
+  public Optional<String> versionWarning(List<Anomaly> found) {
+    if (version.equals(BuildVersion.text()) || found.stream().anyMatch(this::hasSavedKind)) {
       return Optional.empty();
     }
     return Optional.of(
-        "version %s saved this failure; in version %s its seed may give another run. It was: %s"
+        ("version %s saved this failure; in version %s its seed may produce a different run."
+                + " The saved anomaly was: %s")
             .formatted(version.isEmpty() ? "unknown" : version, BuildVersion.text(), anomaly));
   }
 
@@ -84,11 +96,11 @@ public record SavedFailure(
    * Returns whether an anomaly has the saved kind, which is the first word of the saved text. The
    * rest of that text is for people, and other versions may word it differently.
    */
-  private boolean isSaved(Anomaly found) {
+  private boolean hasSavedKind(Anomaly found) {
     return anomaly.split("[ :]", 2)[0].equals(found.kind());
   }
 
-  /** What {@code glomers simulate} needs to run the failure again. */
+  /** Returns the arguments with which {@code glomers simulate} reproduces this failure. */
   public List<String> arguments() {
     List<String> arguments = new ArrayList<>(List.of(part, "--seed", Long.toString(seed)));
     options.forEach(
@@ -96,8 +108,8 @@ public record SavedFailure(
     return arguments;
   }
 
-  @Override
-  public String toString() {
+  /** Returns the content of the file, as indented JSON. */
+  public String toJson() {
     return StoredJson.MAPPER.valueToTree(this).toPrettyString();
   }
 }

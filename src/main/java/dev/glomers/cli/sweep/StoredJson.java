@@ -12,9 +12,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 
 /**
- * JSON that one version writes and another reads. A format may gain fields: an unknown one is
- * passed over, and a missing one is empty. A change that earlier versions would misread must write
- * the field {@code format} with a higher number, which they refuse.
+ * Reads and writes the JSON files that users keep across versions of this program: sweep lines and
+ * saved failures.
+ *
+ * <p>A format may gain fields, because a reader ignores unknown fields and treats missing fields as
+ * empty. A change that an earlier version would misread must instead raise the number in the field
+ * {@code format}, so that the earlier version rejects the file.
  */
 final class StoredJson {
   static final JsonMapper MAPPER =
@@ -26,26 +29,34 @@ final class StoredJson {
 
   private StoredJson() {}
 
-  /** A {@link UserError} says what does not fit. */
-  static <T> T bind(JsonNode json, Class<T> type, int latestFormat, List<String> required)
+  /**
+   * Converts parsed JSON to a record. JSON without the field {@code format} has format 1.
+   *
+   * @throws UserError if the format is newer than {@code latestFormat}, or a required field is
+   *     missing
+   */
+  static <T> T toRecord(JsonNode json, Class<T> type, int latestFormat, List<String> requiredFields)
       throws JsonProcessingException {
-    UserError.unless(
+    UserError.throwUnless(
         json.path("format").asInt(1) <= latestFormat,
         "format " + json.path("format") + " needs a later version of glomers");
-    for (String field : required) {
-      UserError.unless(json.hasNonNull(field), "the field " + field + " is missing");
+    for (String field : requiredFields) {
+      UserError.throwUnless(json.hasNonNull(field), "the field " + field + " is missing");
     }
     return MAPPER.treeToValue(json, type);
   }
 
-  /** What is wrong, without the names of Java's classes. */
-  static String why(JsonProcessingException e) {
-    if (e instanceof JsonMappingException misfit) {
-      return misfit.getPath().isEmpty()
-          ? "more than one JSON value"
-          : "the field " + misfit.getPath().get(0).getFieldName() + " has a wrong value";
+  /** Describes a Jackson exception for users, without the names of Java classes. */
+  static String describe(JsonProcessingException failure) {
+    if (failure instanceof JsonMappingException mismatch) {
+      return mismatch.getPath().isEmpty()
+          ? "there is more than one JSON value"
+          : "the field " + mismatch.getPath().get(0).getFieldName() + " has an invalid value";
     }
-    boolean cut = e instanceof JsonEOFException || e.getOriginalMessage().contains("end-of-input");
-    return cut ? "it is cut off" : e.getOriginalMessage();
+    // Jackson reports some truncated inputs as plain parse errors.
+    boolean truncated =
+        failure instanceof JsonEOFException
+            || failure.getOriginalMessage().contains("end-of-input");
+    return truncated ? "the JSON is truncated" : failure.getOriginalMessage();
   }
 }

@@ -8,13 +8,8 @@ import dev.glomers.simulation.cause.Cause;
 import dev.glomers.simulation.cause.Causes;
 import dev.glomers.simulation.cause.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
-import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,195 +17,200 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 
 /**
- * The results of one test so far, under one or many seeds. Of many seeds the worst of each figure
- * counts, and only the first few failed runs are kept.
+ * The accumulated results of a sweep: the runs of one test with one or many seeds.
+ *
+ * <p>A run is <em>valid</em> if it has no anomaly. It <em>passes</em> if it also stays within the
+ * official performance limits. A sweep keeps the worst value of each measurement and only a few
+ * whole runs, so its memory does not grow with the number of seeds.
  */
 public final class Sweep {
-  private static final int MOST_SEEDS = 3;
-  private static final int MOST_ANOMALIES = 5;
-  private static final int MOST_LINES = 5;
+  private static final int MAX_KEPT_INVALID_RUNS = 3;
 
   private final TestCase testCase;
-  private final LongFunction<String> replay;
+  private final LongFunction<String> replayCommand;
   private final boolean official;
-  private final Figures limit;
 
-  private long runs;
-  private long failed;
+  /** The part's performance limits, or no limits if the user changed the official test. */
+  private final Figures limits;
 
-  /** Whether Maelstrom would have passed all runs. */
+  private long runCount;
+  private long invalidCount;
+
+  /** The run with the lowest seed; null until a run is added. */
+  private @Nullable Run firstRun;
+
+  /** The invalid runs with the lowest seeds, keyed by seed. */
+  private final TreeMap<Long, Run> keptInvalidRuns = new TreeMap<>();
+
+  /** Whether Maelstrom's own checkers are known to accept every run so far. */
   private boolean passesMaelstrom = true;
 
   private final Set<String> maelstromObjections = new TreeSet<>();
-  private @Nullable Run first;
-  private final TreeMap<Long, Run> failures = new TreeMap<>();
-  private List<Cause> causes = List.of();
-  private Figures worst = Figures.NONE;
-  private final FaultEffects effects = new FaultEffects();
+  private Figures worstFigures = Figures.NONE;
+  private final FaultEffects faultEffects = new FaultEffects();
   private final Set<SkippedCheck> skippedChecks =
       new TreeSet<>(Comparator.comparing(SkippedCheck::description));
 
-  /** The situations that nodes have named, and whether any node has reached them. */
-  private final Map<String, Boolean> situations = new TreeMap<>();
+  /** Maps each coverage point that the nodes declare to whether any run has reached it. */
+  private final Map<String, Boolean> coveragePoints = new TreeMap<>();
+
+  private List<Cause> causes = List.of();
 
   /**
-   * @param replay the command that repeats a seed
-   * @param official whether the test is unchanged, so that the official limits apply
+   * Creates a sweep without any runs.
+   *
+   * @param replayCommand maps a seed to the shell command that reproduces its run
+   * @param official whether the test is the unchanged official test, so that its limits apply
    */
-  public Sweep(TestCase testCase, LongFunction<String> replay, boolean official) {
+  public Sweep(TestCase testCase, LongFunction<String> replayCommand, boolean official) {
     this.testCase = testCase;
-    this.replay = replay;
+    this.replayCommand = replayCommand;
     this.official = official;
-    this.limit = official ? testCase.part().limit() : Figures.NONE;
+    this.limits = official ? testCase.part().limit() : Figures.NONE;
+  }
+
+  /** Adds the result of one seed. Results may arrive in any order of seeds. */
+  public void add(Run run) {
+    runCount++;
+    if (firstRun == null || run.seed() < firstRun.seed()) {
+      firstRun = run;
+    }
+    if (!run.valid()) {
+      invalidCount++;
+      keptInvalidRuns.put(run.seed(), run);
+      if (keptInvalidRuns.size() > MAX_KEPT_INVALID_RUNS) {
+        keptInvalidRuns.pollLastEntry();
+      }
+    }
+    passesMaelstrom &= run.passesMaelstrom();
+    maelstromObjections.addAll(run.maelstrom().sentences());
+    worstFigures = worstFigures.worst(run.measured());
+    faultEffects.add(run.effects());
+    skippedChecks.addAll(run.skippedChecks());
+    run.situations()
+        .forEach((name, reached) -> coveragePoints.merge(name, reached, Boolean::logicalOr));
+  }
+
+  /**
+   * Diagnoses why a run did not pass, and stores the result as this sweep's {@link #causes}.
+   *
+   * @param run a run that has kept its history
+   * @param transcript the messages and events of that run
+   */
+  public void diagnose(Run run, Transcript transcript) {
+    causes = Causes.of(run, transcript, limits);
+  }
+
+  /** Returns the causes that the last call of {@link #diagnose} found; empty before any call. */
+  public List<Cause> causes() {
+    return causes;
   }
 
   public TestCase testCase() {
     return testCase;
   }
 
-  public boolean official() {
+  /** Returns whether the test is the unchanged official test, so that its limits apply. */
+  public boolean isOfficial() {
     return official;
   }
 
-  public void add(Run run) {
-    runs++;
-    passesMaelstrom &= run.passesMaelstrom();
-    maelstromObjections.addAll(run.maelstrom().sentences());
-    if (first == null || run.seed() < first.seed()) {
-      first = run;
-    }
-    if (!run.valid()) {
-      failed++;
-      failures.put(run.seed(), run);
-      if (failures.size() > MOST_SEEDS) {
-        failures.pollLastEntry();
-      }
-    }
-    worst = worst.worst(run.measured());
-    effects.add(run.effects());
-    skippedChecks.addAll(run.skippedChecks());
-    run.situations()
-        .forEach((name, reached) -> situations.merge(name, reached, Boolean::logicalOr));
+  public long runCount() {
+    return runCount;
   }
 
-  /** Finds out why a run, which has its history, did not pass. */
-  public List<Cause> findCauses(Run run, Transcript transcript) {
-    causes = Causes.of(run, transcript, limit);
-    return causes;
+  /** Returns the number of runs that had an anomaly. */
+  public long invalidCount() {
+    return invalidCount;
   }
 
-  public long runs() {
-    return runs;
-  }
-
-  public long failed() {
-    return failed;
-  }
-
-  /** Whether every situation that the nodes name was reached. */
-  public boolean isMarked() {
-    return !situations.containsValue(false);
-  }
-
+  /** Returns whether every run so far was valid and stayed within the performance limits. */
   public boolean passed() {
-    return failed == 0 && overLimit(worst).isEmpty();
+    return invalidCount == 0 && exceededLimits(worstFigures).isEmpty();
   }
 
+  /** Returns whether one run is valid and stays within this sweep's performance limits. */
   public boolean passes(Run run) {
-    return run.valid() && overLimit(run.measured()).isEmpty();
+    return run.valid() && exceededLimits(run.measured()).isEmpty();
   }
 
-  /** The figures that exceed an official limit, in words. */
-  List<String> overLimit(Figures figures) {
-    return figures.overLimit(limit);
+  /** Returns the names of the coverage points that the nodes declare but no run has reached. */
+  public List<String> unreachedCoveragePoints() {
+    return coveragePoints.entrySet().stream()
+        .filter(point -> !point.getValue())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
-  /** The first seed that failed, or else the first. */
-  public long shownSeed() {
-    return failures.isEmpty() ? Objects.requireNonNull(first).seed() : failures.firstKey();
+  /** Returns the seed that reports show: the lowest invalid seed, or else the lowest seed. */
+  public long representativeSeed() {
+    return keptInvalidRuns.isEmpty() ? firstRun().seed() : keptInvalidRuns.firstKey();
   }
 
-  public String replay(long seed) {
-    return replay.apply(seed);
+  /** Returns the shell command that reproduces the run of a seed. */
+  public String replayCommand(long seed) {
+    return replayCommand.apply(seed);
   }
 
-  public Recording recording(long seed) {
-    return new Recording(testCase.part(), testCase.test(), seed, replay(seed));
+  /** Creates an empty recording, in which the run of a seed can be stored for the visualizer. */
+  public Recording newRecording(long seed) {
+    return new Recording(testCase.part(), testCase.test(), seed, replayCommand(seed));
   }
 
-  private ResultRow row() {
-    String verdict = failed > 0 ? "invalid" : passed() ? "valid" : "over the limit";
-    if (runs != 1) {
-      verdict += " (%s%d seeds)".formatted(failed > 0 ? failed + " of " : "", runs);
+  /** Describes each measurement that exceeds one of this sweep's performance limits. */
+  List<String> exceededLimits(Figures figures) {
+    return figures.overLimit(limits);
+  }
+
+  /** Returns the run with the lowest seed. The sweep must have at least one run. */
+  Run firstRun() {
+    return Objects.requireNonNull(firstRun);
+  }
+
+  List<Run> keptInvalidRuns() {
+    return List.copyOf(keptInvalidRuns.values());
+  }
+
+  /** Returns whether a run is invalid although Maelstrom's own checkers would accept all runs. */
+  boolean failsOnlyOurChecks() {
+    return invalidCount > 0 && passesMaelstrom;
+  }
+
+  /** Returns the reasons, other than anomalies, for which Maelstrom would reject a run. */
+  List<String> maelstromObjections() {
+    return List.copyOf(maelstromObjections);
+  }
+
+  Figures worstFigures() {
+    return worstFigures;
+  }
+
+  List<SkippedCheck> skippedChecks() {
+    return List.copyOf(skippedChecks);
+  }
+
+  ResultRow toRow() {
+    return new ResultRow(testCase, verdict(), passed(), worstFigures, describeFaults());
+  }
+
+  private String verdict() {
+    if (invalidCount > 0) {
+      return runCount == 1
+          ? "invalid"
+          : "invalid (%d of %d seeds)".formatted(invalidCount, runCount);
     }
-    boolean unhurt = effects.onlyPartitions() && worst.find(Figure.MSGS_PER_OP).orElse(1.0) == 0;
-    return new ResultRow(
-        testCase, verdict, passed(), worst, unhurt ? "partition: no messages" : effects.toString());
+    String verdict = passed() ? "valid" : "over the limit";
+    return runCount == 1 ? verdict : "%s (%d seeds)".formatted(verdict, runCount);
   }
 
-  /** Prints the causes of failures, a table of these sweeps, and their problems. */
-  public static void tell(Collection<Sweep> sweeps, CommandLine command) {
-    PrintWriter out = command.getOut();
-    String onlyHere =
-        sweeps.stream()
-            .filter(sweep -> sweep.failed > 0 && sweep.passesMaelstrom)
-            .map(sweep -> sweep.testCase.name())
-            .collect(Collectors.joining("; "));
-    if (!onlyHere.isEmpty()) {
-      out.println("Maelstrom would pass this, but something is wrong: " + onlyHere);
-    }
-    for (Sweep sweep : sweeps) {
-      if (!sweep.causes.isEmpty() && (sweeps.size() > 1 || sweep.runs > 1)) {
-        out.println(
-            sweep.testCase.name() + (sweep.failed > 0 ? ", seed " + sweep.shownSeed() : ""));
-      }
-      sweep.causes.forEach(cause -> CauseText.print(cause, out));
-    }
-    ResultRow.print(sweeps.stream().map(Sweep::row).toList(), command);
-    boolean onePart =
-        sweeps.stream().map(each -> each.testCase.part().name()).distinct().count() == 1;
-    sweeps.forEach(sweep -> sweep.explain(onePart, out));
-    out.flush();
-  }
-
-  /** Prints the counts of a single run, the problems, and how to see them again. */
-  private void explain(boolean onePart, PrintWriter out) {
-    List<String> remarks = new ArrayList<>(overLimit(worst));
-    if (!official) {
-      worst.overUnappliedLimit(testCase.part().limit()).ifPresent(remarks::add);
-    }
-    remarks.addAll(maelstromObjections);
-    if (onePart && runs == 1 && first != null && !first.figures().isEmpty()) {
-      remarks.add(first.counted());
-    }
-    // A node without state has no invariants to check, which is no news in a table of all parts
-    skippedChecks.stream()
-        .filter(check -> onePart || check != SkippedCheck.Simple.NO_INVARIANTS)
-        .forEach(check -> remarks.add("not checked: " + check.description()));
-    situations.entrySet().stream()
-        .filter(each -> !each.getValue())
-        .forEach(each -> remarks.add("never reached: " + each.getKey()));
-    remarks.forEach(words -> out.println(testCase.name() + ": " + words));
-    failures.values().forEach(run -> explain(run, out));
-  }
-
-  private void explain(Run run, PrintWriter out) {
-    int count = run.anomalies().size();
-    String anomalies = count == 1 ? "one anomaly" : count + " anomalies";
-    out.printf("%n%s, seed %d, %s%n", testCase.name(), run.seed(), anomalies);
-    // Below a cause, the first line of one anomaly of each kind is enough.
-    Set<String> kinds = new HashSet<>();
-    run.anomalies().stream()
-        .filter(anomaly -> causes.isEmpty() || kinds.add(anomaly.kind()))
-        .limit(MOST_ANOMALIES)
-        .map(Anomaly::toString)
-        .forEach(words -> out.println("  " + (causes.isEmpty() ? words : words.split("\n", 2)[0])));
-    run.log().stream().limit(MOST_LINES).forEach(line -> out.println("  logged at " + line));
-    out.println("  again: " + replay(run.seed()));
+  private String describeFaults() {
+    // A partition cannot affect nodes that never send messages to each other.
+    boolean nodesAreSilent = worstFigures.find(Figure.MSGS_PER_OP).orElse(1.0) == 0;
+    return faultEffects.onlyPartitions() && nodesAreSilent
+        ? "partition: no messages to drop"
+        : faultEffects.toString();
   }
 }

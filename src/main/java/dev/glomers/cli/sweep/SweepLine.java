@@ -1,5 +1,6 @@
 package dev.glomers.cli.sweep;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -18,7 +19,34 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** A run as one line of JSON, for programs: exact figures, all anomalies. */
+/**
+ * The result of one run as a line of JSON, which {@code --json} prints and {@code glomers merge}
+ * reads. Unlike the table of results, it has exact measurements and all anomalies. The JSON field
+ * names are a published format.
+ *
+ * @param test the {@linkplain TestCase#name name} of the test
+ * @param valid whether the run had no anomaly
+ * @param official whether the test was the unchanged official test, so that its limits applied
+ * @param overLimit a description of each measurement that exceeded its official limit
+ * @param serverMessages the number of messages that were neither from nor to a client
+ * @param msgsPerOp the number of server messages per operation
+ * @param allMsgsPerOp the number of all messages per operation
+ * @param availability the fraction of operations that succeeded
+ * @param latencyNs the latency quantiles in nanoseconds, or null if nothing was measured
+ * @param figures the counts and measurements of the workload's checker
+ * @param faults how often each fault started, and counts of its effects
+ * @param coveragePoints for each coverage point that the nodes declare, whether the run reached it
+ * @param maelstromPredictable whether it is known which verdict Maelstrom would give this run
+ * @param maelstromObjections the reasons, other than anomalies, why Maelstrom would reject this run
+ * @param skippedChecks a description of each check that could not be made
+ * @param log the lines that the nodes logged
+ * @param replayCommand the shell command that reproduces this run
+ * @param version the version of the program that made this run
+ * @param shard the shard that made this run, as {@code i/n}; empty in lines of the first release
+ * @param plannedSeeds the number of seeds for each test in all shards together, or 0 if the sweep
+ *     had no fixed number
+ * @param plannedTests the names of all tests of the command that made this run
+ */
 @RegisterForReflection
 public record SweepLine(
     String test,
@@ -35,39 +63,43 @@ public record SweepLine(
     @JsonSetter(nulls = Nulls.SET) @Nullable Latency latencyNs,
     Map<String, Number> figures,
     Map<String, Long> faults,
-    SortedMap<String, Boolean> situations,
+    @JsonProperty("situations") SortedMap<String, Boolean> coveragePoints,
     List<StoredAnomaly> anomalies,
     boolean maelstromPredictable,
     List<String> maelstromObjections,
-    List<String> unchecked,
+    @JsonProperty("unchecked") List<String> skippedChecks,
     List<String> log,
-    String replay,
+    @JsonProperty("replay") String replayCommand,
     String version,
     String shard,
-    long seeds,
-    List<String> tests) {
-  /** Without these, a verdict would be a guess. A field that is added must not be among them. */
-  private static final List<String> REQUIRED =
+    @JsonProperty("seeds") long plannedSeeds,
+    @JsonProperty("tests") List<String> plannedTests) {
+  private static final int FORMAT = 1;
+
+  /**
+   * The fields without which a line has no verdict. Never add a new field to this list, because
+   * lines of earlier versions would lack it.
+   */
+  private static final List<String> REQUIRED_FIELDS =
       List.of("test", "seed", "official", "operations", "server_messages", "anomalies", "replay");
 
+  /** Describes a run that is not part of a sharded sweep. */
   public static SweepLine of(Sweep sweep, Run run) {
     return of(sweep, run, Shard.WHOLE, 0, List.of());
   }
 
   /**
    * Describes a run of one shard of a sweep. Every line repeats the plan of the whole sweep, so
-   * that {@code merge} can tell from any one line which results are missing.
-   *
-   * @param seeds the number of seeds of each test in all shards together, or 0 if it is open
-   * @param tests the names of all tests of the sweep
+   * that {@code merge} can detect missing results from any single line.
    */
-  public static SweepLine of(Sweep sweep, Run run, Shard shard, long seeds, List<String> tests) {
+  public static SweepLine of(
+      Sweep sweep, Run run, Shard shard, long plannedSeeds, List<String> plannedTests) {
     return new SweepLine(
         sweep.testCase().name(),
         run.seed(),
         run.valid(),
-        sweep.official(),
-        sweep.overLimit(run.measured()),
+        sweep.isOfficial(),
+        sweep.exceededLimits(run.measured()),
         run.operations(),
         run.messages(),
         run.serverMessages(),
@@ -83,28 +115,34 @@ public record SweepLine(
         run.maelstrom().objections(),
         run.unchecked(),
         run.log(),
-        sweep.replay(run.seed()),
+        sweep.replayCommand(run.seed()),
         BuildVersion.text(),
         shard.toString(),
-        seeds,
-        tests);
+        plannedSeeds,
+        plannedTests);
   }
 
-  public static SweepLine read(String line) {
+  /**
+   * Parses a line that this or an earlier version wrote.
+   *
+   * @throws UserError if the line is malformed or has a newer format
+   */
+  public static SweepLine parse(String line) {
     try {
       JsonNode json =
           StoredJson.MAPPER.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(line);
-      return StoredJson.bind(json, SweepLine.class, 1, REQUIRED);
+      return StoredJson.toRecord(json, SweepLine.class, FORMAT, REQUIRED_FIELDS);
     } catch (JsonProcessingException e) {
-      throw new UserError("not a run: " + StoredJson.why(e));
+      throw new UserError("not a valid result line: " + StoredJson.describe(e));
     }
   }
 
-  public Run run() {
+  /** Rebuilds the run's result, without its history and without the evidence of its anomalies. */
+  public Run toRun() {
     return new Run(
         seed,
         anomalies.stream().map(StoredAnomaly::toAnomaly).toList(),
-        unchecked.stream().map(SkippedCheck::ofDescription).toList(),
+        skippedChecks.stream().map(SkippedCheck::ofDescription).toList(),
         figures,
         Optional.ofNullable(latencyNs),
         operations,
@@ -112,7 +150,7 @@ public record SweepLine(
         serverMessages,
         availability,
         faults,
-        situations,
+        coveragePoints,
         log,
         Optional.empty(),
         Optional.empty(),
@@ -121,18 +159,19 @@ public record SweepLine(
 
   /** An anomaly as a sweep line stores it: with its description instead of its evidence. */
   @RegisterForReflection
-  public record StoredAnomaly(String kind, String words, boolean beyondMaelstrom) {
+  public record StoredAnomaly(
+      String kind, @JsonProperty("words") String description, boolean beyondMaelstrom) {
     static StoredAnomaly of(Anomaly anomaly) {
       return new StoredAnomaly(anomaly.kind(), anomaly.words(), anomaly.beyondMaelstrom());
     }
 
     Anomaly toAnomaly() {
-      return new Anomaly(kind, words, beyondMaelstrom);
+      return new Anomaly(kind, description, beyondMaelstrom);
     }
   }
 
-  @Override
-  public String toString() {
+  /** Returns this result as one line of JSON. */
+  public String toJson() {
     return StoredJson.MAPPER.valueToTree(this).toString();
   }
 }

@@ -11,11 +11,11 @@ import picocli.CommandLine.Help.Ansi;
 
 /**
  * Keeps control characters away from the terminal. Our output quotes text from nodes and files, and
- * an escape sequence in that text could recolour or overwrite the verdict.
+ * an escape sequence in that text could recolor or overwrite the verdict.
  *
  * <p>While an instance is open, {@code System.out} and {@code System.err} write each control
  * character, except tabs and line ends, as a JSON escape: a backslash, {@code u} and four digits.
- * Lines of JSON therefore keep their meaning. Our own colours and the progress bar must bypass the
+ * Lines of JSON therefore keep their meaning. Our own colors and the progress bar must bypass the
  * filter through {@link #unfiltered}.
  */
 public final class Terminal implements AutoCloseable {
@@ -23,31 +23,34 @@ public final class Terminal implements AutoCloseable {
   private static final Pattern CONTROL =
       Pattern.compile("(?!\\t|\\r?\\n)[\\x00-\\x1f\\x7f]|\\xc2[\\x80-\\x9f]");
 
-  private final PrintStream out = System.out;
-  private final PrintStream err = System.err;
+  private final PrintStream originalOut = System.out;
+  private final PrintStream originalErr = System.err;
 
   private Terminal() {}
 
-  /** Filters {@code System.out} and {@code System.err} until the result is closed. */
-  public static Terminal filter() {
+  /** Filters {@code System.out} and {@code System.err} until the returned object is closed. */
+  public static Terminal installFilter() {
     Terminal terminal = new Terminal();
-    System.setOut(new FilteredStream(terminal.out));
-    System.setErr(new FilteredStream(terminal.err));
+    System.setOut(new FilteredStream(terminal.originalOut));
+    System.setErr(new FilteredStream(terminal.originalErr));
     return terminal;
   }
 
   @Override
   public void close() {
-    System.setOut(out);
-    System.setErr(err);
+    System.setOut(originalOut);
+    System.setErr(originalErr);
   }
 
-  /** The stream behind the filter. The caller must {@link #escape} any text from outside. */
+  /**
+   * Returns the stream that a filtered stream wraps. Callers must {@link #escape} any text from
+   * nodes or files before they write it there.
+   */
   public static PrintStream unfiltered(PrintStream stream) {
     return stream instanceof FilteredStream filtered ? filtered.target : stream;
   }
 
-  /** Prints a line with picocli's markup for colours on the command's stdout. */
+  /** Prints a line that contains picocli's color markup on the command's stdout. */
   static void printStyled(String markup, CommandLine command) {
     Ansi ansi = command.getColorScheme().ansi();
     String line = ansi.string(escape(markup)).stripTrailing();
@@ -60,7 +63,7 @@ public final class Terminal implements AutoCloseable {
     }
   }
 
-  /** The text as the filter would print it. */
+  /** Replaces the control characters in a text with JSON escapes, as the filter does. */
   static String escape(String text) {
     byte[] utf8 = text.getBytes(UTF_8);
     return new String(escape(utf8, 0, utf8.length), UTF_8);
@@ -78,7 +81,10 @@ public final class Terminal implements AutoCloseable {
         .getBytes(ISO_8859_1);
   }
 
-  /** All printing methods end in these two, and an encoder never splits a character among calls. */
+  /**
+   * A stream that escapes control characters. Overriding the two {@code write} methods is enough:
+   * all printing methods call them, and the encoder never splits one character across two calls.
+   */
   private static final class FilteredStream extends PrintStream {
     private final PrintStream target;
 

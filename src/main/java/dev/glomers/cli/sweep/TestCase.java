@@ -8,19 +8,21 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * A test of a part.
+ * One test of a part, with the name under which its results are reported. Most parts have a single
+ * official test; some have a second test with other faults.
  *
- * @param name the part's name, and what is special about this test of it
- * @param test one of the part's official tests, perhaps changed by the user
+ * @param name the part's name, such as {@code 6b-txn}. The name of a second test also lists its
+ *     faults, as in {@code 6b-txn, partition}. Sweep lines store this name.
+ * @param test one of the part's official tests, with the user's options applied
  */
 public record TestCase(Part part, String name, OfficialTest test) {
   private static final String SEPARATOR = ", ";
 
-  /** The official tests of a part, changed; the second of two is named after its faults. */
-  public static List<TestCase> of(Part part, UnaryOperator<OfficialTest> change) {
+  /** Returns a test case for each official test of the part, after applying the user's options. */
+  public static List<TestCase> allOf(Part part, UnaryOperator<OfficialTest> applyOptions) {
     List<TestCase> testCases = new ArrayList<>();
     for (OfficialTest official : part.tests()) {
-      OfficialTest test = change.apply(official);
+      OfficialTest test = applyOptions.apply(official);
       String faults = test.nemesis().isEmpty() ? "none" : String.join(",", test.nemesis());
       String name = testCases.isEmpty() ? part.name() : part.name() + SEPARATOR + faults;
       testCases.add(new TestCase(part, name, test));
@@ -28,18 +30,25 @@ public record TestCase(Part part, String name, OfficialTest test) {
     return testCases;
   }
 
-  /** The suffix of its files' names; not empty if the command has other tests too. */
-  public String suffix(boolean hasOthers) {
-    return hasOthers || part.tests().size() > 1 ? "-" + name.replace(SEPARATOR, "-") : "";
+  /** Returns the test case that a sweep line names, with the part's unchanged official test. */
+  public static TestCase named(String name) {
+    int separator = name.indexOf(SEPARATOR);
+    boolean isFirstTest = separator < 0;
+    String partName = isFirstTest ? name : name.substring(0, separator);
+    Parts parts = Parts.find();
+    UserError.throwUnless(parts.names().contains(partName), "unknown part: " + partName);
+    Part part = parts.get(partName);
+    List<OfficialTest> tests = part.tests();
+    return new TestCase(part, name, tests.get(isFirstTest ? 0 : tests.size() - 1));
   }
 
-  /** The test of this name, with the official test of the part. */
-  public static TestCase named(String name) {
-    Parts parts = Parts.find();
-    boolean first = !name.contains(SEPARATOR);
-    String part = first ? name : name.substring(0, name.indexOf(SEPARATOR));
-    UserError.unless(parts.names().contains(part), "no part " + part);
-    List<OfficialTest> tests = parts.get(part).tests();
-    return new TestCase(parts.get(part), name, tests.get(first ? 0 : tests.size() - 1));
+  /**
+   * Returns the suffix that distinguishes this test's output files from those of the command's
+   * other tests, or an empty string if there is no other test.
+   *
+   * @param severalParts whether the command may test other parts too
+   */
+  public String fileSuffix(boolean severalParts) {
+    return severalParts || part.tests().size() > 1 ? "-" + name.replace(SEPARATOR, "-") : "";
   }
 }

@@ -4,11 +4,12 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 
-/** Words for a test, and for the command that repeats it. */
+/** Formats the size of a test, and the arguments of the command that reproduces a test. */
 public final class TestText {
   private TestText() {}
 
-  public static String size(OfficialTest test, Run run) {
+  /** Describes the size of a run in one line. The run must have kept its {@link Plan}. */
+  public static String describeSize(OfficialTest test, Run run) {
     Plan plan = run.plan().orElseThrow();
     return "%s for %d s: nodes %d, clients %d, faults %d, operations %d"
         .formatted(
@@ -20,8 +21,9 @@ public final class TestText {
             plan.operations().size());
   }
 
-  /** A word of a command, as a shell takes it. */
-  public static String quoted(String word) {
-    return word.matches("[\\w@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
+  /** Quotes an argument for a POSIX shell, unless it contains only harmless characters. */
+  public static String shellQuote(String argument) {
+    boolean harmless = argument.matches("[\\w@%+=:,./-]+");
+    return harmless ? argument : "'" + argument.replace("'", "'\\''") + "'";
   }
 }

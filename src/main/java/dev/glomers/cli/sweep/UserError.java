@@ -1,6 +1,9 @@
 package dev.glomers.cli.sweep;
 
-/** A mistake that the user can correct; the message says how. */
+/**
+ * An error that the user can correct, such as a bad option or a missing file. The command line
+ * prints the message without a stack trace.
+ */
 public final class UserError extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -8,9 +11,10 @@ public final class UserError extends RuntimeException {
     super(message);
   }
 
-  public static void unless(boolean fits, String mistake) {
-    if (!fits) {
-      throw new UserError(mistake);
+  /** Throws a {@code UserError} with the message if the condition is false. */
+  public static void throwUnless(boolean condition, String message) {
+    if (!condition) {
+      throw new UserError(message);
     }
   }
 }

@@ -17,8 +17,8 @@ import org.jline.utils.Signals;
 
 /** Runs seeds in parallel: one on each core, or fewer if the heap cannot hold that many runs. */
 public final class Workers {
-  // A generous estimate of the heap that one run needs, from the measurements in sweeps.md.
-  // BASE_BYTES also covers the sizes that --swarm draws.
+  // These constants overestimate the heap that one run needs; the measurements are in the manual's
+  // sweeps.md. BASE_BYTES also covers the test sizes that --swarm draws.
   private static final long BASE_BYTES = 64 << 20;
   private static final long BYTES_PER_NODE = 1 << 20;
   private static final long BYTES_PER_CLIENT = 512 << 10;
@@ -42,57 +42,88 @@ public final class Workers {
   }
 
   /**
-   * Runs seeds, at least one, until there are no more or {@code over} is true. The first SIGINT or
-   * SIGTERM interrupts this thread, so that the results so far are still printed; a second signal
-   * ends the process as usual.
+   * Runs the seeds until none remains or {@code shouldStop} returns true. The first seed always
+   * runs.
+   *
+   * <p>The first SIGINT or SIGTERM interrupts the calling thread, so that the caller can still
+   * print the results so far. A second signal ends the process as usual.
    *
    * @param workers the maximum number of runs in progress at a time
-   * @param done gets each run on this thread, as soon as it has ended
-   * @throws InterruptedException at once, even if runs are under way
+   * @param runSeed runs one seed, on a worker thread
+   * @param onResult receives each result on the calling thread, as soon as the run has finished
+   * @throws InterruptedException without waiting for the runs that are in progress
    */
   public static void run(
-      Seeds seeds, int workers, LongFunction<Run> test, BooleanSupplier over, Consumer<Run> done)
+      SeedRange seeds,
+      int workers,
+      LongFunction<Run> runSeed,
+      BooleanSupplier shouldStop,
+      Consumer<Run> onResult)
       throws InterruptedException {
-    Thread waiting = Thread.currentThread();
-    Map<String, Object> handlers = new HashMap<>();
-    Runnable restore = () -> handlers.forEach(Signals::unregister);
-    Runnable interrupt =
-        () -> {
-          restore.run();
-          waiting.interrupt();
-        };
-    ExecutorService threads = Executors.newFixedThreadPool(workers, Workers::thread);
+    ExecutorService threads = Executors.newFixedThreadPool(workers, Workers::newDaemonThread);
+    InterruptOnSignal signals = new InterruptOnSignal(Thread.currentThread());
     try {
-      // Has no effect if the JVM leaves signals to the system, as with -Xrs
-      List.of("INT", "TERM").forEach(name -> handlers.put(name, Signals.register(name, interrupt)));
-      CompletionService<Run> runs = new ExecutorCompletionService<>(threads);
-      long begun = 0;
-      for (long ended = 0; ; ended++) {
-        while (begun < seeds.count()
-            && begun - ended < workers
-            && (begun == 0 || !over.getAsBoolean())) {
-          long seed = seeds.get(begun++);
-          runs.submit(() -> test.apply(seed));
+      signals.install();
+      CompletionService<Run> results = new ExecutorCompletionService<>(threads);
+      long started = 0;
+      int running = 0;
+      while (true) {
+        while (started < seeds.count()
+            && running < workers
+            && (started == 0 || !shouldStop.getAsBoolean())) {
+          long seed = seeds.get(started++);
+          // The future is read later, through results.take().
+          var unused = results.submit(() -> runSeed.apply(seed));
+          running++;
         }
-        if (ended == begun) {
+        if (running == 0) {
           return;
         }
-        done.accept(runs.take().get());
+        onResult.accept(results.take().get());
+        running--;
       }
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException failure
           ? failure
           : new IllegalStateException(e.getCause());
     } finally {
-      restore.run();
+      signals.uninstall();
       threads.shutdownNow();
     }
   }
 
-  private static Thread thread(Runnable work) {
-    Thread thread = new Thread(work, "simulation");
-    // Interrupted runs end with the command
+  /** Creates a daemon thread, so that an abandoned run cannot keep the process alive. */
+  private static Thread newDaemonThread(Runnable task) {
+    Thread thread = new Thread(task, "simulation");
     thread.setDaemon(true);
     return thread;
+  }
+
+  /**
+   * Turns the first SIGINT or SIGTERM into an interrupt of one thread. It has no effect if the JVM
+   * leaves signals to the operating system, as it does with {@code -Xrs}.
+   */
+  private static final class InterruptOnSignal {
+    private final Thread thread;
+    private final Map<String, Object> previousHandlers = new HashMap<>();
+
+    InterruptOnSignal(Thread thread) {
+      this.thread = thread;
+    }
+
+    void install() {
+      for (String signal : List.of("INT", "TERM")) {
+        previousHandlers.put(signal, Signals.register(signal, this::onSignal));
+      }
+    }
+
+    void uninstall() {
+      previousHandlers.forEach(Signals::unregister);
+    }
+
+    private void onSignal() {
+      uninstall();
+      thread.interrupt();
+    }
   }
 }

@@ -26,23 +26,41 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Makes a failure smaller that cannot be replayed. Each try takes seconds of real time, so it does
- * not descend from the failed test: it tries very small tests first, side by side, and then takes
- * operations and faults out of the first that fails. A test counts if two of three runs show the
- * same kind of anomaly, with the same remedy.
+ * Shrinks a failure of real processes, which cannot be replayed deterministically.
  *
- * <p>The tries give the nodes little time to recover, in which a slow node would look like a wrong
- * one. So the result is run again with the whole time, and these runs say how often it fails.
+ * <p>Each attempt takes seconds of real time, so reducing the failed test step by step would be too
+ * slow. The search has three phases instead:
+ *
+ * <ol>
+ *   <li>Run many very small tests concurrently, and take the smallest that reproduces the failure.
+ *       A test reproduces the failure if two of three runs are diagnosed with the same kind of
+ *       anomaly and the same remedy as the original run.
+ *   <li>Repeatedly remove operations, faults and nodes from that test while it still reproduces the
+ *       failure.
+ *   <li>Run the result several times with the original recovery time, and report how often it
+ *       fails. The first two phases shorten the recovery time, which can make a node that is merely
+ *       slow look incorrect.
+ * </ol>
  */
 public final class ProcessShrinker {
-  public static final int LAST_RUNS = 5;
-  private static final double SHORT_RECOVERY = 1.5;
+  /** How often the smallest test is run at the end, to measure how reliably it fails. */
+  public static final int CONFIRMATION_RUNS = 5;
 
-  /** A command that lists more operations is too long to read. */
-  private static final int MOST_LISTED = 40;
+  private static final double SHORT_RECOVERY_SECONDS = 1.5;
 
-  /** The anomalies that show only in the final operations. */
-  private static final Set<String> AT_THE_END =
+  /** The most operations that a shrunk test lists one by one; more would bloat its command line. */
+  private static final int MAX_LISTED_OPERATIONS = 40;
+
+  /** The largest set of operations or faults whose elements are tried one at a time. */
+  private static final int MAX_SIZE_FOR_SINGLE_ELEMENTS = 6;
+
+  private static final int SEEDS_WITHOUT_FAULTS = 2;
+
+  /** A test with faults is tried with more seeds, because a random fault often has no effect. */
+  private static final int SEEDS_WITH_FAULTS = 4;
+
+  /** The kinds of anomalies that only the final operations, after all faults have ended, reveal. */
+  private static final Set<String> KINDS_FOUND_AFTER_RECOVERY =
       Set.of(
           "lost",
           "missing",
@@ -57,194 +75,263 @@ public final class ProcessShrinker {
           "unanswered",
           "late-answer");
 
-  private final Runner nodes;
-  private final OfficialTest original;
-  private final Cause cause;
-  private final SideBySide tests;
-
-  /** A test, and a run of it that failed in the same way. */
-  public record Witness(OfficialTest test, Run run, Cause cause) {}
+  /** A run of a smaller test that failed in the same way as the original run. */
+  public record Reproduction(OfficialTest test, Run run, Cause cause) {}
 
   private record Candidate(OfficialTest test, long seed) {}
 
-  private ProcessShrinker(Runner nodes, OfficialTest original, Cause cause, SideBySide tests) {
-    this.nodes = nodes;
+  private final TestRunner program;
+  private final OfficialTest original;
+  private final Cause originalCause;
+  private final TestPool pool;
+
+  private ProcessShrinker(
+      TestRunner program, OfficialTest original, Cause originalCause, TestPool pool) {
+    this.program = program;
     this.original = original;
-    this.cause = cause;
-    this.tests = tests;
+    this.originalCause = originalCause;
+    this.pool = pool;
   }
 
-  /** The failed ones of the {@link #LAST_RUNS} of the smallest test; empty if none was found. */
-  public static List<Witness> shrink(
-      Runner nodes, OfficialTest test, long seed, Cause cause, Duration budget)
+  /**
+   * Searches for the smallest test that fails with the given cause.
+   *
+   * @return the confirmation runs of that test that failed, at most {@link #CONFIRMATION_RUNS};
+   *     empty if no smaller test reproduced the failure
+   */
+  public static List<Reproduction> shrink(
+      TestRunner program, OfficialTest test, long seed, Cause cause, Duration budget)
       throws InterruptedException, ExecutionException {
-    try (SideBySide tests = new SideBySide()) {
-      return new ProcessShrinker(nodes, test, cause, tests).shrink(seed, budget.toNanos());
+    try (TestPool pool = new TestPool()) {
+      return new ProcessShrinker(program, test, cause, pool).search(seed, budget);
     }
   }
 
-  private List<Witness> shrink(long seed, long budgetNanos)
+  private List<Reproduction> search(long seed, Duration budget)
       throws InterruptedException, ExecutionException {
-    long endNanos = System.nanoTime() + budgetNanos * 3 / 4;
-    Optional<Witness> smallest = Optional.empty();
-    Optional<Witness> next = first(small(seed), endNanos);
+    // The last quarter of the budget is reserved for the confirmation runs.
+    long deadlineNanos = System.nanoTime() + budget.toNanos() * 3 / 4;
+    Optional<Reproduction> smallest = Optional.empty();
+    Optional<Reproduction> next = firstReproduction(initialCandidates(seed), deadlineNanos);
     while (next.isPresent()) {
       smallest = next;
-      next = first(smaller(next.get()), endNanos);
+      next = firstReproduction(reductionsOf(next.get()), deadlineNanos);
     }
     return smallest.isEmpty() ? List.of() : confirm(smallest.get());
   }
 
-  private List<Witness> confirm(Witness found) throws InterruptedException, ExecutionException {
-    OfficialTest whole =
-        found.test.but().with(TestOption.RECOVERY, original.get(TestOption.RECOVERY)).build();
-    List<Future<Optional<Witness>>> runs = new ArrayList<>();
-    while (runs.size() < LAST_RUNS) {
-      runs.add(tests.begin(whole, () -> run(new Candidate(whole, found.run.seed()))));
+  /** Reruns the test with the original recovery time, and returns the runs that still fail. */
+  private List<Reproduction> confirm(Reproduction smallest)
+      throws InterruptedException, ExecutionException {
+    OfficialTest test =
+        smallest.test.but().with(TestOption.RECOVERY, original.get(TestOption.RECOVERY)).build();
+    Candidate candidate = new Candidate(test, smallest.run.seed());
+    List<Future<Optional<Reproduction>>> runs = new ArrayList<>();
+    for (int i = 0; i < CONFIRMATION_RUNS; i++) {
+      runs.add(pool.submit(test, () -> runOnce(candidate)));
     }
-    List<Witness> failed = new ArrayList<>();
-    for (Future<Optional<Witness>> run : runs) {
-      run.get().ifPresent(failed::add);
+    List<Reproduction> reproductions = new ArrayList<>();
+    for (Future<Optional<Reproduction>> run : runs) {
+      run.get().ifPresent(reproductions::add);
     }
-    return failed;
+    return reproductions;
   }
 
-  /** Small tests, the smallest first. Several seeds, since many a fault hits nothing. */
-  private Set<Candidate> small(long seed) {
+  /** Returns the small tests with which the search begins, roughly from smallest to largest. */
+  private Set<Candidate> initialCandidates(long seed) {
     OfficialTest.Builder test = original.but();
-    test.with(TestOption.RECOVERY, Math.min(SHORT_RECOVERY, original.get(TestOption.RECOVERY)));
-    if (!AT_THE_END.contains(cause.kind())) {
+    test.with(
+        TestOption.RECOVERY, Math.min(SHORT_RECOVERY_SECONDS, original.get(TestOption.RECOVERY)));
+    if (!KINDS_FOUND_AFTER_RECOVERY.contains(originalCause.kind())) {
       test.with(TestOption.HEAL, "none");
     }
     if (original.workload().equals("kafka") || original.workload().startsWith("txn")) {
       test.keyCount(Math.min(2, original.keyCount()));
     }
-    int half = (original.timeLimit() + 1) / 2;
-    Set<Candidate> all = new LinkedHashSet<>();
-    vary(test.timeLimit(1).rate(Math.min(10, original.rate())), List.of(1, 2, 3), seed, all);
-    vary(test.timeLimit(Math.min(2, half)).rate(original.rate()), List.of(1, 2, 5), seed + 4, all);
-    vary(test.timeLimit(half), List.of(2, original.nodeCount()), seed, all);
-    return all;
+    int halfTimeLimit = half(original.timeLimit());
+    Set<Candidate> candidates = new LinkedHashSet<>();
+
+    test.timeLimit(1).rate(Math.min(10, original.rate()));
+    candidates.addAll(variants(test, List.of(1, 2, 3), seed));
+
+    test.timeLimit(Math.min(2, halfTimeLimit)).rate(original.rate());
+    candidates.addAll(variants(test, List.of(1, 2, 5), seed + SEEDS_WITH_FAULTS));
+
+    test.timeLimit(halfTimeLimit);
+    candidates.addAll(variants(test, List.of(2, original.nodeCount()), seed));
+    return candidates;
   }
 
-  private void vary(OfficialTest.Builder test, List<Integer> sizes, long seed, Set<Candidate> all) {
-    Set<List<String>> faults = new LinkedHashSet<>();
-    faults.add(List.of());
-    original.nemesis().forEach(one -> faults.add(List.of(one)));
-    faults.add(original.nemesis());
-    for (int size : sizes) {
-      test.nodeCount(Math.min(size, original.nodeCount()));
-      for (List<String> some : faults) {
-        // The first fault begins at once, and a kill matters only after a write.
-        double interval =
-            some.contains("kill") ? test.build().timeLimit() / 5.0 : original.nemesisInterval();
-        test.nemesis(some).nemesisInterval(interval);
-        int seeds = some.isEmpty() ? 2 : size == 1 && some.contains("partition") ? 0 : 4;
-        LongStream.range(seed, seed + seeds)
-            .forEach(each -> all.add(new Candidate(test.build(), each)));
+  /**
+   * Returns variants of a test for each cluster size: without faults, with each of the original
+   * faults alone, and with all of them. Overwrites the builder's node count and faults.
+   */
+  private List<Candidate> variants(
+      OfficialTest.Builder test, List<Integer> nodeCounts, long firstSeed) {
+    Set<List<String>> faultSets = new LinkedHashSet<>();
+    faultSets.add(List.of());
+    original.nemesis().forEach(fault -> faultSets.add(List.of(fault)));
+    faultSets.add(original.nemesis());
+
+    List<Candidate> variants = new ArrayList<>();
+    for (int nodeCount : nodeCounts) {
+      test.nodeCount(Math.min(nodeCount, original.nodeCount()));
+      for (List<String> faults : faultSets) {
+        // The first fault starts immediately, but a kill can lose data only after a write. Kills
+        // therefore have to repeat several times within the short test.
+        double intervalSeconds =
+            faults.contains("kill") ? test.build().timeLimit() / 5.0 : original.nemesisInterval();
+        test.nemesis(faults).nemesisInterval(intervalSeconds);
+        LongStream.range(firstSeed, firstSeed + seedCount(nodeCount, faults))
+            .forEach(seed -> variants.add(new Candidate(test.build(), seed)));
       }
     }
+    return variants;
   }
 
-  private static List<Candidate> smaller(Witness failed) {
-    OfficialTest test = failed.test;
-    Plan plan = failed.run.plan().orElseThrow();
-    List<OfficialTest> all = new ArrayList<>();
-    List<Integer> involved = involved(failed);
+  private static int seedCount(int nodeCount, List<String> faults) {
+    if (nodeCount == 1 && faults.contains("partition")) {
+      return 0; // A single node cannot be partitioned.
+    }
+    return faults.isEmpty() ? SEEDS_WITHOUT_FAULTS : SEEDS_WITH_FAULTS;
+  }
+
+  /** Returns tests that are one step smaller than a failing test, the most promising first. */
+  private static List<Candidate> reductionsOf(Reproduction failure) {
+    OfficialTest test = failure.test;
+    Plan plan = failure.run.plan().orElseThrow();
+    List<OfficialTest> reductions = new ArrayList<>();
+    List<Integer> involved = operationsInAnomaly(failure);
     if (!involved.isEmpty()) {
-      all.add(new Plan(plan.faults(), involved).in(test));
+      reductions.add(new Plan(plan.faults(), involved).in(test));
     }
-    all.add(test.but().nemesis(List.of()).build());
-    if (plan.operations().size() > MOST_LISTED) {
-      Stream.of(64, 16, 4, 2)
-          .forEach(by -> all.add(test.but().rate(Math.ceil(test.rate() / by)).build()));
-      all.add(test.but().timeLimit((test.timeLimit() + 1) / 2).build());
+    reductions.add(test.but().nemesis(List.of()).build());
+    if (plan.operations().size() > MAX_LISTED_OPERATIONS) {
+      for (int divisor : List.of(64, 16, 4, 2)) {
+        reductions.add(test.but().rate(Math.ceil(test.rate() / divisor)).build());
+      }
+      reductions.add(test.but().timeLimit(half(test.timeLimit())).build());
     } else {
-      parts(plan.operations()).forEach(some -> all.add(new Plan(plan.faults(), some).in(test)));
-      parts(plan.faults()).forEach(some -> all.add(new Plan(some, plan.operations()).in(test)));
+      for (List<Integer> operations : subsets(plan.operations())) {
+        reductions.add(new Plan(plan.faults(), operations).in(test));
+      }
+      for (List<String> faults : subsets(plan.faults())) {
+        reductions.add(new Plan(faults, plan.operations()).in(test));
+      }
     }
-    all.add(test.but().nodeCount(Math.max(1, test.nodeCount() - 1)).build());
-    all.add(test.but().latency(0).build());
-    return all.stream()
+    reductions.add(test.but().nodeCount(Math.max(1, test.nodeCount() - 1)).build());
+    reductions.add(test.but().latency(0).build());
+    return reductions.stream()
         .distinct()
-        .filter(each -> !each.equals(test))
-        .map(each -> new Candidate(each, failed.run.seed()))
+        .filter(reduction -> !reduction.equals(test))
+        .map(reduction -> new Candidate(reduction, failure.run.seed()))
         .toList();
   }
 
-  /** The numbers of the operations that the anomaly is about. */
-  private static List<Integer> involved(Witness failed) {
-    History history = failed.run.history().orElseThrow();
-    // A history begins with the planned operations, in their order.
-    List<Integer> numbers = List.copyOf(failed.run.plan().orElseThrow().operations());
+  private static int half(int seconds) {
+    return (seconds + 1) / 2;
+  }
+
+  /** Returns the numbers, as the plan counts them, of the operations that prove the anomaly. */
+  private static List<Integer> operationsInAnomaly(Reproduction failure) {
+    History history = failure.run.history().orElseThrow();
+    // A history begins with the planned operations in the plan's order, so the indices correspond.
+    List<Integer> numbers = List.copyOf(failure.run.plan().orElseThrow().operations());
     return history.clues().stream()
-        .filter(clue -> clue.kind().equals(failed.cause.kind()))
+        .filter(clue -> clue.kind().equals(failure.cause.kind()))
         .flatMap(clue -> Stream.of(clue.first(), clue.second()))
         .filter(operation -> !operation.isFinal())
         .map(operation -> numbers.get(history.operations().indexOf(operation)))
         .toList();
   }
 
-  /** Pieces of a set, and what is left without each; the smallest first. */
-  private static <T> List<List<T>> parts(Set<T> set) {
-    List<T> all = List.copyOf(set);
-    List<List<T>> parts = new ArrayList<>();
-    for (int pieces : List.of(all.size() <= 6 ? all.size() : 4, 2)) {
-      for (int i = 0; i < pieces; i++) {
-        List<T> piece = all.subList(all.size() * i / pieces, all.size() * (i + 1) / pieces);
-        parts.add(piece);
-        parts.add(all.stream().filter(each -> !piece.contains(each)).toList());
+  /**
+   * Splits a set into chunks, as delta debugging does, and returns each chunk and each chunk's
+   * complement, sorted by size. The empty set and the whole set are omitted.
+   */
+  private static <T> List<List<T>> subsets(Set<T> set) {
+    List<T> elements = List.copyOf(set);
+    int size = elements.size();
+    int finestChunkCount = size <= MAX_SIZE_FOR_SINGLE_ELEMENTS ? size : 4;
+    List<List<T>> subsets = new ArrayList<>();
+    for (int chunkCount : List.of(finestChunkCount, 2)) {
+      for (int i = 0; i < chunkCount; i++) {
+        List<T> chunk = elements.subList(size * i / chunkCount, size * (i + 1) / chunkCount);
+        subsets.add(chunk);
+        subsets.add(elements.stream().filter(element -> !chunk.contains(element)).toList());
       }
     }
-    parts.removeIf(part -> part.isEmpty() || part.size() == all.size());
-    parts.sort(Comparator.comparingInt(List::size));
-    return parts;
+    subsets.removeIf(subset -> subset.isEmpty() || subset.size() == size);
+    subsets.sort(Comparator.comparingInt(List::size));
+    return subsets;
   }
 
-  /** The first of these that mostly fails; when the time is over, the first that is known to. */
-  private Optional<Witness> first(Collection<Candidate> candidates, long endNanos)
+  /**
+   * Runs the candidates concurrently, and returns the first one in their order that reproduces the
+   * failure. Candidates that are still running at the deadline are skipped.
+   */
+  private Optional<Reproduction> firstReproduction(
+      Collection<Candidate> candidates, long deadlineNanos)
       throws InterruptedException, ExecutionException {
-    if (System.nanoTime() - endNanos >= 0) {
+    if (System.nanoTime() - deadlineNanos >= 0) {
       return Optional.empty();
     }
-    List<Future<Optional<Witness>>> tries =
-        candidates.stream().map(each -> tests.begin(each.test, () -> twoOfThree(each))).toList();
-    Optional<Witness> found = Optional.empty();
-    for (int i = 0; i < tries.size() && found.isEmpty(); i++) {
+    List<Future<Optional<Reproduction>>> attempts =
+        candidates.stream()
+            .map(candidate -> pool.submit(candidate.test, () -> runBestOfThree(candidate)))
+            .toList();
+    Optional<Reproduction> found = Optional.empty();
+    for (int i = 0; i < attempts.size() && found.isEmpty(); i++) {
       try {
-        found = tries.get(i).get(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-      } catch (TimeoutException over) {
-        // A later one may be done.
+        found = attempts.get(i).get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException e) {
+        // The deadline has passed, but a later candidate may already have finished.
       }
     }
-    // From the end, or each that ends would make room for one that waits.
-    for (int i = tries.size() - 1; i >= 0; i--) {
-      tries.get(i).cancel(true);
+    // Cancel in reverse order. Otherwise each canceled attempt would let a queued attempt start.
+    for (int i = attempts.size() - 1; i >= 0; i--) {
+      attempts.get(i).cancel(true);
     }
     return found;
   }
 
-  private Optional<Witness> twoOfThree(Candidate candidate) throws IOException {
-    Optional<Witness> first = run(candidate);
-    return first.isEmpty() || run(candidate).isPresent() ? first : run(candidate);
+  /** Returns a failed run if the candidate fails in its first run and in one of the next two. */
+  private Optional<Reproduction> runBestOfThree(Candidate candidate) throws IOException {
+    Optional<Reproduction> first = runOnce(candidate);
+    if (first.isEmpty()) {
+      return first;
+    }
+    boolean failsAgain = runOnce(candidate).isPresent();
+    return failsAgain ? first : runOnce(candidate);
   }
 
-  private Optional<Witness> run(Candidate candidate) throws IOException {
+  /** Runs the candidate, and returns the run if it fails with the same cause as the original. */
+  private Optional<Reproduction> runOnce(Candidate candidate) throws IOException {
     Transcript transcript = new Transcript();
     Run run;
     try {
-      run = nodes.run(candidate.test, candidate.seed, transcript);
-    } catch (IllegalArgumentException notForThisWorkload) {
+      run = program.run(candidate.test, candidate.seed, transcript);
+    } catch (IllegalArgumentException e) {
+      // The workload rejects the candidate's options, for example its number of clients.
       return Optional.empty();
     }
     return Causes.of(run, transcript, Figures.NONE).stream()
-        .filter(each -> kind(each).equals(kind(cause)) && each.remedy().equals(cause.remedy()))
+        .filter(this::matchesOriginalCause)
         .findFirst()
-        .map(same -> new Witness(candidate.test, run, same));
+        .map(cause -> new Reproduction(candidate.test, run, cause));
   }
 
-  /** A value is lost or missing by which node happens to be read last. */
-  private static String kind(Cause cause) {
+  /** Compares remedies too, because one kind of anomaly can result from several different bugs. */
+  private boolean matchesOriginalCause(Cause cause) {
+    return normalizedKind(cause).equals(normalizedKind(originalCause))
+        && cause.remedy().equals(originalCause.remedy());
+  }
+
+  /**
+   * Treats the anomaly kinds {@code missing} and {@code lost} as equal. Which of the two a checker
+   * reports for a value depends only on which node happens to be read last.
+   */
+  private static String normalizedKind(Cause cause) {
     return cause.kind().equals("missing") ? "lost" : cause.kind();
   }
 }

@@ -16,49 +16,56 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The program to test. */
-public record Program(Path file, List<String> arguments) implements Runner {
-  private static final Pattern SOURCE = Pattern.compile(".*\\.(go|rs|java|kt|c|cpp|cs|zig|hs)");
+/** The executable that {@code glomers test} starts for each node, with its arguments. */
+public record Program(Path file, List<String> arguments) implements TestRunner {
+  private static final Pattern SOURCE_FILE =
+      Pattern.compile(".*\\.(go|rs|java|kt|c|cpp|cs|zig|hs)");
+  private static final int MAX_SHEBANG_BYTES = 256;
 
   /**
-   * The program that a user names: a file, or else a name on the PATH.
+   * Finds the program that the user named: a file, or else a command on the PATH.
    *
-   * @throws UserError saying why it cannot be started
+   * @throws UserError if the program cannot be started; the message says how to fix that
    */
-  public static Program named(Path name, List<String> arguments) throws IOException {
-    Path file = Files.exists(name) ? name : onPath(name);
-    UserError.unless(
+  public static Program find(Path name, List<String> arguments) throws IOException {
+    Path file = Files.exists(name) ? name : findOnPath(name);
+    UserError.throwUnless(
         !Files.isDirectory(file),
-        name + " is a directory: give --bin the program that you built in it");
+        name + " is a directory: pass the executable that you built there to --bin");
     if (!Files.isExecutable(file) || !Files.isRegularFile(file)) {
-      UserError.unless(
-          !SOURCE.matcher(name.toString()).matches(),
-          name + " is source code: build it, and give --bin the program");
+      UserError.throwUnless(
+          !SOURCE_FILE.matcher(name.toString()).matches(),
+          name + " is source code: build it, and pass the executable to --bin");
       throw new UserError(name + " is not executable: run chmod +x " + name);
     }
     requireInterpreter(file);
     return new Program(file, arguments);
   }
 
-  private static Path onPath(Path name) {
-    UserError.unless(name.getParent() == null, "no file " + name + ": is the program built?");
+  private static Path findOnPath(Path name) {
+    UserError.throwUnless(
+        name.getParent() == null, name + " does not exist: is the program built?");
     return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .map(directory -> Path.of(directory).resolve(name))
         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
         .findFirst()
-        .orElseThrow(() -> new UserError("no program " + name + ", here or on the PATH"));
+        .orElseThrow(
+            () -> new UserError(name + " was not found in the working directory or on the PATH"));
   }
 
-  /** The system would say of such a script that the script itself does not exist. */
+  /**
+   * Checks that a script's interpreter exists. If it does not, the operating system misleadingly
+   * reports that the script itself does not exist.
+   */
   private static void requireInterpreter(Path file) throws IOException {
-    String first = firstLine(file);
-    if (first.startsWith("#!")) {
-      UserError.unless(
-          !first.endsWith("\r"), file + " has the line ends of Windows: save it with LF");
-      String interpreter = first.substring(2).strip().split("\\s", 2)[0];
-      UserError.unless(
+    String shebang = firstLine(file);
+    if (shebang.startsWith("#!")) {
+      UserError.throwUnless(
+          !shebang.endsWith("\r"), file + " has Windows line endings (CRLF): save it with LF");
+      String interpreter = shebang.substring(2).strip().split("\\s", 2)[0];
+      UserError.throwUnless(
           new File(interpreter).exists(),
-          file + " begins with #!" + interpreter + ", which is not there");
+          file + " begins with #!" + interpreter + ", but that interpreter does not exist");
     }
   }
 
@@ -68,7 +75,7 @@ public record Program(Path file, List<String> arguments) implements Runner {
       return "";
     }
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(256), StandardCharsets.UTF_8).split("\n", 2)[0];
+      return new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8).split("\n", 2)[0];
     }
   }
 
@@ -82,13 +89,19 @@ public record Program(Path file, List<String> arguments) implements Runner {
     return firstLine(file).startsWith("#!") ? file.toRealPath() : file;
   }
 
-  public ProcessPlatform platform(boolean loggingStderr) throws IOException {
-    return new ProcessPlatform(executable(), arguments, loggingStderr, ProcessPlatform.PATIENCE);
+  /**
+   * Creates the platform that starts this program's processes for one run. The caller must close
+   * it.
+   *
+   * @param logStderr whether to copy the nodes' stderr to our own stderr
+   */
+  public ProcessPlatform newPlatform(boolean logStderr) throws IOException {
+    return new ProcessPlatform(executable(), arguments, logStderr, ProcessPlatform.PATIENCE);
   }
 
   @Override
   public Run run(OfficialTest test, long seed, Trace trace) throws IOException {
-    try (ProcessPlatform platform = platform(false)) {
+    try (ProcessPlatform platform = newPlatform(false)) {
       return Simulation.of(test, platform).run(seed, trace);
     }
   }

@@ -18,7 +18,7 @@ class SavedFailureTest {
   @TempDir Path directory;
 
   @Test
-  void isReadAsItWasWrittenAndWithARemarkBelow() throws IOException {
+  void savedFailureRoundTripsEvenWithNotesAppendedToTheFile() throws IOException {
     SavedFailure saved =
         new SavedFailure(
             "4-g-counter",
@@ -28,27 +28,27 @@ class SavedFailureTest {
             "wrong: 3",
             "1.0",
             2);
-    assertThat(read(saved + "\n")).isEqualTo(saved);
-    assertThat(read(saved + "\nseen on the slow machine only\n")).isEqualTo(saved);
+    assertThat(read(saved.toJson() + "\n")).isEqualTo(saved);
+    assertThat(read(saved.toJson() + "\nseen on the slow machine only\n")).isEqualTo(saved);
     assertThat(saved.arguments()).containsExactly("4-g-counter", "--seed", "7", "--no-wrap-around");
   }
 
   @Test
-  void theFirstFormatKeepsItsLatencies() throws IOException {
+  void formatOneIsMigratedSoThatItKeepsItsLatencyDistribution() throws IOException {
     String text = "{\"part\":\"3c\",\"seed\":7,\"options\":{\"--latency-dist\":\"exponential\"}";
     assertThat(read(text + "}").arguments()).endsWith("jdk-exponential");
     assertThat(read(text + ",\"format\":2}").arguments()).endsWith("exponential");
   }
 
   @Test
-  void whatIsNoneIsNamed() {
+  void errorForAnInvalidFileNamesTheFile() {
     assertThatThrownBy(() -> read("{}"))
         .isInstanceOf(UserError.class)
         .hasMessageContaining("--replay: " + directory.resolve("failure.json"));
   }
 
   @Test
-  void mayHaveMoreOrFewerFieldsInAnyEncoding() throws IOException {
+  void utf16FileWithUnknownAndMissingFieldsIsAccepted() throws IOException {
     String text = "{\"part\": \"1-echo\", \"seed\": 7, \"options\": {}, \"later\": [1]}\r\n\r\n";
     Path file = Files.writeString(directory.resolve("failure.json"), text, StandardCharsets.UTF_16);
     assertThat(SavedFailure.read(file).arguments()).containsExactly("1-echo", "--seed", "7");
@@ -56,16 +56,16 @@ class SavedFailureTest {
   }
 
   @Test
-  void anotherVersionIsNamedIfTheAnomalyIsNotFoundAgain() throws IOException {
+  void warnsOnlyIfAnotherVersionSavedTheFailureAndItsAnomalyKindDoesNotRecur() throws IOException {
     String text =
         """
         {"part": "3c", "seed": 7, "options": {}, "anomaly": "lost: 9", "version": "0.9"}
         """;
-    assertThat(read(text).doubt(List.of(new Anomaly("lost", "9")))).isEmpty();
-    assertThat(read(text).doubt(List.of(new Anomaly("lost", "reworded", true)))).isEmpty();
-    assertThat(read(text).doubt(List.of(new Anomaly("lost-write", "9"))).orElseThrow())
+    assertThat(read(text).versionWarning(List.of(new Anomaly("lost", "9")))).isEmpty();
+    assertThat(read(text).versionWarning(List.of(new Anomaly("lost", "reworded", true)))).isEmpty();
+    assertThat(read(text).versionWarning(List.of(new Anomaly("lost-write", "9"))).orElseThrow())
         .contains("version 0.9", BuildVersion.text(), "lost: 9");
-    assertThat(read(text.replace("0.9", BuildVersion.text())).doubt(List.of())).isEmpty();
+    assertThat(read(text.replace("0.9", BuildVersion.text())).versionWarning(List.of())).isEmpty();
   }
 
   private SavedFailure read(String text) throws IOException {

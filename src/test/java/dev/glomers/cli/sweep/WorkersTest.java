@@ -12,22 +12,22 @@ class WorkersTest {
   private final OfficialTest test = Parts.find().get("6c-txn").tests().get(0);
 
   @Test
-  void anOrdinaryMachineUsesAllCores() {
+  void everyCoreGetsAWorkerWhenTheHeapIsLargeEnough() {
     assertThat(Workers.count(test, 8, 2048 * MIB)).isEqualTo(8);
   }
 
   @Test
-  void aSmallHeapLimitsTheWorkers() {
+  void smallHeapLimitsTheNumberOfWorkers() {
     assertThat(Workers.count(test, 64, 512 * MIB)).isBetween(2, 4);
   }
 
   @Test
-  void aLargerTestGetsFewerWorkers() {
+  void testWithMoreOperationsGetsFewerWorkers() {
     assertThat(Workers.count(test.but().rate(10_000).build(), 8, 2048 * MIB)).isEqualTo(2);
   }
 
   @Test
-  void oneWorkerRunsEvenIfTheEstimateExceedsTheHeap() {
+  void oneWorkerRunsEvenIfItsMemoryEstimateExceedsTheHeap() {
     assertThat(Workers.count(test, 64, 32 * MIB)).isOne();
   }
 }

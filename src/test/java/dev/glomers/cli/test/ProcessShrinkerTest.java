@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+/** Tests the shrinker with buggy broadcast nodes on the virtual clock instead of real processes. */
 class ProcessShrinkerTest {
   private static final OfficialTest TEST =
       OfficialTest.of("broadcast")
@@ -21,32 +22,38 @@ class ProcessShrinkerTest {
           .nemesis(List.of("partition", "duplication"))
           .build();
 
-  /** Looks among some nodes for the failure of those that have a habit. */
-  private static List<ProcessShrinker.Witness> shrink(String habit, String among) throws Exception {
+  /**
+   * Diagnoses the failure of nodes with one bug, and then tries to shrink it.
+   *
+   * @param originalBug the bug of the nodes in the original failed run
+   * @param bugWhileShrinking the bug of the nodes in all runs of the shrinker
+   */
+  private static List<ProcessShrinker.Reproduction> shrink(
+      String originalBug, String bugWhileShrinking) throws Exception {
     Transcript transcript = new Transcript();
     Cause cause =
-        Causes.of(Novice.run(habit, TEST, 1, transcript), transcript, Figures.NONE).get(0);
-    Runner nodes = (test, seed, trace) -> Novice.run(among, test, seed, trace);
+        Causes.of(Novice.run(originalBug, TEST, 1, transcript), transcript, Figures.NONE).get(0);
+    TestRunner nodes = (test, seed, trace) -> Novice.run(bugWhileShrinking, test, seed, trace);
     return ProcessShrinker.shrink(nodes, TEST, 1, cause, Duration.ofHours(1));
   }
 
   @Test
-  void withoutRetriesTwoNodesOneCutAndOneValueRemain() throws Exception {
-    List<ProcessShrinker.Witness> runs = shrink("tells once", "tells once");
-    assertThat(runs).hasSize(ProcessShrinker.LAST_RUNS);
-    OfficialTest small = runs.get(0).test();
-    assertThat(small.nodeCount()).isEqualTo(2);
-    assertThat(small.get(TestOption.FAULTS)).containsExactly("partition 0");
-    assertThat(small.get(TestOption.OPERATIONS)).hasSize(1);
+  void missingRetriesShrinkToTwoNodesOnePartitionAndOneBroadcast() throws Exception {
+    List<ProcessShrinker.Reproduction> runs = shrink("tells once", "tells once");
+    assertThat(runs).hasSize(ProcessShrinker.CONFIRMATION_RUNS);
+    OfficialTest shrunk = runs.get(0).test();
+    assertThat(shrunk.nodeCount()).isEqualTo(2);
+    assertThat(shrunk.get(TestOption.FAULTS)).containsExactly("partition 0");
+    assertThat(shrunk.get(TestOption.OPERATIONS)).hasSize(1);
   }
 
   @Test
-  void aValueThatIsLostForAnotherReasonDoesNotCount() throws Exception {
+  void valueLostThroughADifferentBugDoesNotCountAsAReproduction() throws Exception {
     assertThat(shrink("tells once", "tells nobody")).isEmpty();
   }
 
   @Test
-  void aNodeThatIsOnlySlowerThanTheTriesIsNotBlamed() throws Exception {
+  void slowNodeThatFailsOnlyWithShortenedRecoveryIsNotReported() throws Exception {
     assertThat(shrink("tells nobody", "tells late")).isEmpty();
   }
 }

@@ -18,24 +18,26 @@ class ProgramTest {
   @CsvSource({
     "., is a directory",
     "absent, is the program built",
-    "plain, chmod +x",
+    "not-executable, chmod +x",
     "main.go, is source code",
-    "windows, line ends",
-    "orphan, /no/python"
+    "crlf, line endings",
+    "bad-shebang, /no/python"
   })
-  void eachMistakeHasItsOwnWords(String name, String words, @TempDir Path directory)
-      throws IOException {
-    Files.createFile(directory.resolve("plain"));
+  void programThatCannotBeStartedGetsASpecificErrorMessage(
+      String name, String expectedMessage, @TempDir Path directory) throws IOException {
+    Files.createFile(directory.resolve("not-executable"));
     Files.createFile(directory.resolve("main.go"));
-    Files.writeString(directory.resolve("windows"), "#!/bin/sh\r\n").toFile().setExecutable(true);
-    Files.writeString(directory.resolve("orphan"), "#!/no/python\n").toFile().setExecutable(true);
-    assertThatThrownBy(() -> Program.named(directory.resolve(name), List.of()))
+    Files.writeString(directory.resolve("crlf"), "#!/bin/sh\r\n").toFile().setExecutable(true);
+    Files.writeString(directory.resolve("bad-shebang"), "#!/no/python\n")
+        .toFile()
+        .setExecutable(true);
+    assertThatThrownBy(() -> Program.find(directory.resolve(name), List.of()))
         .isInstanceOf(UserError.class)
-        .hasMessageContaining(words);
+        .hasMessageContaining(expectedMessage);
   }
 
   @Test
-  void aNameIsLookedUpOnThePath() throws IOException {
-    assertThat(Program.named(Path.of("sh"), List.of()).file()).isExecutable().hasFileName("sh");
+  void bareCommandNameIsFoundOnThePath() throws IOException {
+    assertThat(Program.find(Path.of("sh"), List.of()).file()).isExecutable().hasFileName("sh");
   }
 }

@@ -5,7 +5,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Trace;
 import java.io.IOException;
 
-/** Runs tests of one kind of node; several threads may use it at once. */
-public interface Runner {
+/** Runs tests against one node implementation. Implementations must be thread-safe. */
+public interface TestRunner {
   Run run(OfficialTest test, long seed, Trace trace) throws IOException;
 }

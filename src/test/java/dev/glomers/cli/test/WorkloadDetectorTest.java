@@ -11,22 +11,23 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
-class RepertoireTest {
+class WorkloadDetectorTest {
   @Test
-  void nodesThatDoNotStartInTheCrowdAreAskedAlone() throws Exception {
-    Set<String> tried = ConcurrentHashMap.newKeySet();
-    Runner nodes =
+  void probeIsRetriedAloneIfNodesFailToStartDuringConcurrentProbes() throws Exception {
+    // The first probe of each workload reports that the nodes did not start.
+    Set<String> probedWorkloads = ConcurrentHashMap.newKeySet();
+    TestRunner nodes =
         (test, seed, trace) ->
-            tried.add(test.workload())
+            probedWorkloads.add(test.workload())
                 ? Novice.run("counts", test, seed, Trace.NONE).with(new Anomaly("no-init", "late"))
                 : Novice.run("counts", test, seed, trace);
-    assertThat(Repertoire.of(nodes, Parts.find().matching("4"))).hasSize(1);
+    assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("4"))).hasSize(1);
   }
 
   @Test
-  void workloadsThatShareTheirRequestsAreToldApart() throws Exception {
-    Runner nodes = (test, seed, trace) -> Novice.run("counts", test, seed, trace);
-    assertThat(Repertoire.of(nodes, Parts.find().matching("all")))
+  void workloadsWithTheSameRequestTypesAreDistinguishedByTheirReplyValues() throws Exception {
+    TestRunner nodes = (test, seed, trace) -> Novice.run("counts", test, seed, trace);
+    assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("all")))
         .extracting(Part::name)
         .contains("2-unique-ids", "4-g-counter", "6a-txn", "6c-txn")
         .doesNotContain("1-echo", "5a-kafka", "g-set", "lin-kv", "txn-list-append");

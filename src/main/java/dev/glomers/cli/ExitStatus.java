@@ -1,0 +1,26 @@
+package dev.glomers.cli;
+
+/** The exit statuses of {@code glomers}. Users' scripts rely on the numeric codes. */
+enum ExitStatus {
+  /** The command succeeded, and every test passed. */
+  OK(0),
+
+  /** A test found an anomaly, or a run exceeded a performance limit. */
+  TEST_FAILED(1),
+
+  /** The command could not do its job, for example because of a bad argument. */
+  ERROR(2),
+
+  /** A node's journal is unusable or no longer reliable. */
+  STORAGE_FAILURE(3);
+
+  private final int code;
+
+  ExitStatus(int code) {
+    this.code = code;
+  }
+
+  int code() {
+    return code;
+  }
+}

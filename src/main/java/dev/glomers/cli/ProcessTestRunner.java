@@ -1,0 +1,149 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.Progress;
+import dev.glomers.cli.sweep.Sweep;
+import dev.glomers.cli.sweep.SweepLine;
+import dev.glomers.cli.sweep.TestCase;
+import dev.glomers.cli.test.Program;
+import dev.glomers.cli.test.ShrinkableFailure;
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.page.LiveRun;
+import dev.glomers.page.Recording;
+import dev.glomers.processes.ProcessPlatform;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.cause.Cause;
+import dev.glomers.simulation.cause.Causes;
+import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.network.JsonLinesTrace;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Operation;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the tests of one {@code glomers test} command on real processes, one run at a time, and
+ * diagnoses each failure.
+ */
+final class ProcessTestRunner {
+  private static final long RANDOM_SEED_BOUND = 1_000_000;
+
+  private final ProcessOptions options;
+  private final OutputWriter writer;
+  private final LiveRun liveRun;
+  private final PrintWriter out;
+
+  /** Whether a run was invalid without a single operation, which means its nodes never started. */
+  private boolean nodesFailedToStart;
+
+  private @Nullable ShrinkableFailure firstShrinkableFailure;
+
+  /**
+   * Creates a runner.
+   *
+   * @param liveRun the connection to the visualizer, which shows each run and can inject faults
+   * @param out the destination of the JSON lines
+   */
+  ProcessTestRunner(
+      ProcessOptions options, OutputOptions output, LiveRun liveRun, PrintWriter out) {
+    this.options = options;
+    this.writer = new OutputWriter(output);
+    this.liveRun = liveRun;
+    this.out = out;
+  }
+
+  /** Returns whether some nodes never started, or a requested file could not be written. */
+  boolean hadError() {
+    return nodesFailedToStart || writer.hasFailed();
+  }
+
+  /** Returns the first failure that would be easier to understand in a smaller test. */
+  Optional<ShrinkableFailure> firstShrinkableFailure() {
+    return Optional.ofNullable(firstShrinkableFailure);
+  }
+
+  /**
+   * Runs the sweep's test with consecutive seeds, until a run fails or {@code --test-count} runs
+   * have passed, and adds the results to the sweep.
+   *
+   * @param fileSuffix the text to add to the names of the output files
+   */
+  void run(Sweep sweep, Program program, String fileSuffix) throws IOException {
+    SizeLimits.requireFeasible(sweep.testCase().test());
+    long firstSeed =
+        options.seed == null
+            ? ThreadLocalRandom.current().nextLong(RANDOM_SEED_BOUND)
+            : options.seed;
+    while (sweep.runCount() < options.runsPerTest && sweep.passed()) {
+      Transcript transcript = new Transcript();
+      Run run = runSeed(sweep, program, firstSeed + sweep.runCount(), transcript, fileSuffix);
+      sweep.add(run.withoutHistory());
+      sweep.diagnose(run, transcript);
+      rememberFailure(sweep, program, run);
+      if (options.json) {
+        out.println(SweepLine.of(sweep, run).toJson());
+        out.flush();
+      }
+    }
+  }
+
+  private Run runSeed(
+      Sweep sweep, Program program, long seed, Transcript transcript, String fileSuffix)
+      throws IOException {
+    TestCase testCase = sweep.testCase();
+    Recording recording = sweep.newRecording(seed);
+    liveRun.show(recording);
+    try (ProcessPlatform platform = program.newPlatform(options.logStderr);
+        Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
+      Simulation simulation = Simulation.of(testCase.test(), platform).directed(liveRun::direct);
+      Trace visualizer = options.watch ? recording.trace() : Trace.NONE;
+      Trace observers = Trace.all(consoleTrace(progress), transcript, visualizer);
+      Run run =
+          writer.runAndWrite(
+              sweep, seed, fileSuffix, files -> simulation.run(seed, Trace.all(observers, files)));
+      if (options.watch) {
+        recording.end(run, sweep.isOfficial());
+      }
+      return run;
+    }
+  }
+
+  private void rememberFailure(Sweep sweep, Program program, Run run) {
+    nodesFailedToStart |= run.operations() == 0 && !run.valid();
+    List<Cause> causes = sweep.causes();
+    if (firstShrinkableFailure == null && !causes.isEmpty() && !Causes.isPlain(causes.get(0))) {
+      firstShrinkableFailure = new ShrinkableFailure(sweep.testCase(), program, run, causes.get(0));
+    }
+  }
+
+  /** Returns a trace that advances the progress bar and, if requested, logs messages to stderr. */
+  private Trace consoleTrace(Progress progress) {
+    Trace messageLog = new JsonLinesTrace(System.err::println);
+    return new Trace() {
+      @Override
+      public void invoked(long timeNanos, Operation operation) {
+        progress.update(TimeUnit.NANOSECONDS.toSeconds(timeNanos), "");
+      }
+
+      @Override
+      public void sent(long timeNanos, Packet packet) {
+        if (options.logNetSend) {
+          messageLog.sent(timeNanos, packet);
+        }
+      }
+
+      @Override
+      public void delivered(long timeNanos, Packet packet) {
+        if (options.logNetRecv) {
+          messageLog.delivered(timeNanos, packet);
+        }
+      }
+    };
+  }
+}

@@ -1,0 +1,214 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.SeedRange;
+import dev.glomers.cli.sweep.StopCondition;
+import dev.glomers.cli.sweep.Sweep;
+import dev.glomers.cli.sweep.SweepLine;
+import dev.glomers.cli.sweep.SweepReport;
+import dev.glomers.cli.sweep.TestCase;
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.search.Swarm;
+import dev.glomers.simulation.workload.Anomaly;
+import io.smallrye.config.ConfigValidationException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import picocli.CommandLine;
+
+/**
+ * One execution of {@code glomers simulate}. It plans the tests, runs them one after another,
+ * reports the results, and shrinks the first failure.
+ */
+final class SimulateSession {
+  private final SimulateOptions options;
+  private final TestOptions testOptions;
+  private final CommandLine command;
+
+  private final List<TestCase> plannedTests = new ArrayList<>();
+
+  /** The tests that have finished at least one run, in the order in which they ran. */
+  private final List<SimulatedTest> finishedTests = new ArrayList<>();
+
+  /** The number of parts and tests that could not run because their configuration is invalid. */
+  private int misconfiguredCount;
+
+  private List<Anomaly> lastAnomalies = List.of();
+
+  SimulateSession(SimulateOptions options, TestOptions testOptions, CommandLine command) {
+    this.options = options;
+    this.testOptions = testOptions;
+    this.command = command;
+  }
+
+  /** Returns the anomalies of the run that finished last; empty if no run has finished. */
+  List<Anomaly> lastAnomalies() {
+    return lastAnomalies;
+  }
+
+  /** Executes the command with the current values of the options. May be called only once. */
+  ExitStatus run() throws IOException {
+    long startNanos = System.nanoTime();
+    StopCondition stopCondition =
+        new StopCondition(options.sweep.budget, options.sweep.maxFailedRuns);
+    options.output.validate();
+    SeedRange seeds = options.sweep.chooseSeeds();
+    List<Part> parts = PartArgument.resolve(options.part.name);
+    planTests(parts);
+    int testCount = plannedTests.size() + misconfiguredCount;
+    boolean showsOverview = parts.size() > 1 && !options.json;
+
+    SweepRunner runner =
+        new SweepRunner(
+            options.sweep,
+            seeds,
+            stopCondition,
+            !options.json,
+            (sweep, run) -> onRunFinished(sweep, run, stopCondition));
+    OutputWriter writer = new OutputWriter(options.output);
+    List<TestCase> remaining = new ArrayList<>(plannedTests);
+    while (!remaining.isEmpty() && stopCondition.commandStopReason().isEmpty()) {
+      stopCondition.startTest(remaining.size());
+      TestCase testCase = remaining.remove(0);
+      if (showsOverview) {
+        int number = testCount - remaining.size();
+        System.err.printf("glomers: test %d of %d: %s%n", number, testCount, testCase.name());
+      }
+      skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, writer));
+    }
+    stopCondition.commandStopReason().ifPresent(reason -> reportCanceled(remaining, reason));
+
+    report(stopCondition.wasInterrupted());
+    if (showsOverview) {
+      long passedCount = sweeps().stream().filter(Sweep::passed).count();
+      double seconds = (System.nanoTime() - startNanos) / 1e9;
+      command.getOut().printf("%n%d of %d valid, in %.0f s%n", passedCount, testCount, seconds);
+    }
+    return exitStatus(writer, stopCondition);
+  }
+
+  private void planTests(List<Part> parts) {
+    for (Part part : parts) {
+      skipIfMisconfigured(
+          part, () -> plannedTests.addAll(TestCase.allOf(part, testOptions::applyTo)));
+    }
+    // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
+    if (!options.sweep.swarm) {
+      for (TestCase testCase : plannedTests) {
+        SizeLimits.requireFeasible(testCase.part(), testCase.test());
+      }
+    }
+  }
+
+  /** Runs a step. A configuration error is printed and counted, so that other parts still run. */
+  private void skipIfMisconfigured(Part part, Runnable step) {
+    try {
+      step.run();
+    } catch (NoSuchElementException | ConfigValidationException e) {
+      String message = ErrorReport.userMessage(e).orElseThrow(() -> e);
+      System.err.println("glomers: " + part + " cannot run: " + message);
+      misconfiguredCount++;
+    }
+  }
+
+  private void runTest(TestCase testCase, SweepRunner runner, OutputWriter writer) {
+    LongFunction<Simulation> simulationOfSeed = simulationOfSeed(testCase);
+    SizeLimits.warning(testCase.part(), testCase.test())
+        .ifPresent(warning -> System.err.println("glomers: " + warning));
+    SimulatedTest test =
+        new SimulatedTest(newSweep(testCase), simulationOfSeed, options.checkDeterminism);
+    runner.run(test);
+    if (test.sweep().runCount() > 0) {
+      finishedTests.add(test);
+      if (!options.output.files().isEmpty()) {
+        test.writeFiles(writer, testCase.fileSuffix(PartArgument.ALL.equals(options.part.name)));
+      }
+    }
+  }
+
+  private Sweep newSweep(TestCase testCase) {
+    String changes = testOptions.asCommandLine() + (options.sweep.swarm ? " --swarm" : "");
+    String reconcile = options.checkDeterminism ? " --reconcile" : "";
+    String replayCommand = "glomers simulate " + testCase.part() + changes + reconcile;
+    boolean official = changes.isEmpty();
+    return new Sweep(testCase, seed -> replayCommand + " --seed " + seed, official);
+  }
+
+  private LongFunction<Simulation> simulationOfSeed(TestCase testCase) {
+    Simulation plain = Simulation.of(testCase.part(), testCase.test());
+    // Only a sweep tracks coverage points; a single run cannot be expected to reach them all.
+    Simulation simulation = options.sweep.isSweep() ? plain.marking() : plain;
+    if (!options.sweep.swarm) {
+      return seed -> simulation;
+    }
+    List<String> faults =
+        testOptions.isGiven(TestOption.NEMESIS)
+            ? testCase.test().nemesis()
+            : testCase.part().withstands();
+    return new Swarm(simulation, faults)::of;
+  }
+
+  private void onRunFinished(Sweep sweep, Run run, StopCondition stopCondition) {
+    lastAnomalies = run.anomalies();
+    if (!options.json) {
+      return;
+    }
+    long plannedSeeds = options.sweep.seedCount == null ? 0 : options.sweep.seedCount;
+    List<String> testNames = plannedTests.stream().map(TestCase::name).toList();
+    SweepLine line = SweepLine.of(sweep, run, options.sweep.parseShard(), plannedSeeds, testNames);
+    command.getOut().println(line.toJson());
+    command.getOut().flush();
+    if (System.out.checkError()) {
+      stopCondition.stopCommand(StopCondition.Reason.STDOUT_CLOSED);
+    }
+  }
+
+  private static void reportCanceled(List<TestCase> canceled, StopCondition.Reason reason) {
+    if (!canceled.isEmpty()) {
+      String names = canceled.stream().map(TestCase::name).collect(Collectors.joining("; "));
+      System.err.println(
+          "glomers: " + reason.description() + ", so these tests did not run: " + names);
+    }
+  }
+
+  /** Prints the results, and diagnoses and shrinks failures unless the user interrupted us. */
+  private void report(boolean interrupted) throws IOException {
+    // A test with --faults replays a shrunk failure, which was analyzed when it was saved.
+    boolean analyzesFailures = !interrupted && !testOptions.isGiven(TestOption.FAULTS);
+    if (!options.json) {
+      if (analyzesFailures) {
+        finishedTests.forEach(SimulatedTest::diagnoseFailure);
+      }
+      SweepReport.print(sweeps(), command);
+    }
+    Optional<SimulatedTest> firstInvalid =
+        finishedTests.stream().filter(test -> test.sweep().invalidCount() > 0).findFirst();
+    if (analyzesFailures && firstInvalid.isPresent()) {
+      PrintWriter out = options.json ? command.getErr() : command.getOut();
+      firstInvalid.get().shrinkAndSave(options.failure.shrinkBudget, options.failure.saveFile, out);
+    }
+  }
+
+  private ExitStatus exitStatus(OutputWriter writer, StopCondition stopCondition) {
+    if (writer.hasFailed()) {
+      return ExitStatus.ERROR;
+    }
+    if (!sweeps().stream().allMatch(Sweep::passed)) {
+      return ExitStatus.TEST_FAILED;
+    }
+    boolean incomplete = misconfiguredCount > 0 || stopCondition.wasInterrupted();
+    return incomplete ? ExitStatus.ERROR : ExitStatus.OK;
+  }
+
+  private List<Sweep> sweeps() {
+    return finishedTests.stream().map(SimulatedTest::sweep).toList();
+  }
+}

@@ -1,0 +1,146 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.SavedFailure;
+import dev.glomers.cli.sweep.Sweep;
+import dev.glomers.cli.sweep.TestText;
+import dev.glomers.part.Part;
+import dev.glomers.report.Story;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.simulation.search.Reconciliation;
+import dev.glomers.simulation.search.Shrinker;
+import dev.glomers.simulation.workload.Anomaly;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One test of {@code glomers simulate}, with the means to run any of its seeds.
+ *
+ * <p>During a sweep, runs keep neither their messages nor their history, which would slow down
+ * every seed. Simulations are deterministic, so the methods that diagnose, shrink or write a run
+ * simply run the sweep's {@linkplain Sweep#representativeSeed representative seed} again.
+ *
+ * @param sweep the results of the seeds that have run so far
+ * @param simulationOfSeed maps a seed to its simulation. Only swarm testing varies the simulation.
+ * @param checksDeterminism whether to run each seed twice more, and report any difference
+ */
+record SimulatedTest(
+    Sweep sweep, LongFunction<Simulation> simulationOfSeed, boolean checksDeterminism) {
+  /** The last seed that is tried in search of a run whose faults have an effect. */
+  private static final int MAX_SEED_TO_TRY = 20;
+
+  /** A shrunk run is printed event by event only if it has at most this many lines. */
+  private static final int MAX_TIMELINE_LINES = 40;
+
+  /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
+  Run run(long seed) {
+    Simulation simulation = simulationOfSeed.apply(seed);
+    Run run = simulation.runWithoutHistory(seed);
+    if (!checksDeterminism) {
+      return run;
+    }
+    return Reconciliation.check(simulation, seed)
+        .map(difference -> run.with(new Anomaly("indeterminate", difference, true)))
+        .orElse(run);
+  }
+
+  /**
+   * Tries the seeds from 1 upward, and returns the first run that is invalid or whose faults had an
+   * effect. Returns the run of seed 1 if no such run is found.
+   */
+  Run runUntilFaultsHaveEffect() {
+    Run first = run(1);
+    boolean onlyPartitions = sweep.testCase().test().nemesis().equals(List.of("partition"));
+    if (onlyPartitions && first.serverMessages() == 0) {
+      return first; // The nodes never communicate, so no seed's partitions could drop a message.
+    }
+    Run run = first;
+    while (run.valid() && new FaultEffects().add(run.effects()).provesNothing()) {
+      if (run.seed() == MAX_SEED_TO_TRY) {
+        return first;
+      }
+      run = run(run.seed() + 1);
+    }
+    if (run.seed() > 1) {
+      System.err.printf(
+          "glomers: %s: seed %d was used, because the faults of earlier seeds had no effect%n",
+          sweep.testCase().name(), run.seed());
+    }
+    return run;
+  }
+
+  /**
+   * Reruns the representative seed, and writes the requested files with a suffix in their names.
+   */
+  void writeFiles(OutputWriter writer, String suffix) {
+    long seed = sweep.representativeSeed();
+    Simulation simulation = simulationOfSeed.apply(seed);
+    writer.runAndWrite(sweep, seed, suffix, trace -> simulation.run(seed, trace));
+  }
+
+  /** If the sweep did not pass, reruns the representative seed and stores the diagnosed causes. */
+  void diagnoseFailure() {
+    if (!sweep.passed()) {
+      long seed = sweep.representativeSeed();
+      Transcript transcript = new Transcript();
+      sweep.diagnose(simulationOfSeed.apply(seed).run(seed, transcript), transcript);
+    }
+  }
+
+  /**
+   * Shrinks the first invalid run, prints the result, and saves it for {@code --replay}.
+   *
+   * @param saveFile the file to write, or null for a new temporary file
+   */
+  void shrinkAndSave(Duration budget, @Nullable Path saveFile, PrintWriter out) throws IOException {
+    if (budget.isZero()) {
+      return;
+    }
+    long seed = sweep.representativeSeed();
+    Simulation simulation = simulationOfSeed.apply(seed);
+    Run original = simulation.run(seed);
+    if (original.valid()) {
+      return; // The seed failed only the determinism check, which the shrinker does not repeat.
+    }
+    long deadlineNanos = System.nanoTime() + budget.toNanos();
+    Shrinker.Failure shrunk =
+        Shrinker.shrink(simulation, original, () -> System.nanoTime() - deadlineNanos < 0);
+    out.printf("%n%s, seed %d, shrunk%n", sweep.testCase().name(), seed);
+    out.printf(
+        "  from %s, to %s%n",
+        TestText.describeSize(simulation.test(), original),
+        TestText.describeSize(shrunk.test(), shrunk.run()));
+    out.println("  " + shrunk.run().anomalies().get(0));
+    printTimeline(simulation.testing(shrunk.test()), seed, out);
+    save(shrunk, saveFile, out);
+    out.flush();
+  }
+
+  private static void printTimeline(Simulation simulation, long seed, PrintWriter out) {
+    Story timeline = new Story();
+    simulation.run(seed, timeline);
+    List<String> lines = timeline.lines();
+    if (lines.size() <= MAX_TIMELINE_LINES) {
+      lines.forEach(line -> out.println("  " + line));
+    }
+  }
+
+  private void save(Shrinker.Failure failure, @Nullable Path saveFile, PrintWriter out)
+      throws IOException {
+    Part part = sweep.testCase().part();
+    Path file =
+        saveFile == null ? Files.createTempFile("glomers-" + part + "-", ".json") : saveFile;
+    Files.writeString(file, SavedFailure.of(part, failure).toJson() + "\n");
+    String quotedFile = TestText.shellQuote(file.toString());
+    out.println("  to reproduce: glomers simulate --replay " + quotedFile);
+    out.println("  to visualize: glomers watch --replay " + quotedFile);
+  }
+}

@@ -1,0 +1,106 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.Progress;
+import dev.glomers.cli.sweep.SeedRange;
+import dev.glomers.cli.sweep.StopCondition;
+import dev.glomers.cli.sweep.StopCondition.Reason;
+import dev.glomers.cli.sweep.Sweep;
+import dev.glomers.cli.sweep.Workers;
+import dev.glomers.simulation.Run;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Runs the seeds of simulated tests, and adds the results to each test's sweep. It shows a progress
+ * bar, and explains on stderr why a sweep stopped before its last seed.
+ */
+final class SweepRunner {
+  private final SweepOptions options;
+  private final SeedRange seeds;
+  private final StopCondition stopCondition;
+  private final boolean tableWillBePrinted;
+  private final BiConsumer<Sweep, Run> listener;
+
+  /**
+   * Creates a runner for all tests of one command.
+   *
+   * @param tableWillBePrinted whether the command ends with a table that counts the seeds
+   * @param listener receives each run after it was added to its sweep
+   */
+  SweepRunner(
+      SweepOptions options,
+      SeedRange seeds,
+      StopCondition stopCondition,
+      boolean tableWillBePrinted,
+      BiConsumer<Sweep, Run> listener) {
+    this.options = options;
+    this.seeds = seeds;
+    this.stopCondition = stopCondition;
+    this.tableWillBePrinted = tableWillBePrinted;
+    this.listener = listener;
+  }
+
+  /** Runs the seeds that the options ask for. An interrupt may leave the sweep without any run. */
+  void run(SimulatedTest test) {
+    if (options.seed == null && !options.isSweep()) {
+      addResult(test.sweep(), test.runUntilFaultsHaveEffect());
+    } else {
+      runInParallel(test);
+      explainEarlyStop(test.sweep());
+    }
+  }
+
+  private void runInParallel(SimulatedTest test) {
+    Sweep sweep = test.sweep();
+    long length = options.isUnbounded() ? Progress.UNKNOWN_LENGTH : seeds.count();
+    try (Progress progress = new Progress(sweep.testCase().name(), length)) {
+      Workers.run(
+          seeds,
+          Workers.count(sweep.testCase().test()),
+          test::run,
+          () -> shouldStop(sweep),
+          run -> {
+            addResult(sweep, run);
+            progress.update(sweep.runCount(), sweep.invalidCount() + " failed");
+          });
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    // Checking the flag also catches an interrupt that arrived after the last blocking call.
+    if (Thread.interrupted()) {
+      stopCondition.stopCommand(Reason.INTERRUPTED);
+    }
+  }
+
+  private boolean shouldStop(Sweep sweep) {
+    return stopCondition.testStopReason().isPresent()
+        || (options.untilCovered && sweep.unreachedCoveragePoints().isEmpty());
+  }
+
+  private void addResult(Sweep sweep, Run run) {
+    sweep.add(run);
+    if (!sweep.passes(run)) {
+      stopCondition.recordFailedRun();
+    }
+    listener.accept(sweep, run);
+  }
+
+  private void explainEarlyStop(Sweep sweep) {
+    Optional<Reason> reason = stopCondition.testStopReason();
+    // An unbounded sweep is expected to end with its budget, and the table counts its seeds.
+    boolean tableSuffices =
+        tableWillBePrinted
+            && options.isUnbounded()
+            && reason.equals(Optional.of(Reason.TIME_BUDGET));
+    if (sweep.runCount() >= seeds.count() || tableSuffices || System.out.checkError()) {
+      return;
+    }
+    System.err.printf(
+        "glomers: %s: %s, seeds run: %d%s, failed: %d%n",
+        sweep.testCase().name(),
+        reason.map(Reason::description).orElse("every coverage point was reached"),
+        sweep.runCount(),
+        options.isUnbounded() ? "" : " of " + seeds.count(),
+        sweep.invalidCount());
+  }
+}

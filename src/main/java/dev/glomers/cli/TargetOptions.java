@@ -1,0 +1,103 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.TestText;
+import dev.glomers.cli.sweep.UserError;
+import dev.glomers.cli.test.Program;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The arguments of {@code glomers test} that select the program and its part or workload. */
+final class TargetOptions {
+  /** Matches an argument that begins with a typographic dash, as pasted from a web page. */
+  private static final String TYPOGRAPHIC_DASH = "[\u2010-\u2015\u2212].*";
+
+  @Option(
+      names = {"-w", "--workload"},
+      paramLabel = "<name>",
+      description = "Test a workload with Maelstrom's default options, instead of a part.")
+  @Nullable String workload;
+
+  /** The part, unless a workload is given, followed by the arguments for the program. */
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "<part|argument>",
+      completionCandidates = PartArgument.Completions.class,
+      description =
+          "Without -w, the first argument selects the tests: a part, such as 3d; a challenge, such"
+              + " as 3, whose parts run until one fails; or all, which with --bin means every part"
+              + " whose workload the program implements. Arguments after -- go to the program.")
+  List<String> positionals = new ArrayList<>();
+
+  @Option(
+      names = "--bin",
+      paramLabel = "<file>",
+      description =
+          "The program to test: a file, or a command on the PATH (default: this project's own"
+              + " solution to the part).")
+  @Nullable Path bin;
+
+  /** Throws a {@link UserError} unless the arguments select both a program and a test. */
+  void validate() {
+    for (String argument : positionals) {
+      UserError.throwUnless(
+          !argument.matches(TYPOGRAPHIC_DASH),
+          argument + " begins with a typographic dash: type ASCII hyphens instead");
+    }
+    UserError.throwUnless(
+        workload != null || !positionals.isEmpty(), "specify a part, or a workload with -w");
+    if (bin == null && !programArguments().isEmpty()) {
+      String argument = programArguments().get(0);
+      throw new UserError(
+          "unexpected argument: %1$s; did you mean --bin %1$s?".formatted(argument));
+    }
+    UserError.throwUnless(
+        bin != null || workload == null, "-w requires --bin, the program to test");
+  }
+
+  /** Returns the argument that names a part, a challenge or all parts; empty with {@code -w}. */
+  Optional<String> partArgument() {
+    return workload == null ? Optional.of(positionals.get(0)) : Optional.empty();
+  }
+
+  boolean selectsAllParts() {
+    return partArgument().filter(PartArgument.ALL::equals).isPresent();
+  }
+
+  /** Finds the user's program or, without {@code --bin}, our own node for the part. */
+  Program findProgram(Part part) throws IOException {
+    return Program.find(bin == null ? Parts.find().launcher(part.name()) : bin, programArguments());
+  }
+
+  /**
+   * Returns the shell command that tests the same program with one seed.
+   *
+   * @param testOptions the options that change the part's test, each preceded by a space
+   */
+  String replayCommand(Part part, String testOptions, long seed) {
+    StringBuilder command = new StringBuilder("glomers test ");
+    command.append(workload == null ? part.name() : "-w " + workload);
+    if (bin != null) {
+      command.append(" --bin ").append(TestText.shellQuote(bin.toString()));
+    }
+    command.append(testOptions).append(" --seed ").append(seed);
+    if (!programArguments().isEmpty()) {
+      command.append(" --");
+      for (String argument : programArguments()) {
+        command.append(' ').append(TestText.shellQuote(argument));
+      }
+    }
+    return command.toString();
+  }
+
+  private List<String> programArguments() {
+    return workload == null ? positionals.subList(1, positionals.size()) : positionals;
+  }
+}

@@ -1,0 +1,130 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.cli.Shell.Result;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIf;
+
+/**
+ * Tests where the packaged program reads its configuration, and how it reports invalid settings.
+ */
+class ConfigurationIT extends LauncherFixture {
+  @Test
+  void configurationFilesInTheWorkingDirectoryAreIgnored() throws Exception {
+    Files.writeString(workDirectory.resolve(".env"), "GLOMERS_CHALLENGE=txn\n");
+    Path config = Files.createDirectory(workDirectory.resolve("config"));
+    Files.writeString(config.resolve("application.properties"), "glomers.challenge=txn\n");
+    Files.writeString(config.resolve("application.yaml"), "glomers: {}\n");
+    assertEchoesQuietly(run(Map.of(), INIT + ECHO, node("1-echo").toString()));
+    assertThat(run(Map.of(), "", glomers("parts")).err()).isEmpty();
+  }
+
+  @Test
+  void environmentVariableOverridesThePartsPropertiesFile() throws Exception {
+    Map<String, String> environment = Map.of("GLOMERS_CHALLENGE", "unique-ids");
+    assertThat(run(environment, INIT + GENERATE, node("1-echo").toString()).out())
+        .contains("generate_ok");
+  }
+
+  @Test
+  @DisabledIf(Shell.NATIVE)
+  void systemPropertyOverridesAnEnvironmentVariable() throws Exception {
+    Map<String, String> environment =
+        Map.of("GLOMERS_CHALLENGE", "txn", "JAVA_TOOL_OPTIONS", "-Dglomers.challenge=unique-ids");
+    assertThat(run(environment, INIT + GENERATE, node("1-echo").toString()).out())
+        .contains("generate_ok");
+  }
+
+  @Test
+  void propertiesWithHyphensAndNestedNamesAreAcceptedAsEnvironmentVariables() throws Exception {
+    Map<String, String> variables =
+        Map.of(
+            "GLOMERS_PART_AGAIN_NEMESIS", "partition",
+            "GLOMERS_PART_LIMIT_MSGS_PER_OP", "1",
+            "GLOMERS_KAFKA_MAX_POLL_ENTRIES", "3",
+            "GLOMERS_DRAIN_TIMEOUT", "2s");
+    assertEchoesQuietly(run(variables, INIT + ECHO, node("1-echo").toString()));
+  }
+
+  @Test
+  @DisabledIf(Shell.NATIVE)
+  void invalidPropertyStopsTheNodeWithAOneLineError() throws Exception {
+    Map<String, String> partByProperty =
+        Map.of(
+            "glomers.drain-timeout=soon", "1-echo",
+            "glomers.drain-timout=1s", "1-echo",
+            "glomers.gossip.retry-interval=0s", "3d-broadcast",
+            "glomers.gossip.store-delay=-PT1S", "4-g-counter",
+            "glomers.kafka.max-poll-entries=0", "5a-kafka",
+            "glomers.txn.catch-up-timeout=-PT1S", "6c-txn");
+    for (String property : partByProperty.keySet()) {
+      String jar = TARGET.resolve("quarkus-app/quarkus-run.jar").toString();
+      String part = partByProperty.get(property);
+      Result result = run(Map.of(), "", java(), "-D" + property, "-jar", jar, "node", part);
+      assertThat(result.err()).contains(property.replaceAll("=.*", "")).hasLineCount(1);
+      assertThat(result.out()).isEmpty();
+      assertThat(result.status()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void misspelledEnvironmentVariableIsRejectedWithASuggestion() throws Exception {
+    String name = "GLOMERS_KAFKA_REPLICATED_ACK";
+    for (String[] command : new String[][] {{node("5c-kafka").toString()}, glomers("parts")}) {
+      Result result = run(Map.of(name, "all"), "", command);
+      assertThat(result.err())
+          .startsWith("glomers: " + name + ": ")
+          .endsWith("did you mean " + name + "S?\n")
+          .hasLineCount(1);
+      assertThat(result.out()).isEmpty();
+      assertThat(result.status()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void misspelledPropertyInAPartsFileStopsBothTheNodeAndTheSimulation() throws Exception {
+    Path copy = copyBuild("copy");
+    Path file = copy.resolveSibling("config/application-1-echo.properties");
+    Files.writeString(file, Files.readString(file) + "\nglomers.kafka.max-pol-entries=1\n");
+    for (String[] command :
+        new String[][] {
+          {copy.resolve("nodes/1-echo").toString()},
+          {copy.resolve("glomers").toString(), "simulate", "1"}
+        }) {
+      Result result = run(Map.of(), "", command);
+      assertThat(result.err()).contains("glomers.kafka.max-pol-entries").hasLineCount(1);
+      assertThat(result.status()).isNotZero();
+    }
+  }
+
+  @Test
+  void missingConfigurationDirectoryIsReportedInOneLine() throws Exception {
+    Path standalone = Files.move(copyBuild("copy"), workDirectory.resolve("standalone"));
+    Files.move(standalone.resolve("quarkus-app/config"), workDirectory.resolve("gone"));
+    Result result = run(Map.of(), "", standalone.resolve("nodes/1-echo").toString());
+    assertThat(result.err()).contains("no config/application.properties").hasLineCount(1);
+    assertThat(result.status()).isEqualTo(2);
+  }
+
+  @Test
+  void quarkusProfileSelectsThePartUnlessAnArgumentDoes() throws Exception {
+    Map<String, String> variable = Map.of("QUARKUS_PROFILE", "1-echo");
+    assertEchoesQuietly(run(variable, INIT + ECHO, glomers("node")));
+    assertEchoesQuietly(
+        run(Map.of("QUARKUS_PROFILE", "6c-txn"), INIT + ECHO, node("1-echo").toString()));
+  }
+
+  @Test
+  @DisabledIf(Shell.NATIVE)
+  void profileSystemPropertyOverridesTheProfileVariable() throws Exception {
+    Map<String, String> variable = Map.of("QUARKUS_PROFILE", "1-echo");
+    String jar = TARGET.resolve("quarkus-app/quarkus-run.jar").toString();
+    String property = "-Dquarkus.profile=2-unique-ids";
+    String[] command = {java(), property, "-jar", jar, "node"};
+    assertThat(run(variable, INIT + GENERATE, command).out()).contains("generate_ok");
+  }
+}
