@@ -12,7 +12,8 @@ import picocli.CommandLine.ScopeType;
 @Command(
     name = "glomers",
     description =
-        "Solutions to the Gossip Glomers distributed systems challenges, a deterministic simulator, and a tester for your own solutions.",
+        "Solutions to the Gossip Glomers distributed systems challenges, a deterministic"
+            + " simulator, and a tester for your own solutions.",
     versionProvider = Glomers.class,
     synopsisSubcommandLabel = "<command>",
     subcommands = {

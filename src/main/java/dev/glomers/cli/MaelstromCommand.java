@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "maelstrom",
     description = {
-      "Run a part's official test on the real Maelstrom, and check the challenge's performance limits.",
+      "Run a part's official test on the real Maelstrom, and check the challenge's"
+          + " performance limits.",
       "Maelstrom saves its results under store/ in the working directory."
     },
     footerHeading = "%nExamples:%n",
@@ -86,13 +87,15 @@ final class MaelstromCommand implements Callable<Integer> {
       index = "1..*",
       paramLabel = "<flag>",
       description =
-          "Flags after -- are passed to maelstrom test, where they override the flags of the official test.")
+          "Flags after -- are passed to maelstrom test, where they override the flags of"
+              + " the official test.")
   List<String> extraFlags = new ArrayList<>();
 
   @Option(
       names = "--goals",
       description =
-          "Also fail a run that misses this project's own performance goals, which are stricter than the official limits.")
+          "Also fail a run that misses this project's own performance goals, which are"
+              + " stricter than the official limits.")
   boolean enforceGoals;
 
   @Option(
@@ -100,7 +103,8 @@ final class MaelstromCommand implements Callable<Integer> {
       paramLabel = "<n>",
       defaultValue = "3",
       description =
-          "Rerun a valid test whose partitions happened to have no effect, up to this many runs in total (default: ${DEFAULT-VALUE}).")
+          "Rerun a valid test whose partitions happened to have no effect, up to this many"
+              + " runs in total (default: ${DEFAULT-VALUE}).")
   int maxAttempts;
 
   @Override

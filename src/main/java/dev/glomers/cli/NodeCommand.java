@@ -26,7 +26,8 @@ final class NodeCommand implements Runnable {
       paramLabel = "<part>",
       completionCandidates = PartArgument.Completions.class,
       description =
-          "The part whose solution to run, such as 3d or 3d-broadcast (default: the environment variable QUARKUS_PROFILE).")
+          "The part whose solution to run, such as 3d or 3d-broadcast (default: the"
+              + " environment variable QUARKUS_PROFILE).")
   String part;
 
   @Override

@@ -23,7 +23,7 @@ final class PartArgument {
       completionCandidates = Completions.class,
       description =
           "The part of a challenge, such as 3d or 3d-broadcast (see glomers parts), or all to run"
-              + " every part in turn.")
+              + " every part in turn. glomers watch takes only a single part.")
   @Nullable String name;
 
   /**

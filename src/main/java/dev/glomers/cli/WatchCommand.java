@@ -29,7 +29,9 @@ import picocli.CommandLine.Spec;
     name = "watch",
     description = {
       "Show a simulated run in the browser, in the visualizer.",
-      "You can step through the run, change its speed, rewind it, and click to kill nodes or partition links. The URL records everything that you do; pass such a URL instead of a part to reopen the run. Stop the server with Ctrl-C."
+      "You can step through the run, change its speed, rewind it, and click to kill nodes"
+          + " or partition links. The URL records everything that you do; pass such a URL instead"
+          + " of a part to reopen the run. Stop the server with Ctrl-C."
     },
     footerHeading = "%nExamples:%n",
     footer = {
@@ -60,7 +62,10 @@ final class WatchCommand implements Callable<Integer> {
       names = "--do",
       paramLabel = "<action>",
       description =
-          "Intervene in the run at a time in seconds, such as '2.5 kill n1'. The verbs are kill, start, pause and resume (a node); cut and mend (partition and heal one link, or all links of a node); lose (drop the next message from one node to another); and ask (send a client request to a node).")
+          "Intervene in the run at a time in seconds, such as '2.5 kill n1'. The verbs are"
+              + " kill, start, pause and resume (a node); cut and mend (partition and heal one"
+              + " link, or all links of a node); lose (drop the next message from one node to"
+              + " another); and ask (send a client request to a node).")
   List<String> interventions = List.of();
 
   @Option(
@@ -73,7 +78,8 @@ final class WatchCommand implements Callable<Integer> {
       names = "--replay",
       paramLabel = "<file>",
       description =
-          "Show a failure that glomers simulate saved, starting at the moment when the anomaly is detected.")
+          "Show a failure that glomers simulate saved, starting at the moment when the"
+              + " anomaly is detected.")
   @Nullable Path replayFile;
 
   @Mixin ListenOptions listenOptions;

@@ -57,10 +57,10 @@ class MainTest {
 
   @Test
   @Launch(
-      value = {"watch", "http://x/#part=3c&colour=red"},
+      value = {"watch", "http://x/#part=3c&color=red"},
       exitCode = 2)
   void watchRejectsAUrlWithAnUnknownOption(LaunchResult result) {
-    assertThat(result.getErrorStream()).singleElement().asString().contains("--colour");
+    assertThat(result.getErrorStream()).singleElement().asString().contains("--color");
   }
 
   @Test

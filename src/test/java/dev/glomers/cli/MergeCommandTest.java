@@ -140,7 +140,8 @@ class MergeCommandTest {
   @ParameterizedTest
   @CsvSource({
     "anomalies, anomalys, 'file:2: the field anomalies is missing'",
-    "'\"log\":[]', '\"log\":7', 'file:2: not a valid result line: the field log has an invalid value'",
+    "'\"log\":[]', '\"log\":7', 'file:2: not a valid result line: the field log has an"
+        + " invalid value'",
     "'\"log\":[]', '\"format\":2', 'file:2: format 2 needs a later version'",
     "'\"1.0\"}', '\"1.0\"', 'file:2: not a valid result line: the JSON is truncated'",
     "'\"1.0\"}', '\"1.0\"}{}', 'file:2: not a valid result line: '",

@@ -43,7 +43,7 @@ class TestCommandTest {
         "--availability lots    | availability: .*total.*lots",
         "--availability NaN     | availability: .*NaN",
         "--availability 1.1     | availability: .*1[.]1",
-        "--colour red           | --colour",
+        "--color red            | --color",
       })
   void unsupportedOrInvalidOptionIsRejectedWithAReason(
       String options, String expectedPattern, QuarkusMainLauncher launcher) {

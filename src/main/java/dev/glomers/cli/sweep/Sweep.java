@@ -210,7 +210,7 @@ public final class Sweep {
     // A partition cannot affect nodes that never send messages to each other.
     boolean nodesAreSilent = worstFigures.find(Figure.MSGS_PER_OP).orElse(1.0) == 0;
     return faultEffects.onlyPartitions() && nodesAreSilent
-        ? "partition: no messages to drop"
+        ? "partition: no messages"
         : faultEffects.toString();
   }
 }

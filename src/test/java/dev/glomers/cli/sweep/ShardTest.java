@@ -55,7 +55,8 @@ class ShardTest {
     "HOME=/, no environment variable identifies the shard",
     "JOB_COMPLETION_INDEX=0, variable JOB_COMPLETIONS is missing",
     "JOB_COMPLETION_INDEX=x JOB_COMPLETIONS=2, JOB_COMPLETION_INDEX: not a number: x",
-    "SLURM_ARRAY_TASK_ID=7 SLURM_ARRAY_TASK_MIN=1 SLURM_ARRAY_TASK_COUNT=4, 6/4 is outside the range 0/4",
+    "SLURM_ARRAY_TASK_ID=7 SLURM_ARRAY_TASK_MIN=1 SLURM_ARRAY_TASK_COUNT=4, 6/4 is outside"
+        + " the range 0/4",
   })
   void autoRejectsMissingOrInvalidVariables(String environment, String expectedMessage) {
     assertThatThrownBy(() -> Shard.parse("auto", variables(environment)))
