@@ -20,6 +20,7 @@ import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,63 +30,93 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's threads. In the main phase operations are due at random intervals, uniform over 0 to 2 /
- * rate. Each goes to the next free thread; if none is free, the schedule waits. In the final phase
- * every thread carries out its final operations as fast as possible.
+ * The simulated clients of a run, which send the workload's operations to the nodes and record them
+ * in the history. They behave like Jepsen's worker threads, and go through three phases:
+ *
+ * <ol>
+ *   <li><b>Main phase.</b> Operations are due at random intervals, uniform between 0 and 2 / rate
+ *       seconds. Each goes to the next idle thread. If all threads are busy, the schedule waits.
+ *   <li><b>Final operations.</b> After the faults have ended, each thread runs the workload's final
+ *       operations, such as a last read, one after another.
+ *   <li><b>Probes.</b> Each thread runs further operations that Maelstrom would not send. They
+ *       check that the nodes can serve every type of operation again.
+ * </ol>
  */
 final class Clients {
-  /** After so many refusals in a row, 5 s in all, a node is taken at its word. */
-  private static final int MOST_REPEATED = 8;
+  /**
+   * How often a thread retries a final operation that its node refuses as temporarily unavailable.
+   * With exponential backoff, these retries take about 5 s in total.
+   */
+  private static final int MAX_RETRIES = 8;
 
-  private static final long FIRST_PAUSE_NANOS = 20_000_000;
+  private static final long INITIAL_BACKOFF_NANOS = 20_000_000;
+
+  /** The virtual time that the nodes are given to answer the workload's set-up requests. */
   private static final long SET_UP_NANOS = 1_000_000_000;
 
-  /** Greater than any number that a test's clients use. */
-  private static final int FIRST_BESIDES = 1_000_000_000;
+  /** The process number of the first manual operation. The threads never reach this number. */
+  private static final int FIRST_MANUAL_PROCESS = 1_000_000_000;
 
   private final World world;
   private final Servers servers;
   private final Clock clock;
   private final Workload workload;
-
-  /** The operations of the main phase that may take place; empty if all may. */
-  private final Optional<Set<Integer>> planned;
-
+  private final int threadCount;
   private final History history = new History();
-  final Outcomes outcomes = new Outcomes();
-  private final BitSet issued = new BitSet();
-  private final int concurrency;
-  private final List<JepsenThread> threads = new ArrayList<>();
-  private final BitSet free = new BitSet();
-  private final double intervalNanos;
-  private final RandomGenerator intervals;
+  private final List<WorkerThread> threads = new ArrayList<>();
 
-  /** The source of the present operation, so that its draws do not depend on other operations. */
-  private RandomGenerator ofOperation;
+  /** The numbers of the threads that can start an operation. */
+  private final BitSet idleThreads = new BitSet();
+
+  /** The numbers of the only main-phase operations that may run. If absent, all may run. */
+  private final Optional<Set<Integer>> allowedOperations;
+
+  private final List<Integer> issuedOperations = new ArrayList<>();
+
+  /** The longest time between two main-phase operations. It is infinite if the rate is 0. */
+  private final double maxIntervalNanos;
+
+  private final RandomGenerator intervalRandom;
+
+  /**
+   * The source of the workload's randomness. It is replaced before each operation is generated, so
+   * that the draws for one operation do not depend on which other operations ran.
+   */
+  private RandomGenerator operationRandom;
 
   private List<ClientConnection> setUpConnections = List.of();
-  private boolean probing;
+  private Turn phase = Turn.MAIN;
+
+  /** The thread at which the round-robin search for an idle thread begins next. */
   private int nextThread;
 
-  /** How many operations of the main phase have been due. */
-  private int due;
+  /** The number of the next main-phase operation. Operations that are left out also use one up. */
+  private int nextOperationNumber;
 
-  private long nextTimeNanos;
-  private long cutoffNanos;
-  private boolean scheduled;
+  private int manualOperationCount;
+  private long nextOperationNanos;
+  private long mainPhaseEndNanos;
+
+  /** Whether the clock already holds an event that will issue the next main-phase operation. */
+  private boolean nextOperationScheduled;
+
+  /** A process in Jepsen's sense: a client that is never used again after an unknown outcome. */
+  private record ClientProcess(ClientConnection connection, Client client) {}
 
   Clients(World world, Servers servers, OfficialTest test) {
     this.world = world;
     this.servers = servers;
     clock = world.clock;
-    planned = test.find(TestOption.OPERATIONS).map(Set::copyOf);
-    concurrency = test.clients();
-    intervalNanos = 2e9 / test.rate();
-    intervals = world.random.of("times of operations");
-    ofOperation = world.random.of("workload");
+    allowedOperations = test.find(TestOption.OPERATIONS).map(Set::copyOf);
+    threadCount = test.clients();
+    maxIntervalNanos = 2e9 / test.rate();
+    intervalRandom = world.random().of("times of operations");
+    operationRandom = world.random().of("workload");
+    // A method reference would be bound to the first generator.
+    RandomGenerator currentOperationRandom = () -> operationRandom.nextLong();
     workload =
         Workloads.named(test.workload())
-            .create(new Setting(world.ids, test, () -> ofOperation.nextLong()));
+            .create(new Setting(world.nodeIds(), test, currentOperationRandom));
   }
 
   Workload workload() {
@@ -96,22 +127,25 @@ final class Clients {
     return history;
   }
 
-  /** The operations of the main phase that took place. */
-  List<Integer> issued() {
-    return issued.stream().boxed().toList();
+  /** Returns the numbers of the main-phase operations that were sent, in ascending order. */
+  List<Integer> issuedOperations() {
+    return Collections.unmodifiableList(issuedOperations);
   }
 
-  /** Sends every node the set-up request that precedes the first operation. */
+  /** Sends every node the workload's set-up request, such as {@code topology}, and waits. */
   void setUp() {
-    List<ClientConnection> connections =
-        servers.nodes().map(node -> node.connect(-1, workload.timeout())).toList();
-    setUpConnections = connections;
-    connections.forEach(workload::setUp);
-    clock.settle(SET_UP_NANOS, () -> connections.stream().allMatch(ClientConnection::isIdle));
-    for (ClientConnection connection : connections) {
-      Throwable failure = connection.failure();
+    setUpConnections =
+        servers
+            .nodes()
+            .map(node -> node.connectClient(ClientConnection.NO_PROCESS, workload.timeout()))
+            .toList();
+    setUpConnections.forEach(workload::setUp);
+    clock.runUntilSettled(
+        SET_UP_NANOS, () -> setUpConnections.stream().allMatch(ClientConnection::isIdle));
+    for (ClientConnection connection : setUpConnections) {
+      Throwable failure = connection.lastFailure();
       if (failure != null) {
-        servers.node(connection.node()).refusedSetUp(connection.asked(), failure);
+        servers.node(connection.node()).refusedSetUp(connection.lastRequestType(), failure);
       }
       if (connection.isIdle()) {
         connection.close();
@@ -119,195 +153,235 @@ final class Clients {
     }
   }
 
-  /** Maelstrom aborts a test if a node does not accept the set-up request. */
+  /** Predicts Maelstrom's verdict on the set-up: it aborts a test if a set-up request fails. */
   MaelstromVerdict setUpVerdict() {
     for (ClientConnection connection : setUpConnections) {
-      if (connection.failure() != null) {
-        return MaelstromVerdict.objection("a node does not accept " + connection.asked());
+      if (connection.lastFailure() != null) {
+        return MaelstromVerdict.objection("a node does not accept " + connection.lastRequestType());
       }
     }
     return MaelstromVerdict.NO_OBJECTION;
   }
 
-  /** Begins the main phase. */
-  void start(long timeLimitNanos) {
-    world.begin();
-    for (int number = 0; number < concurrency; number++) {
-      threads.add(new JepsenThread(number));
+  /** Starts issuing operations until the time limit. The caller must advance the clock. */
+  void startMainPhase(long timeLimitNanos) {
+    world.protocolMonitor().onWorkloadStarted();
+    for (int number = 0; number < threadCount; number++) {
+      threads.add(new WorkerThread(number));
     }
-    free.set(0, concurrency);
-    nextTimeNanos = clock.nowNanos();
-    cutoffNanos = clock.nowNanos() + (Double.isInfinite(intervalNanos) ? 0 : timeLimitNanos);
-    schedule();
+    idleThreads.set(0, threadCount);
+    nextOperationNanos = clock.nowNanos();
+    boolean rateIsZero = Double.isInfinite(maxIntervalNanos);
+    mainPhaseEndNanos = clock.nowNanos() + (rateIsZero ? 0 : timeLimitNanos);
+    scheduleNextOperation();
   }
 
-  /** Carries out the final operations of the threads that talk to these nodes. */
-  void finish(Set<String> core) {
-    cutoffNanos = 0;
-    threads.stream()
-        .filter(thread -> core.contains(thread.node))
-        .forEach(thread -> thread.nextLast(0));
-    drain();
+  /** Runs the workload's final operations at the given nodes, and waits until they are done. */
+  void runFinalOperations(Set<String> nodes) {
+    runClosingPhase(Turn.FINAL, nodes);
   }
 
-  /** Carries out the operations that Maelstrom's clients do not, on the same threads. */
-  void probe(Set<String> core) {
-    probing = true;
-    finish(core);
+  /** Runs the extra operations that Maelstrom would not send, and waits until they are done. */
+  void runProbes(Set<String> nodes) {
+    runClosingPhase(Turn.PROBE, nodes);
   }
 
-  /** Waits until no operation is under way. */
-  void drain() {
-    while (free.nextClearBit(0) < concurrency) {
+  private void runClosingPhase(Turn closingPhase, Set<String> nodes) {
+    phase = closingPhase;
+    for (WorkerThread thread : threads) {
+      if (nodes.contains(thread.node)) {
+        thread.startClosingOperation(0);
+      }
+    }
+    awaitIdle();
+  }
+
+  /** Advances the clock until every thread is idle. */
+  void awaitIdle() {
+    while (idleThreads.nextClearBit(0) < threadCount) {
       clock.step();
     }
   }
 
-  private void schedule() {
-    long timeNanos = Math.max(clock.nowNanos(), nextTimeNanos);
-    if (!scheduled && !free.isEmpty() && timeNanos < cutoffNanos) {
-      scheduled = true;
-      clock.at(timeNanos, this::issue);
+  private void scheduleNextOperation() {
+    long timeNanos = Math.max(clock.nowNanos(), nextOperationNanos);
+    boolean inMainPhase = phase == Turn.MAIN && timeNanos < mainPhaseEndNanos;
+    if (inMainPhase && !nextOperationScheduled && !idleThreads.isEmpty()) {
+      nextOperationScheduled = true;
+      clock.at(timeNanos, this::issueNextOperation);
     }
   }
 
-  private void issue() {
-    scheduled = false;
-    BitSet candidates = workload.candidates(free);
-    int thread = candidates.nextSetBit(nextThread);
-    if (thread < 0) {
-      thread = candidates.nextSetBit(0);
-    }
-    // The rotation has a place for the thread that injects faults.
-    nextThread = (nextThread + 1) % (concurrency + 1);
-    nextTimeNanos = clock.nowNanos() + (long) (intervals.nextDouble() * intervalNanos);
-    ofOperation = world.random.of("operation", due);
+  private void issueNextOperation() {
+    nextOperationScheduled = false;
+    int thread = chooseThread();
+    int number = nextOperationNumber++;
+    nextOperationNanos = clock.nowNanos() + (long) (intervalRandom.nextDouble() * maxIntervalNanos);
+    // An operation that is left out is still generated, so that later operations stay the same.
+    operationRandom = world.random().of("operation", number);
     Record request = workload.next(thread, clock.nowNanos());
-    if (planned.isEmpty() || planned.get().contains(due)) {
-      issued.set(due);
-      threads.get(thread).invoke(request, Turn.MAIN);
+    if (allowedOperations.isEmpty() || allowedOperations.get().contains(number)) {
+      issuedOperations.add(number);
+      threads.get(thread).start(request, Turn.MAIN);
     }
-    due++;
-    schedule();
+    scheduleNextOperation();
   }
 
-  /** Begins an extra operation with a number of its own, as a process outside the threads. */
-  void besides(int number, String node) {
-    ofOperation = world.random.of("operation besides", number);
+  /** Picks an idle thread in round-robin order, and advances the rotation. */
+  private int chooseThread() {
+    BitSet candidates = workload.candidates(idleThreads);
+    int thread = candidates.nextSetBit(nextThread);
+    // Jepsen's rotation has one extra slot, for the thread of the nemesis.
+    nextThread = (nextThread + 1) % (threadCount + 1);
+    return thread >= 0 ? thread : candidates.nextSetBit(0);
+  }
+
+  /** Sends a node one extra operation of the workload at a user's request, from a new client. */
+  void startManualOperation(String node) {
+    int number = manualOperationCount++;
+    operationRandom = world.random().of("operation besides", number);
     Record request = workload.next(0, clock.nowNanos());
-    int process = FIRST_BESIDES + number;
-    invoke(open(process, node), process, request, Turn.MAIN, done -> {});
+    int process = FIRST_MANUAL_PROCESS + number;
+    invoke(openProcess(process, node), process, request, Turn.MAIN, unused -> {});
   }
 
-  private record JepsenProcess(ClientConnection connection, Client client) {}
-
-  private JepsenProcess open(int process, String node) {
-    ClientConnection connection = servers.node(node).connect(process, workload.timeout());
-    return new JepsenProcess(connection, workload.open(connection));
+  private ClientProcess openProcess(int process, String node) {
+    ClientConnection connection = servers.node(node).connectClient(process, workload.timeout());
+    return new ClientProcess(connection, workload.open(connection));
   }
 
+  /** Starts an operation, and records its invocation and completion in the history and trace. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles success and failure.
   private void invoke(
-      JepsenProcess by, int thread, Record request, Turn turn, Consumer<Operation> then) {
-    ClientConnection at = by.connection;
+      ClientProcess process,
+      int thread,
+      Record request,
+      Turn operationPhase,
+      Consumer<Operation> onCompletion) {
+    ClientConnection connection = process.connection;
     Operation operation =
-        history.invoke(at.process(), thread, at.node(), request, turn, clock.nowNanos());
-    outcomes.invoked(operation);
-    world.trace.invoked(clock.nowNanos(), operation);
-    by.client
+        history.invoke(
+            connection.process(),
+            thread,
+            connection.node(),
+            request,
+            operationPhase,
+            clock.nowNanos());
+    world.trace().invoked(clock.nowNanos(), operation);
+    process
+        .client
         .invoke(request)
         .whenComplete(
             (result, failure) -> {
-              complete(operation, result, failure);
-              then.accept(operation);
+              recordCompletion(operation, result, failure);
+              onCompletion.accept(operation);
             });
   }
 
-  private void complete(Operation operation, @Nullable Object result, @Nullable Throwable failure) {
+  private void recordCompletion(
+      Operation operation, @Nullable Object result, @Nullable Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
     Outcome outcome = Outcome.OK;
-    if (cause instanceof MalformedReplyException reply) {
+    if (cause instanceof MalformedReplyException malformed) {
       outcome = Outcome.INFO;
-      ProtocolViolation violation = new ProtocolViolation.MalformedReply(operation, reply);
-      world.remarks.add(violation.kind(), violation);
+      world.protocolMonitor().report(new ProtocolViolation.MalformedReply(operation, malformed));
     } else if (cause != null) {
       outcome = workload.failed(operation.request(), RpcException.from(cause));
     }
     history.complete(operation, outcome, result, cause, clock.nowNanos());
-    outcomes.completed(operation);
-    world.trace.completed(clock.nowNanos(), operation);
+    world.trace().completed(clock.nowNanos(), operation);
   }
 
-  /** One of the threads; each operation of unknown outcome gives it a new process. */
-  private final class JepsenThread {
-    final int number;
-    final String node;
-    private JepsenProcess process;
+  /**
+   * A simulated Jepsen worker thread, which sends one operation at a time to a fixed node. After an
+   * operation with an unknown outcome, the thread continues as a new process with a new client.
+   */
+  private final class WorkerThread {
+    private final int number;
+    private final String node;
+    private ClientProcess process;
 
-    /** The client that the next operation will close. */
-    private @Nullable ClientConnection former;
+    /** The previous process's connection. As in Jepsen, it stays open until the next operation. */
+    private @Nullable ClientConnection connectionToClose;
 
-    /** How many operations it has begun in the present final stage. */
-    private int begun;
+    /**
+     * The index of the current final operation or probe, counted from 0 in each of these phases.
+     */
+    private int closingIndex;
 
-    /** How often it has asked again in a row. */
-    private int repeated;
+    /** How often the current final operation or probe has been retried. */
+    private int retryCount;
 
-    JepsenThread(int number) {
+    WorkerThread(int number) {
       this.number = number;
-      node = world.ids.get(number % world.ids.size());
-      process = open(number, node);
+      node = world.nodeIds().get(number % world.nodeIds().size());
+      process = openProcess(number, node);
     }
 
-    void invoke(Record request, Turn turn) {
-      free.clear(number);
-      if (former != null) {
-        former.close();
-        former = null;
+    void start(Record request, Turn operationPhase) {
+      idleThreads.clear(number);
+      if (connectionToClose != null) {
+        connectionToClose.close();
+        connectionToClose = null;
       }
-      Clients.this.invoke(process, number, request, turn, this::completed);
+      invoke(process, number, request, operationPhase, this::onCompletion);
     }
 
-    /** Begins the next final operation, after so many others. */
-    void nextLast(int done) {
-      ofOperation = world.random.of("last of " + number, done);
+    /** Starts the final operation or probe with this index, or becomes idle if there is none. */
+    void startClosingOperation(int index) {
+      operationRandom = world.random().of("last of " + number, index);
       Optional<Record> next =
-          probing
-              ? workload.nextProbe(number, done)
-              : workload.nextFinal(number, done, clock.nowNanos());
-      if (next.isPresent()) {
-        begun = done + 1;
-        Record request = next.get();
-        boolean ofMaelstrom = !probing && repeated == 0 && !workload.isProbe(request);
-        invoke(request, ofMaelstrom ? Turn.FINAL : Turn.PROBE);
+          phase == Turn.PROBE
+              ? workload.nextProbe(number, index)
+              : workload.nextFinal(number, index, clock.nowNanos());
+      if (next.isEmpty()) {
+        idleThreads.set(number);
+        return;
+      }
+      closingIndex = index;
+      Record request = next.get();
+      // Maelstrom never retries, so a retry counts as a probe.
+      boolean isProbe = phase == Turn.PROBE || retryCount > 0 || workload.isProbe(request);
+      start(request, isProbe ? Turn.PROBE : Turn.FINAL);
+    }
+
+    private void onCompletion(Operation operation) {
+      if (operation.outcome() == Outcome.INFO) {
+        replaceProcess(operation.process() + threadCount);
+      }
+      if (operation.isFinal()) {
+        scheduleClosingOperationAfter(operation);
       } else {
-        free.set(number);
+        idleThreads.set(number);
+        scheduleNextOperation();
       }
     }
 
-    private void completed(Operation operation) {
-      if (operation.outcome() == Outcome.INFO) {
-        if (workload.reusesClients()) {
-          process.connection.leave();
-        } else {
-          former = process.connection;
-        }
-        process = open(operation.process() + concurrency, node);
-      }
-      boolean postponed = operation.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE);
-      if (operation.isFinal() && postponed && repeated < MOST_REPEATED) {
-        clock.after(FIRST_PAUSE_NANOS << repeated++, () -> nextLast(begun - 1));
-      } else if (operation.isFinal()) {
-        repeated = 0;
-        double share = world.random.of("pause of " + number, begun).nextDouble();
-        long pauseNanos = (long) (2 * share * workload.finalInterval().toNanos());
-        clock.at(operation.invokedAtNanos() + pauseNanos, () -> nextLast(begun));
+    private void replaceProcess(int newProcess) {
+      if (workload.reusesClients()) {
+        process.connection.abandon();
       } else {
-        free.set(number);
-        schedule();
+        connectionToClose = process.connection;
       }
+      process = openProcess(newProcess, node);
+    }
+
+    /** Schedules a retry of a completed final operation or probe, or else the one that follows. */
+    private void scheduleClosingOperationAfter(Operation completed) {
+      if (completed.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE) && retryCount < MAX_RETRIES) {
+        long backoffNanos = INITIAL_BACKOFF_NANOS << retryCount;
+        retryCount++;
+        clock.after(backoffNanos, () -> startClosingOperation(closingIndex));
+        return;
+      }
+      retryCount = 0;
+      int nextIndex = closingIndex + 1;
+      double fraction = world.random().of("pause of " + number, nextIndex).nextDouble();
+      long intervalNanos = (long) (2 * fraction * workload.finalInterval().toNanos());
+      clock.at(completed.invokedAtNanos() + intervalNanos, () -> startClosingOperation(nextIndex));
     }
   }
 }

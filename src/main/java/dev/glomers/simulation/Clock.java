@@ -3,9 +3,10 @@ package dev.glomers.simulation;
 import dev.glomers.simulation.network.RealClock;
 
 /**
- * The clock that a deprecated {@link Platform} returns.
+ * An opaque handle to the clock of a run, which a deprecated {@link Platform} returns.
  *
- * @deprecated Use {@link dev.glomers.simulation.network.Clock} or {@link RealClock}.
+ * @deprecated Use {@link dev.glomers.simulation.network.Clock} for virtual time, or {@link
+ *     RealClock} for real time.
  */
 @Deprecated
 public final class Clock {
@@ -15,7 +16,7 @@ public final class Clock {
     this.delegate = delegate;
   }
 
-  /** A clock that follows the machine's time. */
+  /** Creates a clock that runs in real time. */
   public static Clock real() {
     return new Clock(new RealClock());
   }

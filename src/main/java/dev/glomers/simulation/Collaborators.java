@@ -8,33 +8,71 @@ import dev.glomers.runtime.TsoClient;
 import jakarta.inject.Provider;
 import java.time.Duration;
 
-/** The collaborators that a challenge may inject in a simulated node. */
+/**
+ * The dependencies that a simulated node offers to its challenge, in place of those that CDI
+ * injects in a real node. A test passes them to the constructor of its challenge:
+ *
+ * <pre>{@code
+ * NodeFactory nodes =
+ *     collaborators ->
+ *         new MyCounter(
+ *             collaborators.bus(),
+ *             collaborators.scheduler(),
+ *             collaborators.store("seq-kv"));
+ * OfficialTest test = OfficialTest.of("g-counter").nodeCount(3).build();
+ * Run run = Simulation.of(test, nodes).run(1);
+ * }</pre>
+ *
+ * @param bus sends messages over the simulated network
+ * @param scheduler provides virtual time, timers and seeded randomness
+ * @param storage provides the node's simulated disk. Once a node has requested its disk, the
+ *     checkers expect everything that the node acknowledges to survive a kill.
+ */
 public record Collaborators(MessageBus bus, Scheduler scheduler, Provider<Storage> storage) {
-  /** The client of a store, such as {@code seq-kv}. */
+  /** Returns a client of the key-value store {@code lin-kv}, {@code seq-kv} or {@code lww-kv}. */
   public KvClient store(String name) {
     return new KvClient(name, bus, scheduler);
   }
 
-  /** For tests of challenges that inject a {@link TsoClient}. */
+  /**
+   * Returns a client of the timestamp oracle {@code lin-tso}, with a timeout of one second.
+   *
+   * @deprecated This method exists only for challenges that use the deprecated {@link TsoClient}.
+   */
   @Deprecated
   public TsoClient tso() {
     return new TsoClient(bus, Duration.ofSeconds(1));
   }
 
-  /** Replaced by {@link #store}. */
+  /**
+   * Returns a client of the sequentially consistent key-value store.
+   *
+   * @deprecated Use {@link #store store("seq-kv")}.
+   */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
   public KvClient seqKv() {
     return store("seq-kv");
   }
 
-  /** Replaced by {@link #store}. */
+  /**
+   * Returns a client of the linearizable key-value store.
+   *
+   * @deprecated Use {@link #store store("lin-kv")}.
+   */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
   public KvClient linKv() {
     return store("lin-kv");
   }
 
-  /** Replaced by {@link #store}. */
+  /**
+   * Returns a client of the last-write-wins key-value store.
+   *
+   * @deprecated Use {@link #store store("lww-kv")}.
+   */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
   public KvClient lwwKv() {
     return store("lww-kv");
   }

@@ -10,63 +10,71 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.Workload;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The checks for the operations of any workload: {@code availability}, as Maelstrom checks it;
- * {@code never-ok}, as Jepsen's statistics check it, if no fault can be the reason; and {@code
- * unanswered}, a final operation that failed although the faults had ended for its node. There are
- * final operations of every kind. Of final transactions that conflict, one must succeed.
+ * The liveness checks that apply to every workload. They report three kinds of anomaly:
  *
- * <p>A failure that no algorithm could have avoided is reported as not checked: a timeout that the
- * {@link RoundTripBound} explains, or a kind of operation whose correct result was always an error.
+ * <ul>
+ *   <li>{@code availability}: a smaller fraction of the operations succeeded than the test
+ *       requires. Maelstrom checks this too.
+ *   <li>{@code never-ok}: some type of operation never succeeded, although no fault was injected.
+ *       Jepsen's statistics checker tests this too.
+ *   <li>{@code unanswered}: an operation failed after the faults had ended for its node. The final
+ *       operations and probes cover every type of operation. A transaction may abort with a
+ *       conflict, provided that at least one of these operations succeeded.
+ * </ul>
+ *
+ * <p>A failure that no algorithm could have avoided is reported as a skipped check instead. This
+ * applies to a timeout that the {@link RoundTripBound} explains, and to a type of operation whose
+ * correct result was an error every time.
  */
 final class CommonChecks implements Checker {
   private final OfficialTest test;
   private final Workload workload;
-  private final Outcomes outcomes;
-  private final RoundTripBound bound;
+  private final OperationStats stats;
+  private final RoundTripBound roundTripBound;
   private final Findings findings = new Findings(Set.of("availability", "never-ok"));
 
-  CommonChecks(OfficialTest test, Workload workload, Outcomes outcomes, RoundTripBound bound) {
+  CommonChecks(
+      OfficialTest test, Workload workload, OperationStats stats, RoundTripBound roundTripBound) {
     this.test = test;
     this.workload = workload;
-    this.outcomes = outcomes;
-    this.bound = bound;
+    this.stats = stats;
+    this.roundTripBound = roundTripBound;
   }
 
   @Override
   public Findings check(History history, EndState endState) {
-    List<Operation> failures = outcomes.failed.stream().filter(Operation::isOfMaelstrom).toList();
-    checkAvailability(failures);
-    checkFinals(history.operations(), endState);
-    checkEveryKindSucceeds(failures, history, endState);
+    checkAvailability();
+    checkFinalOperations(history, endState);
+    new TreeMap<>(stats.failuresOfTypesThatNeverSucceeded())
+        .forEach((type, failures) -> reportNeverSucceeded(type, failures, history, endState));
     return findings;
   }
 
-  private void checkAvailability(List<Operation> failures) {
+  private void checkAvailability() {
     if (test.availability().isEmpty()) {
       return;
     }
-    // A node that is down cannot answer, so no share can be demanded.
+    // A killed or paused node cannot reply, so no availability can be required of it.
     if (test.nemesis().contains("kill") || test.nemesis().contains("pause")) {
       findings.skip(SkippedCheck.Simple.NODES_WERE_DOWN);
       return;
     }
-    double share = outcomes.availability();
-    if (share < test.share()) {
+    if (stats.availability() < test.share()) {
+      Operation firstFailure =
+          stats.failures().stream().filter(Operation::isOfMaelstrom).findFirst().orElseThrow();
       findings.add(
           "availability",
-          new FailedOperation.LowAvailability(share, test.share(), failures.get(0)));
+          new FailedOperation.LowAvailability(stats.availability(), test.share(), firstFailure));
     }
   }
 
-  private void checkFinals(List<Operation> operations, EndState endState) {
+  private void checkFinalOperations(History history, EndState endState) {
     if (!endState.converged()) {
       findings.skip(SkippedCheck.Simple.FAULTS_NEVER_ENDED);
     } else if (!endState.isWhole()) {
@@ -76,17 +84,20 @@ final class CommonChecks implements Checker {
       findings.skip(new SkippedCheck.HighLatency(test.latency()));
       return;
     }
-    for (Operation operation : outcomes.failed) {
-      boolean gaveWay = outcomes.anyFinalSucceeded && operation.failedWith(ErrorCode.TXN_CONFLICT);
-      boolean failed = !operation.isCrash() && !gaveWay;
-      if (failed && operation.isFinal() && !isRepeated(operation, operations)) {
-        reportUnanswered(operation);
+    for (Operation failure : stats.failures()) {
+      if (!failure.isFinal() || failure.isCrash()) {
+        continue;
+      }
+      boolean lostConflict =
+          failure.failedWith(ErrorCode.TXN_CONFLICT) && stats.anyFinalSucceeded();
+      if (!lostConflict && !wasRetried(failure, history)) {
+        reportUnanswered(failure);
       }
     }
   }
 
   private void reportUnanswered(Operation operation) {
-    Optional<SkippedCheck.SlowNetwork> excuse = bound.explain(operation);
+    Optional<SkippedCheck.SlowNetwork> excuse = roundTripBound.explainTimeout(operation);
     if (excuse.isPresent()) {
       findings.skip(
           new SkippedCheck.UnavoidableTimeout(operation.name(), operation.node(), excuse.get()));
@@ -95,48 +106,42 @@ final class CommonChecks implements Checker {
     }
   }
 
-  /** Whether the node asked for patience, and the client asked again. */
-  private static boolean isRepeated(Operation refused, List<Operation> operations) {
-    return refused.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE)
-        && operations.stream()
-            .filter(later -> later.thread() == refused.thread() && refused.endedBefore(later))
-            .anyMatch(later -> later.name().equals(refused.name()));
+  /** Returns whether the node was temporarily unavailable, and the client tried again later. */
+  private static boolean wasRetried(Operation failure, History history) {
+    return failure.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE)
+        && history.operations().stream()
+            .filter(later -> later.thread() == failure.thread() && failure.endedBefore(later))
+            .anyMatch(later -> later.name().equals(failure.name()));
   }
 
-  private void checkEveryKindSucceeds(
-      List<Operation> failures, History history, EndState endState) {
-    Map<String, List<Operation>> byKind = new TreeMap<>();
-    for (Operation failure : failures) {
-      if (!failure.isCrash()) {
-        byKind.computeIfAbsent(failure.name(), name -> new ArrayList<>()).add(failure);
-      }
-    }
-    byKind.forEach((name, ofKind) -> checkKindSucceeds(name, ofKind, history, endState));
-  }
-
-  private void checkKindSucceeds(
-      String name, List<Operation> failures, History history, EndState endState) {
-    Class<? extends Record> kind = failures.get(0).request().getClass();
-    if (history.of(kind).anyMatch(each -> each.isOk() && each.isOfMaelstrom())) {
-      return;
-    }
+  /**
+   * Reports a type of operation that never succeeded. This is a skipped check if the test had
+   * faults, or if every failure was unavoidable and a probe of that type succeeded. Otherwise it is
+   * an anomaly.
+   */
+  private void reportNeverSucceeded(
+      String type, List<Operation> failures, History history, EndState endState) {
     if (!endState.converged() || !test.nemesis().isEmpty()) {
-      findings.skip(new SkippedCheck.NoSuccess(name, new SkippedCheck.Faults()));
+      findings.skip(new SkippedCheck.NoSuccess(type, new SkippedCheck.Faults()));
       return;
     }
-    List<Operation> irregular =
+    List<Operation> unexpected =
         failures.stream().filter(failure -> !workload.isRegularFailure(failure)).toList();
     Optional<Operation> avoidable =
-        irregular.stream().filter(failure -> bound.explain(failure).isEmpty()).findFirst();
-    boolean probeSucceeded = history.of(kind).anyMatch(Operation::isOk);
+        unexpected.stream()
+            .filter(failure -> roundTripBound.explainTimeout(failure).isEmpty())
+            .findFirst();
+    Operation firstFailure = failures.get(0);
+    boolean probeSucceeded =
+        history.of(firstFailure.request().getClass()).anyMatch(Operation::isOk);
     if (avoidable.isPresent() || !probeSucceeded) {
-      Operation example = avoidable.orElse(failures.get(0));
-      findings.add("never-ok", new FailedOperation.NeverSucceeded(example));
-    } else if (irregular.isEmpty()) {
-      findings.skip(new SkippedCheck.NoSuccess(name, new SkippedCheck.ErrorsWereCorrect()));
+      findings.add("never-ok", new FailedOperation.NeverSucceeded(avoidable.orElse(firstFailure)));
+    } else if (unexpected.isEmpty()) {
+      findings.skip(new SkippedCheck.NoSuccess(type, new SkippedCheck.ErrorsWereCorrect()));
     } else {
-      findings.skip(
-          new SkippedCheck.NoSuccess(name, bound.explain(irregular.get(0)).orElseThrow()));
+      SkippedCheck.SlowNetwork excuse =
+          roundTripBound.explainTimeout(unexpected.get(0)).orElseThrow();
+      findings.skip(new SkippedCheck.NoSuccess(type, excuse));
     }
   }
 }

@@ -11,7 +11,10 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.simulation.world.CoverageTracker;
+import dev.glomers.simulation.world.InvariantChecker;
 import dev.glomers.simulation.world.Platform;
+import dev.glomers.simulation.world.ProtocolMonitor.AllNodesSilencedException;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.Violation;
@@ -23,212 +26,263 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/** Carries out one run of a test, from the start to the verdict. */
+/**
+ * One run of a test with one seed, from the start of the nodes to the verdict. The steps are:
+ *
+ * <ol>
+ *   <li>Start the nodes, and send them {@code init} and the workload's set-up request.
+ *   <li>Run the clients' operations and the faults until the time limit.
+ *   <li>End the faults, and give the nodes time to recover.
+ *   <li>Run the final operations, and then the probes, which Maelstrom would not send.
+ *   <li>Check the history, and collect the results in a {@link Run}.
+ * </ol>
+ */
 final class Execution {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
-  private static final long MOST_BELATED_MS = 100;
+  private static final long NANOS_PER_MS = 1_000_000;
+
+  /** If the real clock ran an event this late, the result warns that latencies may be inflated. */
+  private static final long LAG_WARNING_MILLIS = 100;
 
   private final OfficialTest test;
   private final Clock clock;
+  private final CoverageTracker coverage;
   private final World world;
   private final Servers servers;
   private final Clients clients;
-  private final RoundTripBound bound;
+  private final RoundTripBound roundTripBound;
   private final Nemesis nemesis;
-  private final Interventions interventions;
-  private final Set<String> core;
-  private boolean withHistory = true;
+  private final InterventionRunner interventions;
 
-  Execution(OfficialTest test, Platform platform, boolean marking, long seed, Trace trace) {
-    this.test = test;
-    clock = platform.clock();
-    LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
-    RandomStreams random = new RandomStreams(seed);
-    world = new World(test.nodeCount(), latency, clock, random, marking, trace);
-    boolean wrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
-    servers = new Servers(world, id -> platform.node(id, world), wrapsAround);
-    clients = new Clients(world, servers, test);
-    bound = new RoundTripBound(clients.workload(), world.network.slowMessages());
-    List<String> victims = Victims.of(test).draw(world.ids, random.of("victims"));
-    nemesis = new Nemesis(world, servers, test, victims);
-    interventions = new Interventions(world, servers, clients);
-    core = Heal.of(test).core(world.ids, random.of("core"));
-  }
+  /** The nodes for which the faults end after the time limit, and which must then converge. */
+  private Set<String> healedNodes;
 
-  /** Ends the run after all events up to a time. */
-  void endAfter(long timeNanos) {
-    clock.at(timeNanos + 1, this::end);
-  }
+  /** The numbers of messages that had been sent at some point of the run. */
+  private record MessageCounts(long all, long betweenServers) {}
 
-  private void end() {
-    throw new Ended();
-  }
-
-  private static final class Ended extends RuntimeException {
+  /** Unwinds the event loop when the run reaches the time that {@link #stopAfter} has set. */
+  private static final class StopException extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Carries out an intervention after the other events of its time. */
-  void plan(Intervention next) {
-    clock.at(next.timeNanos() + 1, () -> interventions.carryOut(next));
+  Execution(
+      OfficialTest test, Platform platform, CoverageTracker coverage, long seed, Trace trace) {
+    this.test = test;
+    this.coverage = coverage;
+    clock = platform.clock();
+    LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
+    RandomStreams random = new RandomStreams(seed);
+    world = new World(test.nodeCount(), latency, clock, random, coverage, trace);
+    boolean seqKvWrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
+    servers = new Servers(world, id -> platform.node(id, world), seqKvWrapsAround);
+    clients = new Clients(world, servers, test);
+    roundTripBound = new RoundTripBound(clients.workload(), world.network().slowMessages());
+    List<String> killableNodes = Victims.of(test).drawNodes(world.nodeIds(), random.of("victims"));
+    nemesis = new Nemesis(world, servers, test, killableNodes);
+    interventions = new InterventionRunner(world, servers, clients);
+    healedNodes = Heal.of(test).drawNodes(world.nodeIds(), random.of("core"));
   }
 
-  /** Carries out an intervention at once; any thread may call this. */
-  void intervene(Intervention now) {
-    now.requireFit(test.nodeCount());
-    clock.post(() -> interventions.carryOut(now));
+  /** Makes the run stop once all events up to and including the given time have run. */
+  void stopAfter(long timeNanos) {
+    clock.at(
+        timeNanos + 1,
+        () -> {
+          throw new StopException();
+        });
   }
 
-  Run runWithoutHistory() {
-    withHistory = false;
-    return run();
+  /** Schedules an intervention to take effect after all other events that have the same time. */
+  void schedule(Intervention intervention) {
+    clock.at(intervention.timeNanos() + 1, () -> interventions.apply(intervention));
+  }
+
+  /** Applies an intervention as soon as possible. On the real clock, any thread may call this. */
+  void interveneNow(Intervention intervention) {
+    intervention.validate(test.nodeCount());
+    clock.post(() -> interventions.apply(intervention));
   }
 
   Run run() {
     try {
-      return untilTheEnd();
+      return runToCompletion();
     } catch (Violation violation) {
-      return broken(List.of(violation.anomaly()));
-    } catch (World.Silence silence) {
-      // What the nodes have not done yet, they never do
-      return judge(traffic(), Set.of());
-    } catch (Ended ended) {
-      return broken(List.of());
+      return checkAbortedRun(List.of(violation.anomaly()));
+    } catch (AllNodesSilencedException e) {
+      // No later operation could succeed, so the history is as good as complete. The nodes had no
+      // chance to converge, however.
+      return checkCompleteRun(messageCounts(), Set.of());
+    } catch (StopException e) {
+      return checkAbortedRun(List.of());
     } finally {
       servers.close();
     }
   }
 
-  private Run untilTheEnd() {
-    servers.nodes().forEach(ServerNode::start);
-    clock.settle(ServerNode.LONGEST_START_NANOS + NANOS_PER_SECOND, servers::isReady);
-    clients.setUp();
-    long timeLimitNanos = test.timeLimit() * NANOS_PER_SECOND;
-    world.trace.phase(clock.nowNanos(), "faults");
-    nemesis.start();
-    clients.start(timeLimitNanos);
-    clock.runUntil(clock.nowNanos() + timeLimitNanos);
-    nemesis.stay();
-    clients.drain();
-    // Without final operations Maelstrom's test ends here, and so do its counts.
-    MessageCounts end = traffic();
-    if (servers.nodes().anyMatch(ServerNode::isLost)) {
-      // For the lost node the faults never end, and a log waits for all nodes.
-      core.clear();
+  private Run runToCompletion() {
+    startNodes();
+    runMainPhase();
+    // The message counts cover what Maelstrom would have run. Its test ends here unless the
+    // workload has final operations.
+    MessageCounts counts = messageCounts();
+    if (servers.nodes().anyMatch(ServerNode::isPermanentlyDown)) {
+      // Convergence cannot be required, because a replicated log may wait for the missing node.
+      healedNodes = Set.of();
     }
-    if (!core.isEmpty()) {
-      world.trace.phase(clock.nowNanos(), "recovery");
-      interventions.undo();
-      nemesis.heal(core);
-      recover();
-      world.trace.phase(clock.nowNanos(), "last operations");
-      clients.finish(core);
+    if (!healedNodes.isEmpty()) {
+      healAndRecover();
+      world.trace().phase(clock.nowNanos(), "last operations");
+      clients.runFinalOperations(healedNodes);
       if (clients.workload().hasFinal()) {
-        end = traffic();
+        counts = messageCounts();
       }
-      clients.probe(core);
+      clients.runProbes(healedNodes);
     }
-    return judge(end, core);
+    return checkCompleteRun(counts, healedNodes);
   }
 
-  private void recover() {
+  private void startNodes() {
+    servers.nodes().forEach(ServerNode::start);
+    clock.runUntilSettled(
+        ServerNode.MAX_STARTUP_NANOS + NANOS_PER_SECOND, servers::areAllNodesReady);
+    clients.setUp();
+  }
+
+  private void runMainPhase() {
+    long timeLimitNanos = test.timeLimit() * NANOS_PER_SECOND;
+    world.trace().phase(clock.nowNanos(), "faults");
+    nemesis.start();
+    clients.startMainPhase(timeLimitNanos);
+    clock.runUntil(clock.nowNanos() + timeLimitNanos);
+    nemesis.freeze();
+    clients.awaitIdle();
+  }
+
+  private void healAndRecover() {
+    world.trace().phase(clock.nowNanos(), "recovery");
+    interventions.undoAll();
+    nemesis.heal(healedNodes);
     long recoveryNanos = Math.round(test.get(TestOption.RECOVERY) * NANOS_PER_SECOND);
-    if (clients.workload().hasFinal() || world.network.sentBetweenServers() > 0) {
+    if (clients.workload().hasFinal() || world.network().serverMessageCount() > 0) {
       clock.runUntil(clock.nowNanos() + recoveryNanos);
     } else {
-      // A node that has told nobody anything has nothing to catch up with.
-      clock.settle(recoveryNanos, servers::isReady);
+      // The nodes never communicated, so they have no state to catch up on. On the real clock it
+      // is enough to wait until restarted nodes are ready.
+      clock.runUntilSettled(recoveryNanos, servers::areAllNodesReady);
     }
   }
 
-  private record MessageCounts(long all, long servers) {}
-
-  private MessageCounts traffic() {
-    return new MessageCounts(world.network.sent(), world.network.sentBetweenServers());
+  private MessageCounts messageCounts() {
+    return new MessageCounts(world.network().messageCount(), world.network().serverMessageCount());
   }
 
-  private Run judge(MessageCounts traffic, Set<String> converging) {
-
-    CommonChecks common =
-        new CommonChecks(interventions.faulty(test), clients.workload(), clients.outcomes, bound);
-    Findings ofAll = common.check(clients.history(), servers.endState(core));
-    Findings ofWorkload = ofWorkload(converging);
-    return result(traffic, List.of(), ofWorkload, ofAll, maelstromVerdict(ofWorkload));
+  /**
+   * Applies all checks to a run whose history is complete.
+   *
+   * @param convergingNodes the nodes that the workload's checker requires to have converged
+   */
+  private Run checkCompleteRun(MessageCounts counts, Set<String> convergingNodes) {
+    OperationStats stats = new OperationStats(clients.history());
+    CommonChecks commonChecks =
+        new CommonChecks(
+            interventions.withManualFaults(test), clients.workload(), stats, roundTripBound);
+    Findings common = commonChecks.check(clients.history(), servers.endState(healedNodes));
+    Findings workload = checkWorkload(convergingNodes);
+    return result(counts, stats, List.of(), workload, common, predictMaelstrom(stats, workload));
   }
 
-  private MaelstromVerdict maelstromVerdict(Findings ofWorkload) {
-    // What a silenced node takes with it depends on the timing, which differs in Maelstrom.
-    if (!MaelstromRules.supports(test) || interventions.any() || world.anySilenced()) {
-      return MaelstromVerdict.UNKNOWN;
+  /** Checks only the safety of a run that ended too early for liveness and convergence checks. */
+  private Run checkAbortedRun(List<Anomaly> fatalAnomalies) {
+    return result(
+        messageCounts(),
+        new OperationStats(clients.history()),
+        fatalAnomalies,
+        checkWorkload(Set.of()),
+        skipped(SkippedCheck.Simple.RUN_ENDED_EARLY),
+        MaelstromVerdict.UNKNOWN);
+  }
+
+  private Findings checkWorkload(Set<String> convergingNodes) {
+    if (interventions.sentRawRequests()) {
+      return skipped(SkippedCheck.Simple.MANUAL_REQUESTS);
     }
-    return clients
-        .setUpVerdict()
-        .and(MaelstromRules.check(test, clients.history(), clients.outcomes))
-        .and(ofWorkload.maelstrom());
-  }
-
-  /** A run that ended too early to check convergence and the outcome of all operations. */
-  private Run broken(List<Anomaly> violations) {
-    Findings rest = skipped(SkippedCheck.Simple.RUN_ENDED_EARLY);
-    return result(traffic(), violations, ofWorkload(Set.of()), rest, MaelstromVerdict.UNKNOWN);
-  }
-
-  private Findings ofWorkload(Set<String> converging) {
-    return interventions.askedForeign()
-        ? skipped(SkippedCheck.Simple.MANUAL_REQUESTS)
-        : clients.workload().checker().check(clients.history(), servers.endState(converging));
+    return clients.workload().checker().check(clients.history(), servers.endState(convergingNodes));
   }
 
   private static Findings skipped(SkippedCheck check) {
-    Findings none = new Findings(Set.of());
-    none.skip(check);
-    return none;
+    Findings findings = new Findings(Set.of());
+    findings.skip(check);
+    return findings;
   }
 
+  private MaelstromVerdict predictMaelstrom(OperationStats stats, Findings workload) {
+    // Which messages a silenced node loses depends on timing, which would differ in Maelstrom.
+    if (!MaelstromRules.supports(test)
+        || interventions.appliedAny()
+        || world.protocolMonitor().isAnyNodeSilenced()) {
+      return MaelstromVerdict.UNKNOWN;
+    }
+    return clients.setUpVerdict().and(MaelstromRules.check(test, stats)).and(workload.maelstrom());
+  }
+
+  /**
+   * Combines the findings of all checkers into the result of the run.
+   *
+   * @param fatalAnomalies the anomaly that ended the run early, if there was one
+   * @param workload the findings of the workload's checker
+   * @param common the findings of the {@link CommonChecks}
+   */
   private Run result(
-      MessageCounts traffic,
-      List<Anomaly> violations,
-      Findings ofWorkload,
-      Findings ofAll,
+      MessageCounts counts,
+      OperationStats stats,
+      List<Anomaly> fatalAnomalies,
+      Findings workload,
+      Findings common,
       MaelstromVerdict maelstrom) {
-
-    Findings ofLines = world.remarks;
-    List<SkippedCheck> skippedChecks = new ArrayList<>(ofWorkload.skippedChecks());
-    skippedChecks.addAll(ofAll.skippedChecks());
-    skippedChecks.addAll(world.invariants.skippedChecks());
-    long latestMillis = clock.mostBelatedNanos() / 1_000_000;
-    if (latestMillis >= MOST_BELATED_MS) {
-      // An overloaded machine adds its own delays to the latencies.
-      skippedChecks.add(new SkippedCheck.MachineOverloaded(latestMillis));
-    }
-    Map<String, Number> figures = new LinkedHashMap<>(ofWorkload.figures());
-    figures.putAll(ofLines.figures());
-    if (world.invariants.checks() > 0) {
-      figures.put("checked-events", world.invariants.checks());
-      figures.put("fully-checked-events", world.invariants.fullChecks());
-    }
-    clients.history().mark(ofWorkload.clues());
-
-    Outcomes outcomes = clients.outcomes;
+    // Protocol violations come first, because they often cause the other anomalies.
+    List<Anomaly> anomalies = new ArrayList<>(world.protocolMonitor().findings().anomalies());
+    anomalies.addAll(fatalAnomalies);
+    anomalies.addAll(workload.anomalies());
+    anomalies.addAll(common.anomalies());
+    clients.history().mark(workload.clues());
     return new Run(
-        world.random.seed(),
-        Stream.of(ofLines.anomalies(), violations, ofWorkload.anomalies(), ofAll.anomalies())
-            .flatMap(List::stream)
-            .toList(),
-        skippedChecks,
-        figures,
-        ofWorkload.latency().or(outcomes::latency),
-        outcomes.asked(),
-        traffic.all,
-        traffic.servers,
-        outcomes.availability(),
-        new TreeMap<>(world.faults.effects()),
-        world.invariants.situations(),
-        world.log(),
-        withHistory ? Optional.of(clients.history()) : Optional.empty(),
-        withHistory ? Optional.of(new Plan(nemesis.began(), clients.issued())) : Optional.empty(),
+        world.random().seed(),
+        List.copyOf(anomalies),
+        skippedChecks(workload, common),
+        figures(workload),
+        workload.latency().or(stats::latency),
+        stats.operationCount(),
+        counts.all,
+        counts.betweenServers,
+        stats.availability(),
+        new TreeMap<>(world.faults().effectCounts()),
+        coverage.report(),
+        world.logLines(),
+        Optional.of(clients.history()),
+        Optional.of(new Plan(nemesis.occurrences(), clients.issuedOperations())),
         maelstrom);
+  }
+
+  private List<SkippedCheck> skippedChecks(Findings workload, Findings common) {
+    List<SkippedCheck> skipped = new ArrayList<>(workload.skippedChecks());
+    skipped.addAll(common.skippedChecks());
+    skipped.addAll(world.invariantChecker().skippedChecks());
+    long maxLagMillis = clock.maxLagNanos() / NANOS_PER_MS;
+    if (maxLagMillis >= LAG_WARNING_MILLIS) {
+      skipped.add(new SkippedCheck.MachineOverloaded(maxLagMillis));
+    }
+    return skipped;
+  }
+
+  private Map<String, Number> figures(Findings workload) {
+    Map<String, Number> figures = new LinkedHashMap<>(workload.figures());
+    figures.putAll(world.protocolMonitor().findings().figures());
+    InvariantChecker invariants = world.invariantChecker();
+    if (invariants.checkCount() > 0) {
+      figures.put("checked-events", invariants.checkCount());
+      figures.put("fully-checked-events", invariants.fullCheckCount());
+    }
+    return figures;
   }
 }

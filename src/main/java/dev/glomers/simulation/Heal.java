@@ -2,30 +2,36 @@ package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.fault.Partition;
+import dev.glomers.simulation.network.RandomDraws;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/** The nodes for which the faults end after the time limit. */
+/**
+ * Selects the nodes for which the faults end when a test reaches its time limit. Only those nodes
+ * have to answer the final operations and converge.
+ *
+ * @see Simulation#healing
+ */
 public enum Heal {
-  /** All nodes, as in Maelstrom: all of them must converge. */
+  /** The faults end for all nodes, as in Maelstrom, and all nodes must converge. */
   ALL,
   /**
-   * A majority, drawn from the seed, which must make progress and converge. The other nodes stay
-   * cut off, dead or paused for ever, whichever of these the test's faults can cause.
+   * The faults end for a random majority of the nodes, the "core", which must make progress and
+   * converge. Each other node stays isolated, dead or paused, depending on the test's faults.
    */
   CORE,
-  /** No node: only safety is checked, and nothing has to converge. */
+  /** The faults never end. Only safety is checked, and the nodes do not have to converge. */
   NONE;
 
-  Set<String> core(List<String> nodes, RandomGenerator random) {
+  /** Returns the nodes for which the faults end in one run. */
+  Set<String> drawNodes(List<String> nodes, RandomGenerator random) {
     return new TreeSet<>(
         switch (this) {
           case ALL -> nodes;
-          case CORE -> Partition.shuffled(nodes, random).subList(0, nodes.size() / 2 + 1);
+          case CORE -> RandomDraws.shuffled(nodes, random).subList(0, nodes.size() / 2 + 1);
           case NONE -> List.<String>of();
         });
   }
@@ -34,7 +40,7 @@ public enum Heal {
     return valueOf(test.get(TestOption.HEAL).toUpperCase(Locale.ROOT));
   }
 
-  /** As it is written on the command line. */
+  /** Returns the lowercase name, which is the value of the command-line option {@code --heal}. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

@@ -1,22 +1,18 @@
 package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
-import dev.glomers.protocol.Body;
-import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
-import java.util.List;
 
 /**
- * The rules that Maelstrom applies to every workload. Unlike {@link CommonChecks}, Maelstrom
- * accepts neither faults nor latency as an excuse.
+ * Predicts the result of the checks that Maelstrom applies to every workload. Unlike {@link
+ * CommonChecks}, Maelstrom does not excuse failures that faults or high latency caused.
  */
 final class MaelstromRules {
   private MaelstromRules() {}
 
   /**
-   * Whether Maelstrom 0.2.4 can carry out a test. Its only fault is the partition, and it reads a
-   * list of consistency models as one unknown model.
+   * Returns whether Maelstrom 0.2.4 could run a test. That release has no fault other than
+   * partitions, and it misreads a list of several consistency models as one unknown model.
    */
   static boolean supports(OfficialTest test) {
     return test.nemesis().stream().allMatch("partition"::equals)
@@ -24,27 +20,19 @@ final class MaelstromRules {
         && test.usesOnlyMaelstromOptions();
   }
 
-  /** Applies Jepsen's statistics checker and Maelstrom's availability checker. */
-  static MaelstromVerdict check(OfficialTest test, History history, Outcomes outcomes) {
+  /**
+   * Applies Jepsen's statistics checker, which requires every type of operation to succeed at least
+   * once, and Maelstrom's availability checker.
+   */
+  static MaelstromVerdict check(OfficialTest test, OperationStats stats) {
     MaelstromVerdict verdict = MaelstromVerdict.NO_OBJECTION;
-    for (Class<? extends Record> kind : failedKinds(outcomes)) {
-      if (history.of(kind).noneMatch(each -> each.isOk() && each.isOfMaelstrom())) {
-        verdict = verdict.and(MaelstromVerdict.objection("no " + Body.type(kind) + " succeeds"));
-      }
+    for (String type : stats.failuresOfTypesThatNeverSucceeded().keySet()) {
+      verdict = verdict.and(MaelstromVerdict.objection("no " + type + " succeeds"));
     }
-    // Maelstrom rounds the share to a float, so 9 of 10 operations are fewer than 0.9.
-    if ((float) outcomes.availability() < test.share()) {
+    // Maelstrom rounds the availability to a float, so 9 successes out of 10 fall short of 0.9.
+    if ((float) stats.availability() < test.share()) {
       verdict = verdict.and(MaelstromVerdict.objection("too few operations succeed"));
     }
     return verdict;
-  }
-
-  private static List<Class<? extends Record>> failedKinds(Outcomes outcomes) {
-    return outcomes.failed.stream()
-        .filter(operation -> operation.isOfMaelstrom() && !operation.isCrash())
-        .map(Operation::request)
-        .<Class<? extends Record>>map(Record::getClass)
-        .distinct()
-        .toList();
   }
 }

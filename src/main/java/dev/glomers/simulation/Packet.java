@@ -4,11 +4,13 @@ import dev.glomers.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message in flight, as the deprecated {@link Trace} and {@link ServerNode} receive it.
+ * A message in flight, in the form that the deprecated {@link Trace} and {@link ServerNode}
+ * receive.
  *
  * @deprecated Use {@link dev.glomers.simulation.network.Packet}, which has the same methods.
  */
 @Deprecated
+@SuppressWarnings("ArrayRecordComponent") // The array is part of the released API.
 public record Packet(long id, String src, String dest, byte[] line, long dueNanos)
     implements Comparable<Packet> {
   static Packet of(dev.glomers.simulation.network.Packet packet) {

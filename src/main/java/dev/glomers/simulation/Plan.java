@@ -9,11 +9,19 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The faults and operations, among those that a seed draws, that take place in a run.
+ * A selection of the faults and client operations that a seed generates. {@link Run#plan} lists
+ * those that took place, and {@link Simulation#only} reruns the seed with a subset of them:
  *
- * @param faults such as {@code kill 0}, the first time that the seed lets {@code kill} begin
- * @param operations their numbers, from 0 in the order in which they are due; operations after the
- *     time limit always take place
+ * <pre>{@code
+ * Plan full = simulation.run(7).plan().orElseThrow();
+ * Plan smaller = new Plan(List.of("kill 0"), full.operations().headSet(20));
+ * Run run = simulation.only(smaller).run(7);
+ * }</pre>
+ *
+ * @param faults occurrences of faults, by name and number. For example, {@code kill 0} is the first
+ *     time that the {@code kill} fault starts.
+ * @param operations the numbers of operations, counted from 0 in the order in which they are due.
+ *     The final operations after the time limit have no numbers and always take place.
  */
 public record Plan(NavigableSet<String> faults, NavigableSet<Integer> operations) {
   public Plan {
@@ -25,7 +33,7 @@ public record Plan(NavigableSet<String> faults, NavigableSet<Integer> operations
     this(new TreeSet<>(faults), new TreeSet<>(operations));
   }
 
-  /** The test in which only this takes place. */
+  /** Returns a copy of the test in which only this plan's faults and operations take place. */
   public OfficialTest in(OfficialTest test) {
     return test.but()
         .with(TestOption.FAULTS, List.copyOf(faults))

@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Supplies the clock and the nodes of a run. {@link Simulation} adapts it to the interface that
- * replaces it.
+ * Supplies the clock and the nodes of a simulation. This interface remains so that programs written
+ * against an earlier release keep working.
  *
  * @deprecated Implement {@link dev.glomers.simulation.world.Platform}.
  */
 @Deprecated
 public interface Platform {
-  /** Creates the clock of one run. */
+  /** Creates the clock for one run. */
   Clock clock();
 
-  /** Creates a node of one run. */
+  /** Creates one node for one run, which may draw its random numbers from {@code random}. */
   ServerNode node(String id, World world, SplittableRandom random);
 
-  /** The names of the faults that these nodes can suffer. */
+  /** Returns the names of the faults that can be injected into this platform's nodes. */
   List<String> faults();
 
-  /** The platform whose nodes are objects in this process, on a virtual clock. */
+  /** Returns the platform that runs nodes as objects in this JVM, on a virtual clock. */
   static Platform simulating(NodeFactory nodes) {
     SimulatedPlatform platform = new SimulatedPlatform(nodes);
     return new Platform() {

@@ -3,9 +3,9 @@ package dev.glomers.simulation;
 import java.util.List;
 
 /**
- * Lets a simulation run on a deprecated {@link Platform}.
+ * Adapts the deprecated {@link Platform} interface to the interface that replaces it.
  *
- * @deprecated It exists only for that interface.
+ * @deprecated Implement {@link dev.glomers.simulation.world.Platform}, which needs no adapter.
  */
 @Deprecated
 record PlatformAdapter(Platform platform) implements dev.glomers.simulation.world.Platform {
@@ -17,7 +17,7 @@ record PlatformAdapter(Platform platform) implements dev.glomers.simulation.worl
   @Override
   public dev.glomers.simulation.world.ServerNode node(
       String id, dev.glomers.simulation.world.World world) {
-    return platform.node(id, new World(world), world.random.of(id)).delegate;
+    return platform.node(id, new World(world), world.random().of(id)).delegate;
   }
 
   @Override

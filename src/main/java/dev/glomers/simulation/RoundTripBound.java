@@ -6,46 +6,53 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck.SlowNetwork;
 import dev.glomers.simulation.workload.Workload;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Recognizes the timeouts that no algorithm could have ruled out.
+ * Recognizes the client timeouts that a slow network could have caused under any algorithm.
  *
- * <p>In a workload that {@linkplain Workload#needsRoundTrip needs a round trip}, three messages in
- * a row can delay an operation under every algorithm: the one behind which the request waits in the
- * node's inbox, one to another server, and its answer. So a timeout is excused only if three
- * messages that were in flight while the client waited took as long as the timeout together.
+ * <p>If a workload {@linkplain Workload#needsRoundTrip needs a round trip} between servers, an
+ * operation may have to wait for three messages in a row, however the node is implemented:
+ *
+ * <ol>
+ *   <li>the message behind which the client's request waits in the node's inbox,
+ *   <li>the node's request to another server, and
+ *   <li>that server's reply.
+ * </ol>
+ *
+ * <p>A timeout is therefore excused only if the latencies of the three slowest messages that were
+ * in flight during the operation add up to at least the client's timeout.
  */
 final class RoundTripBound {
-  private static final int UNAVOIDABLE_DELAYS = 3;
+  private static final int UNAVOIDABLE_MESSAGES = 3;
+  private static final long NANOS_PER_MS = 1_000_000;
 
   private final Duration timeout;
   private final SlowMessages slowMessages;
 
+  /** Creates the bound, and starts recording slow messages if the workload needs round trips. */
   RoundTripBound(Workload workload, SlowMessages slowMessages) {
     this.timeout = workload.timeout();
     this.slowMessages = slowMessages;
     if (workload.needsRoundTrip()) {
-      // Ignoring faster messages saves memory, and can only make the bound stricter.
-      slowMessages.recordFrom(timeout.toNanos() / 10);
+      // Ignoring the faster messages saves memory, and never excuses an additional timeout.
+      slowMessages.startRecording(timeout.toNanos() / 10);
     }
   }
 
-  /** States the bound if it explains why an operation timed out; otherwise returns nothing. */
-  Optional<SlowNetwork> explain(Operation operation) {
+  /** Returns the excuse for an operation, if it timed out and slow messages can explain that. */
+  Optional<SlowNetwork> explainTimeout(Operation operation) {
     if (!operation.failedWith(ErrorCode.TIMEOUT)) {
       return Optional.empty();
     }
-    long totalNanos =
-        slowMessages
-            .highestLatenciesNanos(
-                UNAVOIDABLE_DELAYS, operation.invokedAtNanos(), operation.completedAtNanos())
-            .stream()
-            .mapToLong(Long::longValue)
-            .sum();
+    List<Long> latenciesNanos =
+        slowMessages.highestLatenciesNanos(
+            UNAVOIDABLE_MESSAGES, operation.invokedAtNanos(), operation.completedAtNanos());
+    long totalNanos = latenciesNanos.stream().mapToLong(Long::longValue).sum();
     if (totalNanos < timeout.toNanos()) {
       return Optional.empty();
     }
-    return Optional.of(new SlowNetwork(totalNanos / 1_000_000, timeout.toMillis()));
+    return Optional.of(new SlowNetwork(totalNanos / NANOS_PER_MS, timeout.toMillis()));
   }
 }

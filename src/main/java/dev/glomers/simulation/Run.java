@@ -16,24 +16,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The results of one simulated test.
+ * The result of running a {@link Simulation} with one seed: the anomalies that the checkers found,
+ * and the measurements.
  *
- * @param anomalies the anomalies, the most telling first
- * @param skippedChecks the checks that were not made, each with the reason
- * @param figures the counts and measurements of the workload's checker
- * @param latency the latency to which limits apply: the workload's own measurement or, if it has
- *     none, that of successful operations
- * @param operations the number of operations that Maelstrom's clients also carry out
- * @param messages the number of messages sent
- * @param serverMessages the number of them that were neither from nor to a client
- * @param availability the share of operations that succeeded
- * @param effects how often each fault started, and its effects
- * @param situations the situations that nodes have named, and whether a node was ever in each;
- *     empty unless they are {@linkplain Simulation#marking marked}
- * @param log the nodes' log lines
- * @param history the clients' operations, if they were kept
- * @param plan the faults and operations that took place, if they were kept
- * @param maelstrom what is known about Maelstrom's verdict, apart from the anomalies
+ * <pre>{@code
+ * Run run = simulation.run(1);
+ * if (!run.valid()) {
+ *   run.anomalies().forEach(System.out::println);
+ *   run.log().forEach(System.out::println);
+ * }
+ * // A valid run proves little if its faults had no effect.
+ * assertThat(run.effects()).containsKey("partition: dropped");
+ * assertThat(run.serverMessagesPerOperation()).isLessThan(20);
+ * }</pre>
+ *
+ * @param seed the seed that reproduces this run
+ * @param anomalies the violations that the checkers found, with the most informative first
+ * @param skippedChecks the checks that could not be made, each with the reason
+ * @param figures the checkers' counts and measurements, by name
+ * @param latency the latency to which a part's limits apply. This is the workload's own measure if
+ *     it has one, such as the time until a broadcast is visible at all nodes. Otherwise it is the
+ *     latency of the successful operations.
+ * @param operations the number of client operations, not counting the extra probes that Maelstrom
+ *     would not send
+ * @param messages the number of messages that were sent
+ * @param serverMessages the number of messages that were neither from nor to a client
+ * @param availability the fraction of the operations that succeeded, from 0 to 1
+ * @param effects how often each fault started and had an effect, with keys such as {@code
+ *     partition: started} and {@code partition: dropped}
+ * @param situations maps each coverage point that the nodes declared to whether any node reached
+ *     it. It is empty unless {@link Simulation#marking} has enabled the recording of coverage.
+ * @param log the first 100 lines that the nodes logged
+ * @param history all client operations; absent after {@link #withoutHistory}
+ * @param plan the faults and operations that took place; absent after {@link #withoutHistory}
+ * @param maelstrom what is known about the verdict that Maelstrom would give, apart from the
+ *     anomalies
  */
 public record Run(
     long seed,
@@ -51,7 +68,11 @@ public record Run(
     Optional<History> history,
     Optional<Plan> plan,
     MaelstromVerdict maelstrom) {
-  /** A run whose anomalies alone decide Maelstrom's verdict. */
+  /**
+   * Creates a result whose anomalies alone decide the verdict that Maelstrom would give.
+   *
+   * @param unchecked the descriptions of the skipped checks
+   */
   public Run(
       long seed,
       List<Anomaly> anomalies,
@@ -90,26 +111,30 @@ public record Run(
     return skippedChecks.stream().map(SkippedCheck::description).toList();
   }
 
+  /** Returns whether the checkers found no anomaly. */
   public boolean valid() {
     return anomalies.isEmpty();
   }
 
-  /** Whether Maelstrom would pass this run; false also if that is unknown. */
+  /** Returns true if Maelstrom would pass this run, and false if it would not or we cannot tell. */
   public boolean passesMaelstrom() {
     return maelstrom.passes() && anomalies.stream().allMatch(Anomaly::beyondMaelstrom);
   }
 
-  /** Messages between servers for each operation, as Maelstrom counts under {@code :servers}. */
+  /**
+   * Returns the messages between servers per operation, which Maelstrom reports under {@code
+   * :servers}.
+   */
   public double serverMessagesPerOperation() {
     return perOperation(serverMessages);
   }
 
-  /** Messages for each operation, as Maelstrom counts under {@code :all}. */
+  /** Returns all messages per operation, which Maelstrom reports under {@code :all}. */
   public double messagesPerOperation() {
     return perOperation(messages);
   }
 
-  /** The figures to which limits and goals apply. */
+  /** Returns the measurements that are compared with a part's performance limits and goals. */
   public Figures measured() {
     Map<Figure, Double> measured = new EnumMap<>(Figure.class);
     measured.put(Figure.MSGS_PER_OP, serverMessagesPerOperation());
@@ -127,24 +152,26 @@ public record Run(
     return new Figures(measured);
   }
 
-  /** The checker's counts, in words. */
+  /** Returns the {@link #figures} as one line of text, with a name and a value for each. */
   public String counted() {
     return figures.entrySet().stream()
-        .map(each -> each.getKey() + " " + Figures.text(each.getValue().doubleValue()))
+        .map(figure -> figure.getKey() + " " + Figures.text(figure.getValue().doubleValue()))
         .collect(Collectors.joining(", "));
   }
 
-  /** The same run, in less memory. */
+  /**
+   * Returns a copy without the history and the plan, which saves memory when many runs are kept.
+   */
   public Run withoutHistory() {
-    return with(anomalies, Optional.empty(), Optional.empty());
+    return copyWith(anomalies, Optional.empty(), Optional.empty());
   }
 
-  /** The same run, with one more anomaly. */
-  public Run with(Anomaly more) {
-    return with(Stream.concat(Stream.of(more), anomalies.stream()).toList(), history, plan);
+  /** Returns a copy that has one more anomaly, at the front of its list. */
+  public Run with(Anomaly anomaly) {
+    return copyWith(Stream.concat(Stream.of(anomaly), anomalies.stream()).toList(), history, plan);
   }
 
-  private Run with(List<Anomaly> anomalies, Optional<History> history, Optional<Plan> plan) {
+  private Run copyWith(List<Anomaly> anomalies, Optional<History> history, Optional<Plan> plan) {
     return new Run(
         seed,
         anomalies,

@@ -3,11 +3,13 @@ package dev.glomers.simulation;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.Violation;
 import java.time.Duration;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a deprecated {@link Platform}. The simulation drives {@link #delegate}, which is either
- * a simulated node or an adapter that calls the methods of a subclass.
+ * The base class for the nodes of a deprecated {@link Platform}. The simulation controls only
+ * {@link #delegate}, which is either a simulated node or an adapter that forwards each call to the
+ * methods of a subclass.
  *
  * @deprecated Extend {@link dev.glomers.simulation.world.ServerNode}.
  */
@@ -15,25 +17,28 @@ import org.jspecify.annotations.Nullable;
 public class ServerNode {
   final dev.glomers.simulation.world.ServerNode delegate;
   private final dev.glomers.simulation.world.World world;
-  private int kills;
+  private int killCount;
 
   protected ServerNode(String id, World world) {
     this.world = world.delegate;
     delegate = new Adapter(id, world.delegate);
   }
 
-  /** Wraps a simulated node, which calls none of the methods of this class. */
+  /**
+   * Wraps a simulated node. The simulation then calls that node directly, and never this object.
+   */
   ServerNode(dev.glomers.simulation.world.ServerNode simulated, World world) {
     this.world = world.delegate;
     delegate = simulated;
   }
 
+  /** Handles a packet that the network delivers to this node. */
   public void receive(Packet packet) {}
 
-  /** Starts an incarnation, with empty memory. */
+  /** Starts an incarnation (one run of the node's process), with empty memory. */
   protected void begin() {}
 
-  /** Ends the current incarnation at once. */
+  /** Terminates the node's process immediately. */
   protected void end() {}
 
   /** Pauses the node, as SIGSTOP does. */
@@ -42,18 +47,21 @@ public class ServerNode {
   /** Resumes the node after {@link #halt}. */
   protected void proceed() {}
 
-  /** Reports the result of {@code init}; {@code failure} is null if the node accepted it. */
+  /** Called with the result of {@code init}; {@code failure} is null if the node accepted it. */
   protected void initialised(@Nullable Throwable failure) {}
 
-  /** Reports that the node did not answer the workload's set-up request correctly. */
+  /** Called when a set-up request of the workload, such as {@code topology}, has failed. */
   protected void refusedSetUp(Throwable failure) {}
 
-  /** Whether the node has answered {@code init}, if it runs. */
+  /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
   protected boolean isReady() {
     return true;
   }
 
-  /** The end of the node's log. The simulation does not call this method. */
+  /**
+   * Returns the last lines of the node's log. The simulation never calls this method; it remains so
+   * that existing overrides compile.
+   */
   protected String lastWords() {
     return "";
   }
@@ -76,9 +84,9 @@ public class ServerNode {
     return delegate.isPaused();
   }
 
-  /** The number of the current incarnation, which is how often the node has been killed. */
+  /** Returns the number of the current incarnation, which equals the number of kills so far. */
   protected final int life() {
-    return kills;
+    return killCount;
   }
 
   protected final long nowNanos() {
@@ -94,19 +102,21 @@ public class ServerNode {
     world.clock.after(delay.toNanos(), action);
   }
 
-  /** Sends a message, which is a line of JSON with its line end. */
+  /** Sends the first {@code length} bytes of {@code line}: a JSON message followed by a newline. */
   protected final void send(String dest, byte[] line, int length) {
     passOn(id(), dest, line, length);
   }
 
-  /** Sends a message in the name of another sender. */
+  /**
+   * Sends a message as {@link #send} does, but with {@code src} as its sender instead of this node.
+   */
   protected final void passOn(String src, String dest, byte[] line, int length) {
-    world.network.send(src, dest, line, length);
+    world.network().send(src, dest, Arrays.copyOf(line, length - 1));
   }
 
-  /** Whether a node, service or client has, or ever had, this name. */
+  /** Returns whether a node, service or client has this ID, or had it earlier in the run. */
   protected final boolean isKnown(String dest) {
-    return world.network.isKnown(dest) || world.network.whyClosed(dest) != null;
+    return world.network().isKnown(dest) || world.network().closedClient(dest) != null;
   }
 
   protected final void log(String line) {
@@ -119,11 +129,12 @@ public class ServerNode {
   }
 
   /** Ends the run with an anomaly of this kind and description. */
-  @SuppressWarnings("DoNotCallSuggester") // Its purpose is to throw
+  @SuppressWarnings("DoNotCallSuggester") // Subclasses call this method in order to throw.
   protected final void violates(String kind, String description) {
     throw new Violation(new Anomaly(kind, description));
   }
 
+  /** Forwards the simulation's calls to the overridable methods of the deprecated class. */
   private final class Adapter extends dev.glomers.simulation.world.ServerNode {
     private boolean running;
 
@@ -147,7 +158,7 @@ public class ServerNode {
       // The simulation also calls this method at the end of the run, even for a killed node.
       if (running) {
         running = false;
-        kills++;
+        killCount++;
         ServerNode.this.end();
       }
     }
@@ -168,7 +179,7 @@ public class ServerNode {
     }
 
     @Override
-    public void refusedSetUp(String request, Throwable failure) {
+    public void refusedSetUp(String requestType, Throwable failure) {
       ServerNode.this.refusedSetUp(failure);
     }
 

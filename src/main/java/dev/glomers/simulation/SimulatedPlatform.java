@@ -8,7 +8,7 @@ import dev.glomers.simulation.world.SimulatedNode;
 import dev.glomers.simulation.world.World;
 import java.util.List;
 
-/** The platform whose nodes are objects in this process, on a virtual clock. */
+/** The default platform, which runs nodes as objects in this JVM, on a virtual clock. */
 record SimulatedPlatform(NodeFactory nodes) implements Platform {
   @Override
   public Clock clock() {

@@ -5,6 +5,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.Platform;
 import java.time.Duration;
 import java.util.List;
@@ -15,49 +16,76 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs a part's test as Maelstrom runs it. On a virtual clock the same part, nodes and seed give
- * the same run.
+ * Runs a Maelstrom test against simulated nodes, in virtual time, and checks the result.
+ *
+ * <pre>{@code
+ * OfficialTest test =
+ *     OfficialTest.of("broadcast")
+ *         .nodeCount(5)
+ *         .timeLimit(20)
+ *         .nemesis(List.of("partition"))
+ *         .build();
+ * Simulation simulation =
+ *     Simulation.of(test, node -> new MyBroadcast(node.bus(), node.scheduler()));
+ * for (long seed = 1; seed <= 100; seed++) {
+ *   assertThat(simulation.run(seed).anomalies()).isEmpty();
+ * }
+ * }</pre>
+ *
+ * <p>On the virtual clock, the same test, nodes and seed always give the same run. A simulation is
+ * immutable: methods such as {@link #healing} return a modified copy, and several threads can run
+ * different seeds at the same time.
  */
 public final class Simulation {
   private final OfficialTest test;
   private final Platform platform;
 
-  /** The models that the part's solution keeps besides those that the test asks for. */
-  private List<String> keeps = List.of();
+  // The following fields are assigned only on a fresh copy, before that copy is returned.
 
-  private boolean marking;
+  /** Consistency models that the solution claims to satisfy, beyond those that the test names. */
+  private List<String> extraConsistencyModels = List.of();
+
+  private boolean recordsCoverage;
   private List<Intervention> interventions = List.of();
-  private Consumer<Consumer<Intervention>> director = intervene -> {};
-  private OptionalLong endNanos = OptionalLong.empty();
+
+  /** Is given, at the start of each run, a callback that applies interventions to that run. */
+  private Consumer<Consumer<Intervention>> director = unused -> {};
+
+  private OptionalLong stopTimeNanos = OptionalLong.empty();
 
   private Simulation(OfficialTest test, Platform platform) {
-    Faults.requireAll(test.nemesis(), platform.faults());
-    Faults.requirePlanned(test.find(TestOption.FAULTS).orElse(List.of()), platform.faults());
-    Workloads.named(test.workload()); // Throws if there is none
+    Faults.requireSupported(test.nemesis(), platform.faults());
+    Faults.requireValidOccurrences(
+        test.find(TestOption.FAULTS).orElse(List.of()), platform.faults());
+    Workloads.named(test.workload()); // Throws if the workload does not exist.
     this.test = test;
     this.platform = platform;
   }
 
   /**
-   * A test of the challenge that a part names, with the part's configuration.
+   * Creates a simulation of the solution for one part (one stage of a challenge, such as 3d). The
+   * part supplies the challenge class and its configuration.
    *
-   * @throws NoSuchElementException if that challenge or its workload does not exist
+   * @throws NoSuchElementException if the part's challenge or the test's workload does not exist
    */
   public static Simulation of(Part part, OfficialTest test) {
-    return of(test, Wiring.of(part)).with(copy -> copy.keeps = part.keeps());
+    return of(test, Wiring.nodeFactory(part))
+        .modifiedCopy(copy -> copy.extraConsistencyModels = part.keeps());
   }
 
-  /** A test of other nodes. */
+  /** Creates a simulation whose nodes run the challenges that a factory creates. */
   public static Simulation of(OfficialTest test, NodeFactory nodes) {
     return of(test, new SimulatedPlatform(nodes));
   }
 
-  /** A test of a platform's nodes, which may be processes, on its clock, which may be real. */
+  /** Creates a simulation with a platform's nodes and clock, such as processes in real time. */
   public static Simulation of(OfficialTest test, Platform platform) {
     return new Simulation(test, platform);
   }
 
   /**
+   * Creates a simulation on a platform that implements the deprecated interface.
+   *
    * @deprecated Use {@link #of(OfficialTest, Platform)}.
    */
   @Deprecated
@@ -65,135 +93,155 @@ public final class Simulation {
     return of(test, new PlatformAdapter(platform));
   }
 
-  /** The same test, but at its end the faults end only for these nodes. */
-  public Simulation healing(Heal whom) {
-    return with(TestOption.HEAL, whom.toString());
+  /** Returns a copy in which the faults end, at the time limit, only for the selected nodes. */
+  public Simulation healing(Heal nodes) {
+    return withOption(TestOption.HEAL, nodes.toString());
   }
 
   /**
-   * The same test with another recovery time: the time between the end of all faults and the final
-   * operations, in which the nodes must converge. Maelstrom's is 10 s.
+   * Returns a copy with a different recovery time. This is the time between the end of the faults
+   * and the final operations, within which the nodes must converge. Maelstrom allows 10 s.
    */
-  public Simulation recovering(Duration within) {
-    return with(TestOption.RECOVERY, within.toNanos() / 1e9);
+  public Simulation recovering(Duration recoveryTime) {
+    return withOption(TestOption.RECOVERY, recoveryTime.toNanos() / 1e9);
   }
 
   /**
-   * The same test with a seq-kv that serves a client which lags by more than 32 states from the
-   * oldest state. Maelstrom's, by mistake, may serve it a state older than one that it has seen.
+   * Returns a copy whose {@code seq-kv} store does not reproduce a bug of Maelstrom's. That store
+   * keeps its last 32 versions, and may serve a node that lags further behind an older version than
+   * the node has already read. In the copy, such a node reads the oldest version that is kept.
    */
   public Simulation withoutWrapAround() {
-    return with(TestOption.NO_WRAP_AROUND, true);
+    return withOption(TestOption.NO_WRAP_AROUND, true);
   }
 
-  /** The same test, but only these nodes are ever killed, always the same ones in a run. */
+  /** Returns a copy in which the {@code kill} fault kills only the selected nodes. */
   public Simulation killing(Victims victims) {
-    return with(TestOption.VICTIMS, victims.toString());
+    return withOption(TestOption.VICTIMS, victims.toString());
   }
 
-  private <T> Simulation with(TestOption<T> option, T value) {
-    return copy(test.but().with(option, value).build());
-  }
-
-  /** The same test, but only these of a seed's faults and operations take place. */
-  public Simulation only(Plan part) {
-    return copy(part.in(test));
-  }
-
-  /** The same test, but it records the situations that its nodes reach. */
-  public Simulation marking() {
-    return with(copy -> copy.marking = true);
+  /** Returns a copy in which only the faults and operations that the plan lists take place. */
+  public Simulation only(Plan plan) {
+    return copyWith(plan.in(test));
   }
 
   /**
-   * The same test with additional interventions until the faults end.
-   *
-   * @throws IllegalArgumentException naming the intervention that does not fit
+   * Returns a copy that records which coverage points the nodes reach. A coverage point is a named
+   * condition that a node declares through {@link dev.glomers.runtime.Invariants#reaches}. Each run
+   * reports the result in {@link Run#situations}.
    */
-  public Simulation with(List<Intervention> done) {
-    done.forEach(each -> each.requireFit(test.nodeCount()));
-    return with(copy -> copy.interventions = List.copyOf(done));
+  public Simulation marking() {
+    return modifiedCopy(copy -> copy.recordsCoverage = true);
   }
 
   /**
-   * The same test on the real clock, with interventions at any time.
+   * Returns a copy that applies these manual interventions, in addition to the test's own faults.
+   * An intervention whose time is after the end of the faults is ignored.
    *
-   * @param director receives, at the start of a run, a way to intervene at once, on any thread
+   * @throws IllegalArgumentException if an intervention names a node that does not exist, or has a
+   *     malformed request body
+   */
+  public Simulation with(List<Intervention> interventions) {
+    interventions.forEach(intervention -> intervention.validate(test.nodeCount()));
+    return modifiedCopy(copy -> copy.interventions = List.copyOf(interventions));
+  }
+
+  /**
+   * Returns a copy that accepts interventions while it runs. This is meant for platforms with a
+   * real clock.
+   *
+   * @param director is given a callback at the start of each run. The callback applies an
+   *     intervention immediately, and on a real clock any thread may call it.
    */
   public Simulation directed(Consumer<Consumer<Intervention>> director) {
-    return with(copy -> copy.director = director);
+    return modifiedCopy(copy -> copy.director = director);
   }
 
-  /** The same test, but it ends after all events up to a time, in nanoseconds. */
+  /** Returns a copy whose runs stop after all events up to and including the given time. */
   public Simulation until(long timeNanos) {
-    return with(copy -> copy.endNanos = OptionalLong.of(timeNanos));
+    return modifiedCopy(copy -> copy.stopTimeNanos = OptionalLong.of(timeNanos));
   }
 
-  /** The options of {@code glomers simulate} that make a part's test this one. */
+  /**
+   * Returns a copy that runs the same nodes in another test. Options that Maelstrom lacks, such as
+   * those of {@link #healing} and {@link #killing}, carry over unless the other test sets them.
+   */
+  public Simulation testing(OfficialTest other) {
+    return copyWith(other.after(test));
+  }
+
+  /** Returns the command-line options with which {@code glomers simulate} runs this test. */
   public Map<String, String> options() {
     return test.options();
   }
 
+  /** Returns the settings of the test, such as its workload, cluster size and faults. */
   public OfficialTest test() {
     return test;
   }
 
-  /** The same nodes in another test, healed, killed and so on as in this one unless it says how. */
-  public Simulation testing(OfficialTest other) {
-    return copy(other.after(test));
-  }
-
-  private Simulation copy(OfficialTest other) {
-    Simulation copy = new Simulation(other, platform);
-    copy.keeps = keeps;
-    copy.marking = marking;
-    copy.interventions = interventions;
-    copy.director = director;
-    copy.endNanos = endNanos;
-    return copy;
-  }
-
-  private Simulation with(Consumer<Simulation> change) {
-    Simulation copy = copy(test);
-    change.accept(copy);
-    return copy;
-  }
-
-  /** Runs the test without a trace. */
+  /** Runs the test with one seed, and returns the result of all checks. */
   public Run run(long seed) {
     return run(seed, Trace.NONE);
   }
 
+  /** Runs the test with one seed, and reports every event to a trace as it happens. */
   public Run run(long seed, Trace trace) {
-    return execution(seed, trace).run();
+    CoverageTracker coverage = new CoverageTracker(recordsCoverage);
+    Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
+    // Events with equal times run in the order of scheduling, so the stop has to come first.
+    stopTimeNanos.ifPresent(execution::stopAfter);
+    interventions.forEach(execution::schedule);
+    director.accept(execution::interveneNow);
+    return execution.run();
   }
 
   /**
+   * Runs the test with a trace that implements the deprecated interface.
+   *
    * @deprecated Use {@link #run(long, Trace)}.
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
   public Run run(long seed, dev.glomers.simulation.Trace trace) {
-    return execution(seed, trace).run();
+    return run(seed, (Trace) trace);
   }
 
-  /** The same as a run's {@link Run#withoutHistory}, but sooner. */
+  /**
+   * Runs the test with one seed, and returns the result {@linkplain Run#withoutHistory trimmed}.
+   */
   public Run runWithoutHistory(long seed) {
-    return execution(seed, Trace.NONE).runWithoutHistory();
+    return run(seed).withoutHistory();
   }
 
-  private Execution execution(long seed, Trace trace) {
-    Execution execution = new Execution(judged(), platform, marking, seed, trace);
-    // What is planned first comes before other events of its time.
-    endNanos.ifPresent(execution::endAfter);
-    interventions.forEach(execution::plan);
-    director.accept(execution::intervene);
-    return execution;
-  }
-
-  /** The test, with the models that the solution keeps, unless it asks for none. */
-  private OfficialTest judged() {
+  /** Adds the solution's extra consistency models to the test, unless the test names no model. */
+  private OfficialTest testWithExtraModels() {
     List<String> models = test.consistencyModels();
-    List<String> all = Stream.concat(models.stream(), keeps.stream()).toList();
-    return models.isEmpty() ? test : test.but().consistencyModels(all).build();
+    if (models.isEmpty()) {
+      return test;
+    }
+    List<String> allModels =
+        Stream.concat(models.stream(), extraConsistencyModels.stream()).toList();
+    return test.but().consistencyModels(allModels).build();
+  }
+
+  private <T> Simulation withOption(TestOption<T> option, T value) {
+    return copyWith(test.but().with(option, value).build());
+  }
+
+  private Simulation modifiedCopy(Consumer<Simulation> modification) {
+    Simulation copy = copyWith(test);
+    modification.accept(copy);
+    return copy;
+  }
+
+  private Simulation copyWith(OfficialTest newTest) {
+    Simulation copy = new Simulation(newTest, platform);
+    copy.extraConsistencyModels = extraConsistencyModels;
+    copy.recordsCoverage = recordsCoverage;
+    copy.interventions = interventions;
+    copy.director = director;
+    copy.stopTimeNanos = stopTimeNanos;
+    return copy;
   }
 }

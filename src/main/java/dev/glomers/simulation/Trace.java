@@ -1,16 +1,17 @@
 package dev.glomers.simulation;
 
 /**
- * A trace that receives messages as the deprecated {@link Packet}. It inherits all other events.
+ * A listener for the events of a run, which receives messages as the deprecated {@link Packet}
+ * type. All other events are inherited unchanged from the interface that replaces this one.
  *
  * @deprecated Implement {@link dev.glomers.simulation.network.Trace}.
  */
 @Deprecated
 public interface Trace extends dev.glomers.simulation.network.Trace {
-  /** Ignores all events. */
+  /** A trace that ignores all events. */
   Trace NONE = new Trace() {};
 
-  /** A trace that passes each event to all of these, in this order. */
+  /** Returns a trace that forwards each event to all given traces, in the given order. */
   static Trace all(Trace... traces) {
     return dev.glomers.simulation.network.Trace.all(Trace.class, traces);
   }
@@ -29,10 +30,11 @@ public interface Trace extends dev.glomers.simulation.network.Trace {
     delivered(timeNanos, Packet.of(packet));
   }
 
-  default void dropped(long timeNanos, Packet packet, String why) {}
+  default void dropped(long timeNanos, Packet packet, String reason) {}
 
   @Override
-  default void dropped(long timeNanos, dev.glomers.simulation.network.Packet packet, String why) {
-    dropped(timeNanos, Packet.of(packet), why);
+  default void dropped(
+      long timeNanos, dev.glomers.simulation.network.Packet packet, String reason) {
+    dropped(timeNanos, Packet.of(packet), reason);
   }
 }

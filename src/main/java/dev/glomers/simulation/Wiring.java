@@ -18,74 +18,88 @@ import jakarta.inject.Provider;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Parameter;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
- * Replaces CDI in a simulated node: calls a challenge's constructor with arguments that match its
- * parameters' types and qualifiers.
+ * A minimal dependency injector that takes the place of CDI in simulated nodes. It calls the
+ * constructor of a challenge with arguments that match the types and qualifiers of its parameters.
  */
-record Wiring(Part part, Map<Class<?>, Object> configs) {
+final class Wiring {
+  private final Part part;
+
+  /** The part's configuration objects, by interface. Runs on different threads share them. */
+  private final Map<Class<?>, Object> configs = new ConcurrentHashMap<>();
+
+  private Wiring(Part part) {
+    this.part = part;
+  }
+
   /**
-   * Creates nodes that run the part's challenge.
+   * Returns a factory for the challenge that a part names, with the part's configuration.
    *
-   * @throws NoSuchElementException if there is no such challenge
+   * @throws NoSuchElementException if no challenge class is {@link Named} as the part requires
    */
-  static NodeFactory of(Part part) {
-    Map<String, Class<?>> all = new TreeMap<>();
-    ClassIndex.annotatedBy(Named.class).stream()
-        .filter(Challenge.class::isAssignableFrom)
-        .forEach(each -> all.putIfAbsent(each.getAnnotation(Named.class).value(), each));
-    Class<?> challenge = all.get(part.challenge());
-    if (challenge == null) {
-      throw missing("challenge " + part.challenge() + ", only " + String.join(", ", all.keySet()));
+  static NodeFactory nodeFactory(Part part) {
+    Map<String, Class<?>> challengesByName = new TreeMap<>();
+    for (Class<?> type : ClassIndex.annotatedBy(Named.class)) {
+      if (Challenge.class.isAssignableFrom(type)) {
+        challengesByName.putIfAbsent(type.getAnnotation(Named.class).value(), type);
+      }
     }
-    return of(part, challenge);
+    Class<?> challenge = challengesByName.get(part.challenge());
+    if (challenge == null) {
+      throw new NoSuchElementException(
+          "glomers.challenge: no challenge %s; the challenges are %s"
+              .formatted(part.challenge(), String.join(", ", challengesByName.keySet())));
+    }
+    return nodeFactory(part, challenge);
   }
 
-  /** Creates nodes that run a challenge with the part's configuration. */
-  static NodeFactory of(Part part, Class<?> challenge) {
-    Wiring wiring = new Wiring(part, new ConcurrentHashMap<>());
-    return collaborators -> (Challenge) wiring.create(challenge, collaborators);
+  /** Returns a factory for the given challenge class, with the part's configuration. */
+  static NodeFactory nodeFactory(Part part, Class<?> challenge) {
+    Wiring wiring = new Wiring(part);
+    return collaborators -> (Challenge) wiring.instantiate(challenge, collaborators);
   }
 
-  private static NoSuchElementException missing(String what) {
-    return new NoSuchElementException("glomers.challenge: no " + what);
-  }
-
-  private Object create(Class<?> type, Collaborators collaborators) {
+  private Object instantiate(Class<?> type, Collaborators collaborators) {
     Constructor<?> constructor =
-        constructor(type)
-            .orElseThrow(() -> missing("constructor of " + type.getName() + " has @Inject"));
+        injectableConstructor(type)
+            .orElseThrow(
+                () ->
+                    new NoSuchElementException(
+                        "glomers.challenge: no constructor of " + type.getName() + " has @Inject"));
     constructor.setAccessible(true);
-    Stream<Object> arguments =
-        Arrays.stream(constructor.getParameters()).map(each -> resolve(each, collaborators));
+    Object[] arguments =
+        Arrays.stream(constructor.getParameters())
+            .map(parameter -> resolve(parameter, collaborators))
+            .toArray();
     try {
-      return constructor.newInstance(arguments.toArray());
+      return constructor.newInstance(arguments);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e instanceof InvocationTargetException ? e.getCause() : e);
     }
   }
 
-  /** The constructor that CDI would call, if there is one. */
-  private static Optional<Constructor<?>> constructor(Class<?> type) {
-    Constructor<?>[] all = type.getDeclaredConstructors();
-    return Arrays.stream(all)
+  /**
+   * Finds a constructor that CDI could call: the only one, or one with @Inject or no parameters.
+   */
+  private static Optional<Constructor<?>> injectableConstructor(Class<?> type) {
+    Constructor<?>[] constructors = type.getDeclaredConstructors();
+    return Arrays.stream(constructors)
         .filter(
-            each ->
-                all.length == 1
-                    || each.isAnnotationPresent(Inject.class)
-                    || each.getParameterCount() == 0)
+            constructor ->
+                constructors.length == 1
+                    || constructor.isAnnotationPresent(Inject.class)
+                    || constructor.getParameterCount() == 0)
         .findFirst();
   }
 
-  @SuppressWarnings("deprecation") // Challenges may still ask for those
+  @SuppressWarnings("deprecation") // Users' challenges may inject the deprecated types.
   private Object resolve(Parameter parameter, Collaborators collaborators) {
     Class<?> type = parameter.getType();
     if (type == MessageBus.class) {
@@ -103,13 +117,14 @@ record Wiring(Part part, Map<Class<?>, Object> configs) {
     } else if (parameter.isAnnotationPresent(LwwKv.class)) {
       return collaborators.store("lww-kv");
     } else if (type == TsoClient.class) {
-      return new TsoClient(collaborators.bus(), Duration.ofSeconds(1));
+      return collaborators.tso();
     } else if (type.isAnnotationPresent(ConfigMapping.class)) {
       return configs.computeIfAbsent(type, part::config);
-    } else if (type != KvClient.class && constructor(type).isPresent()) {
-      return create(type, collaborators);
+    } else if (type != KvClient.class && injectableConstructor(type).isPresent()) {
+      return instantiate(type, collaborators);
     }
     throw new IllegalStateException(
-        "nothing to inject for %s of %s".formatted(parameter, parameter.getDeclaringExecutable()));
+        "the simulator cannot inject the parameter %s of %s"
+            .formatted(parameter, parameter.getDeclaringExecutable()));
   }
 }

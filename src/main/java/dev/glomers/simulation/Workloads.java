@@ -18,7 +18,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The workloads by the names that {@code maelstrom test -w} gives them. */
+/** The registry of all workloads, under the names that {@code maelstrom test -w} accepts. */
 final class Workloads {
   private static final Map<String, Workload.Factory> BY_NAME =
       Map.ofEntries(
@@ -36,17 +36,19 @@ final class Workloads {
   private Workloads() {}
 
   /**
-   * @throws NoSuchElementException if there is no workload of this name
+   * Returns the factory of the named workload.
+   *
+   * @throws NoSuchElementException if no workload has this name
    */
   static Workload.Factory named(String name) {
     Workload.Factory factory = BY_NAME.get(name);
     if (factory == null) {
       Set<String> names = new TreeSet<>(BY_NAME.keySet());
-      String meant =
+      String hint =
           Spelling.nearest(name, names)
-              .map(near -> "; did you mean " + near + "?")
-              .orElse(", only " + String.join(", ", names));
-      throw new NoSuchElementException("glomers.part.workload: no workload " + name + meant);
+              .map(suggestion -> "; did you mean " + suggestion + "?")
+              .orElse("; the workloads are " + String.join(", ", names));
+      throw new NoSuchElementException("glomers.part.workload: no workload " + name + hint);
     }
     return factory;
   }

@@ -1,7 +1,8 @@
 package dev.glomers.simulation;
 
 /**
- * The world that a deprecated {@link Platform} passes to the constructors of its nodes.
+ * An opaque handle to the environment of a run. A deprecated {@link Platform} passes it to the
+ * constructor of each {@link ServerNode}.
  *
  * @deprecated Use {@link dev.glomers.simulation.world.World}.
  */

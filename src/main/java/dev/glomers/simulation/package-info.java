@@ -1,42 +1,68 @@
 /**
- * Maelstrom's world on a virtual clock: nodes, clients, services, network, disks and faults in one
- * thread, from one seed. On a real clock it runs nodes that are processes; only the {@link
- * dev.glomers.simulation.world.Platform} differs.
+ * A deterministic simulator of Maelstrom. It runs nodes, clients, services, the network, disks and
+ * faults on one thread and on a virtual clock, and derives all randomness from one seed. The same
+ * seed therefore gives the same run, byte for byte.
  *
- * <p>The simulation runs the classes that the node runs, wired as CDI wires them, and every message
- * passes through the codec. One queue holds all events; time is a number. Latencies, the inbox in
- * which a message waits for earlier ones, the shapes and the timing of partitions, the staleness of
- * {@code seq-kv}, the workloads and the counts are Maelstrom's. All randomness comes from the seed,
- * so the same seed gives the same run, byte for byte. Each fault, link, node and operation has its
- * own random source, so that leaving one out of a run changes nothing else. {@link
- * dev.glomers.simulation.search.Shrinker} uses this to make a failed run smaller.
+ * <p>Begin with {@link dev.glomers.simulation.Simulation}, which runs a whole test, and {@link
+ * dev.glomers.simulation.Run}, its result. {@link dev.glomers.simulation.TestCluster} is for unit
+ * tests that script a scenario step by step. To see how a run proceeds, read {@code Execution}.
  *
- * <p>This package is the front, which only {@code search} uses, to run many simulations. Of the
- * rooms behind it, each knows only those that follow: {@code fault} disturbs the {@code world},
- * which has nodes, disks and clients; {@code service} has Maelstrom's stores, {@code network} the
- * clock, the messages and the trace, and {@code workload} what clients ask and how it is checked.
+ * <h2>Fidelity</h2>
+ *
+ * <p>A simulated node runs the same classes as a real node, wired as CDI wires them, and every
+ * message is encoded and decoded as JSON. These details follow Maelstrom: the latencies, the
+ * head-of-line blocking in each node's inbox, the shapes and timing of partitions, the stale reads
+ * of {@code seq-kv}, the workloads and the counting of messages. With another {@link
+ * dev.glomers.simulation.world.Platform}, the same code tests real processes on the real clock.
+ *
+ * <p>Each fault, link, node and operation has its own random generator, so removing one of them
+ * from a run does not change the random draws of the others. {@link
+ * dev.glomers.simulation.search.Shrinker} relies on this to reduce a failing run.
+ *
+ * <h2>Packages</h2>
+ *
+ * <p>This package is the public API. The package {@code search} runs many simulations on top of it,
+ * and {@code cause} diagnoses failed runs. Each of the following packages depends only on packages
+ * that are listed after it:
+ *
+ * <ul>
+ *   <li>{@code fault}: the catalog of faults, and the nemesis that injects them;
+ *   <li>{@code world}: nodes, disks, client connections and the checks of invariants;
+ *   <li>{@code service}: Maelstrom's key-value stores and timestamp oracle;
+ *   <li>{@code network}: the clock, message delivery and the trace;
+ *   <li>{@code evidence}: the data of the anomalies that can occur in any workload;
+ *   <li>{@code workload}: the clients' operations, and the checkers of their history.
+ * </ul>
  *
  * <h2>Faults</h2>
  *
- * <p>{@code partition}, {@code kill} and {@code pause} are Maelstrom's (release 0.2.4 has only the
- * first). The others are {@code one-way} cuts, {@code loss}, {@code duplication} and {@code
- * reordering} of messages, {@code latency} spikes, {@code clock} jumps, {@code slow-services} and
- * {@code service-loss}; and for nodes that keep a journal {@code slow-disk}, {@code failing-sync},
- * {@code full-disk} and {@code damaged-record}, which damages what a killed node has on disk: its
- * last record, or an old one, after which the node is lost for good and nothing has to converge any
- * more. All faults combine. A run reports which of its faults did nothing, because it proves
- * nothing about those. {@link dev.glomers.simulation.Victims} says which nodes a kill may hit, and
- * {@link dev.glomers.simulation.Heal} for which nodes the faults end.
+ * <ul>
+ *   <li>From Maelstrom: {@code partition}, {@code kill} and {@code pause}. Its release 0.2.4 has
+ *       only {@code partition}.
+ *   <li>Network and time: {@code one-way} partitions, message {@code loss}, {@code duplication} and
+ *       {@code reordering}, {@code latency} spikes and {@code clock} jumps.
+ *   <li>Services: {@code slow-services} and {@code service-loss}.
+ *   <li>Disks, for nodes that keep a journal: {@code slow-disk}, {@code failing-sync}, {@code
+ *       full-disk} and {@code damaged-record}. The last one corrupts a record of a node that is
+ *       killed. If that record was durable, the node can never start again, and the run does not
+ *       check convergence.
+ * </ul>
+ *
+ * <p>Any faults can be combined. A run reports the faults that had no effect, because it proves
+ * nothing about them. {@link dev.glomers.simulation.Victims} selects the nodes that may be killed,
+ * and {@link dev.glomers.simulation.Heal} the nodes for which the faults end.
  *
  * <h2>Checks</h2>
  *
- * <p>The checkers find what Jepsen's find, and more; each anomaly says whether Maelstrom looks for
- * it. Once the faults have ended, every node must answer every kind of request, the last reads of
- * all nodes must agree and contain everything acknowledged or seen before, and nothing that was
- * refused may be visible. Committed offsets, and causality and convergence of transactions, are
- * checked too. A run's result lists the checks that were not made, and why.
+ * <p>The checkers find the anomalies that Jepsen's checkers find, and more. Each anomaly records
+ * whether Maelstrom would find it too. After the faults have ended, every node must answer every
+ * type of request, the final reads of all nodes must agree and contain everything that was
+ * acknowledged or read earlier, and no refused write may be visible. Committed offsets, and the
+ * causality and convergence of transactions, are checked too. The result of a run lists the checks
+ * that were skipped, with the reasons.
  *
- * <p>What a challenge claims of itself ({@link dev.glomers.runtime.Observed}) is checked after each
- * event of a node, expensive claims after one in 64; the run ends if one fails.
+ * <p>The invariants that a challenge states about itself ({@link dev.glomers.runtime.Observed}) are
+ * checked after each event of a node, and the expensive ones after every 64th event. A broken
+ * invariant ends the run.
  */
 package dev.glomers.simulation;

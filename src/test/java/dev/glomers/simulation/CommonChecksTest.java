@@ -7,13 +7,14 @@ import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Which failed operations are anomalies, and which ones no algorithm could have avoided. */
+/** Tests that a failed operation is reported as an anomaly unless no algorithm could avoid it. */
 class CommonChecksTest {
   record Read() {}
 
@@ -25,27 +26,31 @@ class CommonChecksTest {
 
   record Ping() {}
 
-  /** Nodes that answer every request alike, and meanwhile keep messages in flight. */
-  private static NodeFactory answering(Supplier<Object> reply) {
-    return given ->
+  /**
+   * Creates nodes that give the same reply to every request. They also ping each other, so that the
+   * network always has messages in flight.
+   */
+  private static NodeFactory nodesReplyingWith(Supplier<Object> reply) {
+    return collaborators ->
         (cluster, on) -> {
           on.request(Read.class, request -> reply.get());
           on.request(Write.class, request -> reply.get());
           on.request(Cas.class, request -> reply.get());
           on.request(Echo.class, request -> reply.get());
           on.message(Ping.class, (src, ping) -> {});
-          given
+          collaborators
               .scheduler()
               .every(
                   Duration.ofMillis(100),
-                  () -> cluster.peers().forEach(peer -> given.bus().send(peer, new Ping())));
+                  () ->
+                      cluster.peers().forEach(peer -> collaborators.bus().send(peer, new Ping())));
         };
   }
 
-  private static final NodeFactory SILENT = answering(CompletableFuture::new);
+  private static final NodeFactory NEVER_REPLYING = nodesReplyingWith(CompletableFuture::new);
 
-  private static OfficialTest test(String workload, int latency, String distribution) {
-    return Tests.of(workload, 3, 5, 2, latency)
+  private static OfficialTest test(String workload, int latencyMillis, String distribution) {
+    return Tests.of(workload, 3, 5, 2, latencyMillis)
         .but()
         .concurrency("2n")
         .latencyDist(distribution)
@@ -53,46 +58,72 @@ class CommonChecksTest {
   }
 
   @Test
-  void aTimeoutIsAnAnomalyWhileEveryRoundTripFitsIntoIt() {
-    Run run = Simulation.of(test("lin-kv", 200, "uniform"), SILENT).run(1);
+  void timeoutIsAnAnomalyWhenTheNetworkIsFastEnoughForARoundTrip() {
+    Run run = Simulation.of(test("lin-kv", 200, "uniform"), NEVER_REPLYING).run(1);
     assertThat(Tests.kinds(run)).containsExactlyInAnyOrder("unanswered", "never-ok");
-    assertThat(run.unchecked()).noneMatch(note -> note.contains("any algorithm"));
+    assertNothingIsBlamedOnTheNetwork(run);
   }
 
   @Test
-  void onlyTheTimeoutsDuringASlowMessageAreExcusedAndTheBoundIsGiven() {
-    Run run = Simulation.of(test("lin-kv", 85, "exponential"), SILENT).run(1);
+  void onlyTimeoutsThatOverlapSlowMessagesAreExcused() {
+    Run run = Simulation.of(test("lin-kv", 85, "exponential"), NEVER_REPLYING).run(1);
     assertThat(Tests.kinds(run)).contains("unanswered");
-    assertThat(run.unchecked())
-        .anyMatch(
-            note -> note.matches("unanswered: .* any algorithm could need \\d+ ms.* 1000 ms"));
+    assertThat(run.skippedChecks())
+        .anySatisfy(
+            check ->
+                assertThat(check)
+                    .isInstanceOfSatisfying(
+                        SkippedCheck.UnavoidableTimeout.class,
+                        timeout -> {
+                          assertThat(timeout.excuse().timeoutMillis()).isEqualTo(1000);
+                          assertThat(timeout.excuse().unavoidableMillis())
+                              .isGreaterThanOrEqualTo(1000);
+                        }));
   }
 
   @Test
-  void aSlowMessageExcusesNothingInAWorkloadWithoutRoundTrips() {
-    Run run = Simulation.of(test("echo", 499, "exponential"), SILENT).run(1);
+  void slowMessagesExcuseNoTimeoutInAWorkloadWithoutRoundTrips() {
+    Run run = Simulation.of(test("echo", 499, "exponential"), NEVER_REPLYING).run(1);
     assertThat(Tests.kinds(run)).contains("unanswered");
-    assertThat(run.unchecked()).noneMatch(note -> note.contains("any algorithm"));
+    assertNothingIsBlamedOnTheNetwork(run);
   }
 
   @Test
-  void aNodeThatRefusesEveryCompareAndSetIsInvalid() {
-    NodeFactory refusing =
-        answering(
+  void nodeThatRejectsEveryCompareAndSetIsReportedAsNeverOk() {
+    NodeFactory rejectingNodes =
+        nodesReplyingWith(
             () -> {
               throw new RpcException(ErrorCode.PRECONDITION_FAILED, "never");
             });
-    Run run = Simulation.of(test("lin-kv", 0, "constant").but().rate(50).build(), refusing).run(1);
+    Run run =
+        Simulation.of(test("lin-kv", 0, "constant").but().rate(50).build(), rejectingNodes).run(1);
     assertThat(run.anomalies())
-        .anyMatch(anomaly -> anomaly.kind().equals("never-ok") && anomaly.words().contains("cas"));
+        .anyMatch(
+            anomaly ->
+                anomaly.kind().equals("never-ok")
+                    && anomaly.evidence().operations().get(0).name().equals("cas"));
   }
 
   @Test
-  void aCorrectNodeIsValidThoughNoCompareAndSetFindsItsValue() {
+  void correctNodeIsValidEvenIfEveryCompareAndSetExpectsTheWrongValue() {
     Part part = Parts.find().matching("lin-kv").get(0);
-    OfficialTest brief = part.tests().get(0).but().nemesis(List.of()).timeLimit(1).rate(3).build();
-    Run run = Simulation.of(part, brief).run(1);
+    OfficialTest shortTest =
+        part.tests().get(0).but().nemesis(List.of()).timeLimit(1).rate(3).build();
+    Run run = Simulation.of(part, shortTest).run(1);
     assertThat(run.anomalies()).isEmpty();
-    assertThat(run.unchecked()).anyMatch(note -> note.startsWith("never-ok: no cas"));
+    assertThat(run.skippedChecks())
+        .anyMatch(
+            check ->
+                check instanceof SkippedCheck.NoSuccess noSuccess
+                    && noSuccess.operationName().equals("cas"));
+  }
+
+  private static void assertNothingIsBlamedOnTheNetwork(Run run) {
+    assertThat(run.skippedChecks())
+        .noneMatch(SkippedCheck.UnavoidableTimeout.class::isInstance)
+        .noneMatch(
+            check ->
+                check instanceof SkippedCheck.NoSuccess noSuccess
+                    && noSuccess.excuse() instanceof SkippedCheck.SlowNetwork);
   }
 }

@@ -21,22 +21,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests that each fault of the nemesis has its intended effect on a simulated cluster. */
 class FaultsTest {
-  /** Chatty nodes, so that each fault finds something to harm. */
-  private static final NodeFactory NODES =
-      given ->
+  /**
+   * Broadcast nodes that also write to seq-kv and to their disks, so that every fault affects them.
+   */
+  private static final NodeFactory BUSY_NODES =
+      collaborators ->
           (cluster, on) -> {
-            Star.nodes(0, 50).create(given).start(cluster, on);
-            Storage disk = given.storage().get();
+            Star.nodes(0, 50).create(collaborators).start(cluster, on);
+            Storage disk = collaborators.storage().get();
             disk.open(cluster.self(), record -> {});
-            given
+            collaborators
                 .scheduler()
                 .every(
                     Duration.ofMillis(100),
                     () -> {
-                      given
+                      collaborators
                           .store("seq-kv")
-                          .write(cluster.self(), given.scheduler().now().toNanos());
+                          .write(cluster.self(), collaborators.scheduler().now().toNanos());
                       disk.append(List.of(Json.NULL));
                     });
           };
@@ -58,105 +61,107 @@ class FaultsTest {
     "failing-sync, failing-sync: ended a process",
     "full-disk, full-disk: refused",
   })
-  void everyFaultDoesSomethingAndSaysSo(String fault, String effect) {
+  void eachFaultHasAnEffectThatTheRunReports(String fault, String effect) {
     Run run = run(fault);
     assertThat(run.effects().get(fault + ": started")).isPositive();
     assertThat(run.effects().get(effect)).isPositive();
   }
 
   @Test
-  void aDamagedRecordIsCutOffOrEndsTheNodeForGood() {
+  void damagedJournalRecordIsEitherDiscardedOrKeepsTheNodeDownPermanently() {
     Set<String> effects = new TreeSet<>();
     List<String> log = new ArrayList<>();
     Simulation simulation =
-        Simulation.of(Tests.of("broadcast", "kill", "slow-disk", "damaged-record"), NODES);
+        Simulation.of(Tests.of("broadcast", "kill", "slow-disk", "damaged-record"), BUSY_NODES);
     for (long seed = 0; seed < 20; seed++) {
       Run run = simulation.run(seed);
       effects.addAll(run.effects().keySet());
       log.addAll(run.log());
-      boolean converges = !run.effects().containsKey("damaged-record: lost a node");
+      boolean reachesFinalPhase = !run.effects().containsKey("damaged-record: lost a node");
       assertThat(run.history().orElseThrow().operations().stream().anyMatch(Operation::isFinal))
-          .isEqualTo(converges);
+          .isEqualTo(reachesFinalPhase);
     }
     assertThat(effects).contains("damaged-record: cut off", "damaged-record: lost a node");
     assertThat(log).anyMatch(line -> line.contains("the journal is damaged"));
   }
 
   @Test
-  void aTimerThatIsCancelledInTimeDoesNotRunAfterAPause() {
-    List<String> ran = new ArrayList<>();
+  void canceledTimerDoesNotFireEvenIfItBecameDueDuringAPause() {
+    List<String> firedTimers = new ArrayList<>();
     NodeFactory nodes =
-        given ->
+        collaborators ->
             (cluster, on) -> {
-              NODES.create(given).start(cluster, on);
-              Scheduler scheduler = given.scheduler();
-              // Both are due in the same pause, if one is.
+              BUSY_NODES.create(collaborators).start(cluster, on);
+              Scheduler scheduler = collaborators.scheduler();
+              // The timers are 1 ms apart, so a pause usually makes both overdue at once.
               scheduler.every(
                   Duration.ofMillis(10),
                   () -> {
                     Scheduler.Timer second =
-                        scheduler.after(Duration.ofMillis(6), () -> ran.add("second"));
+                        scheduler.after(Duration.ofMillis(6), () -> firedTimers.add("second"));
                     scheduler.after(
                         Duration.ofMillis(5),
                         () -> {
                           second.cancel();
-                          ran.add("first");
+                          firedTimers.add("first");
                         });
                   });
             };
     Run run = Simulation.of(Tests.of("broadcast", "pause"), nodes).run(1);
     assertThat(run.effects().get("pause: paused")).isPositive();
-    assertThat(ran).contains("first").doesNotContain("second");
+    assertThat(firedTimers).contains("first").doesNotContain("second");
   }
 
   @Test
-  void everyFaultIsTestedHere() {
+  void catalogHasExactlyTheFifteenFaultsThatThisClassTests() {
     assertThat(Faults.names()).hasSize(15);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"partition", "one-way", "loss"})
-  void whatWasLostStaysLostWithNodesThatDoNotRepeat(String fault) {
+  void faultsThatDropMessagesLoseBroadcastsIfNodesNeverRetransmit(String fault) {
     assertThat(Tests.kinds(run(fault))).contains("lost");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"pause", "duplication", "reordering", "latency", "clock", "slow-services"})
-  void nothingIsLostWhereNothingIsDropped(String fault) {
+  void faultsThatDropNoMessagesCauseNoAnomalyEvenWithoutRetransmission(String fault) {
     assertThat(Tests.kinds(run(fault))).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"ONE, 1, 1", "MINORITY, 1, 2", "ALL, 3, 5"})
-  void onlyVictimsAreKilledAndTheyAreTheSameInAllOfARun(Victims victims, int least, int most) {
-    Simulation simulation = Simulation.of(Tests.of("broadcast", "kill"), NODES).killing(victims);
-    Set<String> ofAllRuns = new TreeSet<>();
+  void victimsOptionLimitsHowManyDistinctNodesARunKills(
+      Victims victims, int minKilled, int maxKilled) {
+    Simulation simulation =
+        Simulation.of(Tests.of("broadcast", "kill"), BUSY_NODES).killing(victims);
+    Set<String> killedInAnyRun = new TreeSet<>();
     for (long seed = 0; seed < 20; seed++) {
       Set<String> killed = new TreeSet<>();
       Trace trace =
           new Trace() {
             @Override
-            public void changed(long timeNanos, String node, String how) {
-              if (how.equals("killed")) {
+            public void changed(long timeNanos, String node, String transition) {
+              if (transition.equals("killed")) {
                 killed.add(node);
               }
             }
           };
       assertThat(simulation.run(seed, trace).effects()).containsKey("kill: killed");
-      assertThat(killed).hasSizeBetween(least, most);
-      ofAllRuns.addAll(killed);
+      assertThat(killed).hasSizeBetween(minKilled, maxKilled);
+      killedInAnyRun.addAll(killed);
     }
-    assertThat(ofAllRuns).hasSize(5);
+    assertThat(killedInAnyRun).hasSize(5);
   }
 
   @Test
-  void aTestWithoutFaultsHasNoEffects() {
+  void runWithoutFaultsReportsNoFaultEffects() {
     assertThat(run().effects()).isEmpty();
   }
 
   @Test
-  void faultsCombine() {
+  void allFaultsCanBeInjectedInTheSameRun() {
     Run run = run(Faults.names().toArray(String[]::new));
     assertThat(run.effects().keySet())
         .containsAll(Faults.names().stream().map(name -> name + ": started").toList());
@@ -172,14 +177,14 @@ class FaultsTest {
     "clock, fault-started",
     "clock, fault-ended",
   })
-  void aTraceTellsWhatAFaultDoes(String fault, String event) {
+  void jsonTraceContainsTheEventsThatAFaultCauses(String fault, String event) {
     List<String> lines = new ArrayList<>();
-    Simulation.of(Tests.of("broadcast", fault), NODES).run(1, new JsonLinesTrace(lines::add));
+    Simulation.of(Tests.of("broadcast", fault), BUSY_NODES).run(1, new JsonLinesTrace(lines::add));
     assertThat(lines).anyMatch(line -> line.contains("\"event\":\"" + event + "\""));
   }
 
   @Test
-  void anUnknownFaultIsRefused() {
+  void unknownFaultNameIsRejected() {
     assertThatThrownBy(() -> run("weather"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("glomers.part.nemesis")
@@ -187,20 +192,20 @@ class FaultsTest {
   }
 
   @Test
-  void anUnknownWorkloadIsRefused() {
-    assertThatThrownBy(() -> Simulation.of(Tests.of("chess"), NODES))
+  void unknownWorkloadNameIsRejected() {
+    assertThatThrownBy(() -> Simulation.of(Tests.of("chess"), BUSY_NODES))
         .isInstanceOf(NoSuchElementException.class)
         .hasMessageContaining("chess");
   }
 
   @Test
-  void whereFaultsNeverEndNothingMustConverge() {
-    Simulation simulation = Simulation.of(Tests.of("broadcast", "partition"), NODES);
+  void convergenceIsNotRequiredIfTheFaultsNeverEnd() {
+    Simulation simulation = Simulation.of(Tests.of("broadcast", "partition"), BUSY_NODES);
     assertThat(simulation.run(1).valid()).isFalse();
     assertThat(simulation.healing(Heal.NONE).run(1).anomalies()).isEqualTo(List.of());
   }
 
   private static Run run(String... faults) {
-    return Simulation.of(Tests.of("broadcast", faults), NODES).run(1);
+    return Simulation.of(Tests.of("broadcast", faults), BUSY_NODES).run(1);
   }
 }

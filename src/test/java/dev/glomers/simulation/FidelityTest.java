@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The simulation must reproduce figures that were measured on the real Maelstrom. */
+/** Tests that the simulator reproduces the message counts and latencies measured on Maelstrom. */
 class FidelityTest {
   private static final int SEEDS = 5;
 
@@ -20,25 +20,32 @@ class FidelityTest {
     "0, 480, 0.98, 301, 526, 563, 578",
     "600, 1200, 0.54, 970, 1708, 1804, 1841",
   })
-  void theStarsAreAsOnMaelstrom(
-      int leaf, int hub, double msgsPerOp, double p50, double p95, double p99, double max) {
+  void starBroadcastMatchesTheMessageCountsAndLatenciesMeasuredOnMaelstrom(
+      int leafIntervalMillis,
+      int hubIntervalMillis,
+      double msgsPerOp,
+      double p50Millis,
+      double p95Millis,
+      double p99Millis,
+      double maxMillis) {
     Simulation simulation =
-        Simulation.of(Tests.of("broadcast", 25, 100, 100), Star.nodes(leaf, hub));
+        Simulation.of(
+            Tests.of("broadcast", 25, 100, 100), Star.nodes(leafIntervalMillis, hubIntervalMillis));
     List<Run> runs = LongStream.range(0, SEEDS).mapToObj(simulation::run).toList();
     assertThat(runs).allMatch(Run::valid);
     assertThat(mean(runs, Run::serverMessagesPerOperation))
         .isCloseTo(msgsPerOp, within(0.1 * msgsPerOp));
-    assertMillis(runs, Latency::p50Nanos, p50);
-    assertMillis(runs, Latency::p95Nanos, p95);
-    assertMillis(runs, Latency::p99Nanos, p99);
-    assertMillis(runs, Latency::maxNanos, max);
+    assertMeanLatencyIsNear(runs, Latency::p50Nanos, p50Millis);
+    assertMeanLatencyIsNear(runs, Latency::p95Nanos, p95Millis);
+    assertMeanLatencyIsNear(runs, Latency::p99Nanos, p99Millis);
+    assertMeanLatencyIsNear(runs, Latency::maxNanos, maxMillis);
   }
 
-  private static void assertMillis(
-      List<Run> runs, ToDoubleFunction<Latency> quantile, double expected) {
+  private static void assertMeanLatencyIsNear(
+      List<Run> runs, ToDoubleFunction<Latency> quantile, double expectedMillis) {
     double millis =
         mean(runs, run -> quantile.applyAsDouble(run.latency().orElseThrow()) / 1_000_000);
-    assertThat(millis).isCloseTo(expected, within(Math.max(15, 0.1 * expected)));
+    assertThat(millis).isCloseTo(expectedMillis, within(Math.max(15, 0.1 * expectedMillis)));
   }
 
   private static double mean(List<Run> runs, ToDoubleFunction<Run> figure) {

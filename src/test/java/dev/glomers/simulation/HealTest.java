@@ -6,6 +6,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -15,28 +16,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests runs in which the faults end only for a majority of the nodes ({@link Heal#CORE}). */
 class HealTest {
   private static final int SEEDS = 20;
 
   @Test
-  void onlyAMajorityHasFinalOperations() {
+  void onlyTheHealedMajorityReceivesFinalOperations() {
     Run run = simulation("3c", "partition").run(1);
-    Set<String> asked = new TreeSet<>();
+    Set<String> nodesWithFinalOperations = new TreeSet<>();
     run.history().orElseThrow().operations().stream()
         .filter(Operation::isFinal)
-        .forEach(operation -> asked.add(operation.node()));
-    assertThat(asked).hasSize(3);
+        .forEach(operation -> nodesWithFinalOperations.add(operation.node()));
+    assertThat(nodesWithFinalOperations).hasSize(3);
     assertThat(run.effects()).containsEntry("outside the core: cut off", 2L);
-    assertThat(run.unchecked()).contains("nodes outside the core: the faults never ended for them");
+    assertThat(run.skippedChecks()).contains(SkippedCheck.Simple.MINORITY_NEVER_HEALED);
   }
 
   @Test
-  void theOthersAreLeftInWhateverStateTheFaultsCanBringAbout() {
-    Set<String> states = new TreeSet<>();
+  void unhealedNodesStayIsolatedKilledOrPausedDependingOnTheFaults() {
+    Set<String> effects = new TreeSet<>();
     for (long seed = 1; seed <= SEEDS; seed++) {
-      states.addAll(simulation("3c", "kill", "pause", "loss").run(seed).effects().keySet());
+      effects.addAll(simulation("3c", "kill", "pause", "loss").run(seed).effects().keySet());
     }
-    assertThat(states)
+    assertThat(effects)
         .contains(
             "outside the core: cut off", "outside the core: killed", "outside the core: paused");
     assertThat(simulation("3c", "pause").run(1).effects())
@@ -45,61 +47,65 @@ class HealTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2", "3c", "3d", "4", "6c"})
-  void aCoreGoesOnAndConverges(String part) {
+  void healedMajorityMakesProgressAndConverges(String part) {
     assertThat(Tests.invalid(simulation(part, "partition", "pause"), SEEDS)).isEmpty();
   }
 
-  /** The log waits for all nodes before it shows anything. */
+  /** The replicated Kafka log makes an entry visible only after all nodes have responded. */
   @ParameterizedTest
   @CsvSource({"5b, unreached", "5c, unreached"})
-  void whatAPartDoesNotDoWithoutTheOthersIsFound(String part, String kind) {
+  void kafkaLogThatWaitsForUnhealedNodesIsReportedAsInvalid(String part, String kind) {
     assertThat(Tests.invalid(simulation(part, "partition", "pause"), SEEDS))
         .isNotEmpty()
         .allSatisfy(run -> assertThat(Tests.kinds(run)).isSubsetOf(kind, "unseen"));
   }
 
   @Test
-  void aStarWhoseHubIsOutsideIsCaught() {
+  void starBroadcastIsInvalidIfItsHubIsNeverHealed() {
     Simulation star =
         Simulation.of(Tests.of("broadcast", "pause"), Star.nodes(0, 100)).healing(Heal.CORE);
-    long caught = LongStream.rangeClosed(1, SEEDS).filter(seed -> !star.run(seed).valid()).count();
-    assertThat(caught).isPositive();
+    long invalidRunCount =
+        LongStream.rangeClosed(1, SEEDS).filter(seed -> !star.run(seed).valid()).count();
+    assertThat(invalidRunCount).isPositive();
   }
 
-  /** Answers only if another node, which never does, has answered. */
-  private static final NodeFactory WAITING =
-      given ->
+  /** Nodes that reply to a client only after n4 has replied to a ping, which n4 never does. */
+  private static final NodeFactory NODES_DEPENDING_ON_N4 =
+      collaborators ->
           (cluster, on) ->
               on.request(
                   Generate.class,
                   generate ->
-                      given
+                      collaborators
                           .bus()
-                          .request(cluster.nodes().get(4), new Ask(), AskOk.class)
+                          .request(cluster.nodes().get(4), new Ping(), PingOk.class)
                           .exceptionallyCompose(failure -> new CompletableFuture<>())
                           .thenApply(ok -> new GenerateOk(cluster.self())));
 
   @Test
-  void aNodeOfTheCoreThatStopsAnsweringIsCaught() {
-    Run run = Simulation.of(Tests.of("unique-ids", "pause"), WAITING).healing(Heal.CORE).run(1);
+  void healedNodeThatStopsReplyingIsReportedAsUnanswered() {
+    Run run =
+        Simulation.of(Tests.of("unique-ids", "pause"), NODES_DEPENDING_ON_N4)
+            .healing(Heal.CORE)
+            .run(1);
     assertThat(Tests.kinds(run)).contains("unanswered");
   }
 
   @Test
-  void whatTheNetworkMayHaveTakenIsNoFaultOfTheNode() {
-    OfficialTest far = Tests.of("unique-ids", "pause").but().latency(1000).build();
-    Run run = Simulation.of(far, WAITING).healing(Heal.CORE).run(1);
+  void missingReplyIsNoAnomalyIfHighLatencyCanExplainIt() {
+    OfficialTest highLatencyTest = Tests.of("unique-ids", "pause").but().latency(1000).build();
+    Run run = Simulation.of(highLatencyTest, NODES_DEPENDING_ON_N4).healing(Heal.CORE).run(1);
     assertThat(Tests.kinds(run)).doesNotContain("unanswered");
-    assertThat(run.unchecked()).contains("unanswered: a latency of 1000 ms may be the reason");
+    assertThat(run.skippedChecks()).contains(new SkippedCheck.HighLatency(1000));
   }
 
   record Generate() {}
 
   record GenerateOk(String id) {}
 
-  record Ask() {}
+  record Ping() {}
 
-  record AskOk() {}
+  record PingOk() {}
 
   private static Simulation simulation(String name, String... faults) {
     Part part = Parts.find().matching(name).get(0);

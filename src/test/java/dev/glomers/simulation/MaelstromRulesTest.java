@@ -10,7 +10,6 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.HandmadeHistory;
 import dev.glomers.simulation.workload.MaelstromVerdict;
-import dev.glomers.simulation.workload.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A run passes Maelstrom only if Maelstrom can carry out its test and has no objection to it. */
+/**
+ * Tests the prediction of Maelstrom's verdict. A run counts as passing Maelstrom only if Maelstrom
+ * could run its test, and none of Maelstrom's own rules would reject the run.
+ */
 class MaelstromRulesTest {
   private static final OfficialTest G_SET =
       OfficialTest.of("g-set").nodeCount(1).rate(10).timeLimit(5).build();
@@ -53,8 +55,10 @@ class MaelstromRulesTest {
 
   record Gossip() {}
 
-  /** A set on one node that returns every value twice, which only our checker reports. */
-  private static Challenge repeatingSet() {
+  /**
+   * Creates a single-node set whose reads contain every value twice. Only our checker reports that.
+   */
+  private static Challenge duplicatingSet() {
     List<Integer> values = new ArrayList<>();
     return (cluster, on) -> {
       on.request(
@@ -67,13 +71,13 @@ class MaelstromRulesTest {
     };
   }
 
-  private static Simulation repeatingSet(OfficialTest test) {
-    return Simulation.of(test, with -> repeatingSet());
+  private static Simulation duplicatingSet(OfficialTest test) {
+    return Simulation.of(test, collaborators -> duplicatingSet());
   }
 
   @Test
-  void anAnomalyThatMaelstromIgnoresPassesUnderPartitions() {
-    Run run = repeatingSet(G_SET.but().nemesis(List.of("partition")).build()).run(1);
+  void runPassesMaelstromIfItsOnlyAnomalyIsOneThatMaelstromIgnores() {
+    Run run = duplicatingSet(G_SET.but().nemesis(List.of("partition")).build()).run(1);
     assertThat(run.anomalies()).extracting(Anomaly::kind).containsOnly("duplicate");
     assertThat(run.passesMaelstrom()).isTrue();
   }
@@ -87,40 +91,41 @@ class MaelstromRulesTest {
     "no-wrap-around, true",
     "consistency-models, 'read-committed,serializable'",
   })
-  void theVerdictIsUnknownForATestThatMaelstromCannotRun(String option, String value) {
-    Run run = repeatingSet(G_SET.but().read(TestOption.named(option), value).build()).run(1);
+  void verdictIsUnknownForATestThatMaelstromCannotRun(String option, String value) {
+    Run run = duplicatingSet(G_SET.but().read(TestOption.named(option), value).build()).run(1);
     assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
     assertThat(run.passesMaelstrom()).isFalse();
   }
 
   @Test
-  void theVerdictIsUnknownAfterAnIntervention() {
-    Run run = repeatingSet(G_SET).with(List.of(Intervention.parse("3 cut n0"))).run(1);
+  void verdictIsUnknownAfterAManualIntervention() {
+    Run run = duplicatingSet(G_SET).with(List.of(Intervention.parse("3 cut n0"))).run(1);
     assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
-  void theVerdictIsUnknownForARunThatEndedEarly() {
-    Run run = repeatingSet(G_SET).until(Duration.ofSeconds(5).toNanos()).run(1);
+  void verdictIsUnknownForARunThatEndedEarly() {
+    Run run = duplicatingSet(G_SET).until(Duration.ofSeconds(5).toNanos()).run(1);
     assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
-  void theVerdictIsUnknownAfterANodeWasSilenced() {
-    NodeFactory writesToNobody =
-        with ->
+  void verdictIsUnknownAfterANodeSendsToAnUnknownDestination() {
+    NodeFactory sendsToUnknownId =
+        collaborators ->
             (cluster, on) -> {
-              repeatingSet().start(cluster, on);
-              with.scheduler()
-                  .after(Duration.ofSeconds(4), () -> with.bus().send("x1", new Gossip()));
+              duplicatingSet().start(cluster, on);
+              collaborators
+                  .scheduler()
+                  .after(Duration.ofSeconds(4), () -> collaborators.bus().send("x1", new Gossip()));
             };
-    Run run = Simulation.of(G_SET, writesToNobody).run(1);
+    Run run = Simulation.of(G_SET, sendsToUnknownId).run(1);
     assertThat(run.anomalies()).extracting(Anomaly::kind).contains("not-a-message");
     assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
-  void aPartitionDoesNotExcuseAnOperationThatNeverSucceeds() {
+  void maelstromRejectsAnOperationTypeThatNeverSucceedsEvenUnderPartitions() {
     OfficialTest test =
         OfficialTest.of("lin-kv")
             .nodeCount(3)
@@ -137,7 +142,7 @@ class MaelstromRulesTest {
                 read -> {
                   throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "no leader");
                 });
-    Run run = Simulation.of(test, with -> leaderless).run(1);
+    Run run = Simulation.of(test, collaborators -> leaderless).run(1);
     assertThat(run.valid()).isFalse();
     assertThat(run.maelstrom().objections())
         .containsExactlyInAnyOrder("no read succeeds", "no write succeeds", "no cas succeeds");
@@ -146,21 +151,27 @@ class MaelstromRulesTest {
   }
 
   @Test
-  void aNodeMustAcceptTheTopology() {
+  void maelstromRejectsANodeThatFailsTheTopologyRequest() {
     OfficialTest test = OfficialTest.of("broadcast").nodeCount(1).timeLimit(1).build();
-    Run run = Simulation.of(test, with -> (cluster, on) -> {}).run(1);
+    Run run = Simulation.of(test, collaborators -> (cluster, on) -> {}).run(1);
     assertThat(run.maelstrom().objections()).contains("a node does not accept topology");
   }
 
   @Test
-  void theVerdictIsUnknownIfOurClientSkippedAPolledKey() {
+  void verdictIsUnknownIfAPollReturnsAKeyThatOurClientIgnores() {
     OfficialTest test = OfficialTest.of("kafka").nodeCount(1).rate(50).timeLimit(5).build();
-    assertThat(Simulation.of(test, with -> log(false)).run(1).maelstrom().predictable()).isTrue();
-    assertThat(Simulation.of(test, with -> log(true)).run(1).maelstrom().predictable()).isFalse();
+    assertThat(
+            Simulation.of(test, collaborators -> kafkaLog(false)).run(1).maelstrom().predictable())
+        .isTrue();
+    assertThat(
+            Simulation.of(test, collaborators -> kafkaLog(true)).run(1).maelstrom().predictable())
+        .isFalse();
   }
 
-  /** A log on one node, whose polls may have a key that no client uses. */
-  private static Challenge log(boolean withUnknownKey) {
+  /**
+   * Creates a single-node Kafka log, which can add a key that no client uses to every poll reply.
+   */
+  private static Challenge kafkaLog(boolean withUnknownKey) {
     Map<String, List<List<Integer>>> logs = new HashMap<>();
     return (cluster, on) -> {
       on.request(
@@ -190,7 +201,7 @@ class MaelstromRulesTest {
   }
 
   @Test
-  void aSuccessfulProbeDoesNotCountForMaelstrom() {
+  void successOfAnExtraOperationThatMaelstromWouldNotSendDoesNotCount() {
     HandmadeHistory history = new HandmadeHistory(1);
     history.refused(0, new Read());
     history.probe();
@@ -200,22 +211,18 @@ class MaelstromRulesTest {
 
   @ParameterizedTest
   @CsvSource({"0.89, true", "0.9, false"})
-  void theAvailabilityIsRoundedToAFloat(String share, boolean passes) {
+  void nineOfTenSuccessesMissAnAvailabilityOfNinetyPercentDueToFloatRounding(
+      String requiredAvailability, boolean passes) {
     HandmadeHistory history = new HandmadeHistory(1);
     history.refused(0, new Read());
     for (int i = 0; i < 9; i++) {
       history.ok(0, new Read(), null);
     }
-    OfficialTest test = G_SET.but().availability(Optional.of(share)).build();
+    OfficialTest test = G_SET.but().availability(Optional.of(requiredAvailability)).build();
     assertThat(check(test, history).passes()).isEqualTo(passes);
   }
 
   private static MaelstromVerdict check(OfficialTest test, HandmadeHistory history) {
-    Outcomes outcomes = new Outcomes();
-    for (Operation operation : history.history().operations()) {
-      outcomes.invoked(operation);
-      outcomes.completed(operation);
-    }
-    return MaelstromRules.check(test, history.history(), outcomes);
+    return MaelstromRules.check(test, new OperationStats(history.history()));
   }
 }

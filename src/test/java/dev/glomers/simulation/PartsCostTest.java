@@ -9,14 +9,17 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Official tests without their partitions, in which refused operations would lower the cost. */
+/**
+ * Tests the message cost and the throughput of solutions in their official tests. The partitions
+ * are removed, because operations that a node refuses would lower the cost per operation.
+ */
 class PartsCostTest {
   @ParameterizedTest
   @CsvSource({"g-set, 0.04", "lin-kv, 0.48", "txn-list-append, 0.36"})
-  void anOperationCostsAtMost(String name, double messages) {
+  void serverMessagesPerOperationStayWithinTheBudget(String name, double maxMessagesPerOperation) {
     Run run = runWithoutFaults(name);
     assertThat(run.anomalies()).isEmpty();
-    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(messages);
+    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(maxMessagesPerOperation);
   }
 
   @ParameterizedTest

@@ -5,24 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.simulation.search.Reconciliation;
+import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Swarm;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Every part, on many seeds; {@code glomers simulate all --seeds 1000} runs more. */
+/**
+ * Simulates the solution of every part (every stage of every challenge) with many seeds. To run
+ * more seeds, use {@code glomers simulate all --seeds 1000}.
+ */
 class PartsSimulationTest {
   private static final int OFFICIAL_SEEDS = 2;
 
-  private static final int PARTITIONED_SEEDS = 100;
+  private static final int MAX_PARTITIONED_SEEDS = 100;
 
-  /** Runs of many nodes take their time: over the number of nodes this is the most seeds. */
-  private static final int NODES = 500;
+  /** Bounds the number of seeds times the number of nodes, because large clusters run slowly. */
+  private static final int SEED_BUDGET = 500;
 
-  /** So few operations a second that a run takes some milliseconds. */
-  private static final double RATE = 20;
+  /** The cap on operations per second in partitioned runs, so that each run takes milliseconds. */
+  private static final double MAX_RATE = 20;
 
   static List<Part> parts() {
     return Parts.find().matching("all");
@@ -30,7 +33,7 @@ class PartsSimulationTest {
 
   @ParameterizedTest
   @MethodSource("parts")
-  void officiallyValidAndWithinTheLimits(Part part) {
+  void solutionPassesItsOfficialTestsWithinThePerformanceLimits(Part part) {
     for (OfficialTest test : part.tests()) {
       Simulation simulation = Simulation.of(part, test);
       for (int seed = 0; seed < OFFICIAL_SEEDS; seed++) {
@@ -43,13 +46,16 @@ class PartsSimulationTest {
 
   @ParameterizedTest
   @MethodSource("parts")
-  void validUnderPartitions(Part part) {
+  void solutionIsValidUnderPartitions(Part part) {
     Simulation simulation = partitioned(part);
-    int seeds = Math.min(PARTITIONED_SEEDS, NODES / part.tests().get(0).nodeCount());
+    int seeds = Math.min(MAX_PARTITIONED_SEEDS, SEED_BUDGET / part.tests().get(0).nodeCount());
     assertThat(Tests.invalid(simulation, seeds)).isEmpty();
   }
 
-  /** Seeds in which a slow network, batching or an election once made a client time out. */
+  /**
+   * Regression test: in these seeds, a slow network, batching or an election made a client time
+   * out.
+   */
   @ParameterizedTest
   @CsvSource({
     "lin-kv, 67",
@@ -63,16 +69,18 @@ class PartsSimulationTest {
     "5b, 9709",
     "6c, 6629"
   })
-  void validInHardSeedsOfTheSwarm(String name, long seed) {
+  void solutionIsValidInSwarmSeedsThatOnceFailed(String name, long seed) {
     Part part = Parts.find().matching(name).get(0);
     Swarm swarm = new Swarm(Simulation.of(part, part.tests().get(0)), part.withstands());
     assertThat(swarm.of(seed).run(seed).anomalies()).isEmpty();
   }
 
-  /** No time-out to a service may assume the official latency. */
+  /**
+   * A solution's timeouts for requests to a service must not rely on the official test's latency.
+   */
   @ParameterizedTest
   @CsvSource({"4, 499", "4, 500", "4, 1000", "5b, 499", "5b, 500", "5b, 1000"})
-  void validAtOtherLatencies(String name, int latency) {
+  void solutionThatUsesAServiceIsValidAtHighLatencies(String name, int latency) {
     Part part = Parts.find().matching(name).get(0);
     OfficialTest test = part.tests().get(0);
     Simulation simulation =
@@ -82,8 +90,8 @@ class PartsSimulationTest {
 
   @ParameterizedTest
   @MethodSource("parts")
-  void theSameTwice(Part part) {
-    assertThat(Reconciliation.check(partitioned(part), 1)).isEmpty();
+  void solutionProducesTheSameTraceWhenASeedIsRunTwice(Part part) {
+    assertThat(DeterminismCheck.findDivergence(partitioned(part), 1)).isEmpty();
   }
 
   private static Simulation partitioned(Part part) {
@@ -92,7 +100,7 @@ class PartsSimulationTest {
 
   private static OfficialTest partitioned(OfficialTest test) {
     return test.but()
-        .rate(Math.min(RATE, test.rate()))
+        .rate(Math.min(MAX_RATE, test.rate()))
         .nemesis(List.of("partition"))
         .nemesisInterval(2)
         .build();

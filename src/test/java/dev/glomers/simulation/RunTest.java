@@ -13,10 +13,9 @@ class RunTest {
   private final Run run =
       Simulation.of(Tests.of("broadcast", 3, 20, 5, 20), Star.nodes(0, 100)).run(1);
 
-  /** Users' tests call these. */
   @Test
-  @SuppressWarnings("deprecation")
-  void formerNamesGiveTheSame() {
+  @SuppressWarnings("deprecation") // Users' tests still call these released methods.
+  void deprecatedAccessorsReturnTheSameValuesAsTheirReplacements() {
     Figures figures = run.measured();
     Latency latency = run.latency().orElseThrow();
     assertThat(figures.msgsPerOp()).hasValue(run.serverMessagesPerOperation());
@@ -28,6 +27,7 @@ class RunTest {
     assertThat(figures.worstLag()).isEmpty();
     History history = run.history().orElseThrow();
     assertThat(history.operations()).hasSize(history.size());
-    assertThat(history.operations()).allMatch(each -> each.is(each.request().getClass()));
+    assertThat(history.operations())
+        .allMatch(operation -> operation.is(operation.request().getClass()));
   }
 }

@@ -9,13 +9,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class TraceTest {
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> receivedEvents = new ArrayList<>();
 
-  private Trace hearing(String name) {
+  /** Returns a trace that records phases under its name, and throws when a fault ends. */
+  private Trace recordingTrace(String name) {
     return new Trace() {
       @Override
       public void phase(long timeNanos, String phase) {
-        heard.add(name + " " + timeNanos + " " + phase);
+        receivedEvents.add(name + " " + timeNanos + " " + phase);
       }
 
       @Override
@@ -26,14 +27,15 @@ class TraceTest {
   }
 
   @Test
-  void allHearAnEventInTheirOrder() {
-    Trace.all(hearing("a"), Trace.all(hearing("b"), Trace.NONE), hearing("c")).phase(7, "faults");
-    assertThat(heard).containsExactly("a 7 faults", "b 7 faults", "c 7 faults");
+  void combinedTraceForwardsAnEventToEachTraceInOrder() {
+    Trace.all(recordingTrace("a"), Trace.all(recordingTrace("b"), Trace.NONE), recordingTrace("c"))
+        .phase(7, "faults");
+    assertThat(receivedEvents).containsExactly("a 7 faults", "b 7 faults", "c 7 faults");
   }
 
   @Test
-  void whatOneThrowsArrivesAsItIs() {
-    assertThatThrownBy(() -> Trace.all(Trace.NONE, hearing("a")).faultEnded(7, "loss"))
+  void combinedTraceRethrowsAnExceptionWithoutWrappingIt() {
+    assertThatThrownBy(() -> Trace.all(Trace.NONE, recordingTrace("a")).faultEnded(7, "loss"))
         .isExactlyInstanceOf(IllegalStateException.class)
         .hasMessage("a");
   }

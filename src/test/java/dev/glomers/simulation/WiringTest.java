@@ -21,62 +21,68 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
+/** Tests how the simulator injects dependencies into a challenge's constructor, in place of CDI. */
 class WiringTest {
   /** A challenge that does nothing. */
-  private abstract static class Idle implements Challenge {
+  abstract static class IdleChallenge implements Challenge {
     @Override
     public void start(Cluster cluster, Handlers on) {}
   }
 
-  private static final class Sole extends Idle {
+  static final class SingleConstructor extends IdleChallenge {
     private final KvClient kv;
 
-    Sole(@Store("seq-kv") KvClient kv) {
+    SingleConstructor(@Store("seq-kv") KvClient kv) {
       this.kv = kv;
     }
   }
 
-  private static final class Unqualified extends Idle {
-    Unqualified(KvClient kv) {}
+  /** A challenge whose KvClient parameter does not say which store it wants. */
+  static final class UnqualifiedStore extends IdleChallenge {
+    UnqualifiedStore(KvClient kv) {}
   }
 
-  private static final class Undecided extends Idle {
-    Undecided(MessageBus bus) {}
+  static final class AmbiguousConstructors extends IdleChallenge {
+    AmbiguousConstructors(MessageBus bus) {}
 
-    Undecided(Scheduler scheduler) {}
+    AmbiguousConstructors(Scheduler scheduler) {}
   }
 
-  private static <C extends Challenge> C node(Class<C> challenge) {
-    NodeFactory nodes = Wiring.of(Parts.find().get("1-echo"), challenge);
-    return new TestCluster<>(1, given -> challenge.cast(nodes.create(given))).node(0).challenge();
+  private static <C extends Challenge> C instantiate(Class<C> challenge) {
+    NodeFactory nodes = Wiring.nodeFactory(Parts.find().get("1-echo"), challenge);
+    return new TestCluster<>(1, collaborators -> challenge.cast(nodes.create(collaborators)))
+        .node(0)
+        .challenge();
   }
 
   @Test
-  void anOnlyConstructorNeedsNoInject() {
-    assertThat(node(Sole.class).kv).isNotNull();
+  void singleConstructorIsUsedWithoutAnInjectAnnotation() {
+    assertThat(instantiate(SingleConstructor.class).kv).isNotNull();
   }
 
   @Test
-  void ofSeveralConstructorsOneNeedsIt() {
-    assertThatThrownBy(() -> node(Undecided.class))
+  void severalConstructorsWithoutAnInjectAnnotationAreRejected() {
+    assertThatThrownBy(() -> instantiate(AmbiguousConstructors.class))
         .isInstanceOf(NoSuchElementException.class)
         .hasMessageStartingWith("glomers.challenge: no constructor of ")
-        .hasMessageContaining("Undecided");
+        .hasMessageContaining("AmbiguousConstructors");
   }
 
   @Test
-  void whatCannotBeInjectedIsNamedWithItsConstructor() {
-    assertThatThrownBy(() -> node(Unqualified.class))
+  void errorForAnUninjectableParameterNamesItsTypeAndConstructor() {
+    assertThatThrownBy(() -> instantiate(UnqualifiedStore.class))
         .hasMessageContaining("KvClient")
-        .hasMessageContaining("Unqualified(");
+        .hasMessageContaining("UnqualifiedStore(");
   }
 
-  @SuppressWarnings("deprecation")
-  static final class Former implements Challenge {
+  /** A challenge that sends one request through each deprecated way to inject a service client. */
+  @SuppressWarnings("deprecation") // The deprecated qualifiers are the subject of the test.
+  static final class DeprecatedQualifiers implements Challenge {
     private final List<KvClient> stores;
     private final TsoClient tso;
 
-    Former(@SeqKv KvClient seq, @LinKv KvClient lin, @LwwKv KvClient lww, TsoClient tso) {
+    DeprecatedQualifiers(
+        @SeqKv KvClient seq, @LinKv KvClient lin, @LwwKv KvClient lww, TsoClient tso) {
       this.stores = List.of(seq, lin, lww);
       this.tso = tso;
     }
@@ -89,8 +95,8 @@ class WiringTest {
   }
 
   @Test
-  void formerQualifiersReachTheirServices() {
-    NodeFactory nodes = Wiring.of(Parts.find().get("1-echo"), Former.class);
+  void deprecatedQualifiersInjectClientsOfTheMatchingServices() {
+    NodeFactory nodes = Wiring.nodeFactory(Parts.find().get("1-echo"), DeprecatedQualifiers.class);
     TestCluster<Challenge> cluster = new TestCluster<>(1, nodes::create);
     cluster.run(Duration.ofSeconds(1));
     assertThat(cluster.sent())

@@ -7,47 +7,69 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 
-/** Describes in words what the faults of some runs did. */
+/**
+ * A summary of what the faults of one or more runs actually did, such as how many messages they
+ * dropped. Reports show it because a passing run says nothing about a fault that had no effect.
+ */
 public final class FaultEffects {
-  private static final String STARTED = ": started";
+  /** Separates the fault from its effect in a key such as {@code kill: killed}. */
+  private static final String SEPARATOR = ": ";
 
-  private final Map<String, Long> effects = new TreeMap<>();
+  /** The ending of the keys that count how often a fault started, rather than what it did. */
+  static final String STARTED_SUFFIX = SEPARATOR + "started";
 
-  /** Adds the effects of a run, by name, such as {@code kill: killed}. */
-  public FaultEffects add(Map<String, Long> more) {
-    more.forEach((effect, count) -> effects.merge(effect, count, Long::sum));
+  private final Map<String, Long> counts = new TreeMap<>();
+
+  /** Adds the effect counts of one run, with keys such as {@code kill: killed}, to this summary. */
+  public FaultEffects add(Map<String, Long> runCounts) {
+    runCounts.forEach((key, count) -> counts.merge(key, count, Long::sum));
     return this;
   }
 
-  /** Whether there were faults, of which none did anything. */
+  /** Returns whether faults were started but none had an effect, so that they tested nothing. */
   public boolean provesNothing() {
-    return !effects.isEmpty() && effects.keySet().stream().allMatch(each -> each.endsWith(STARTED));
+    return !counts.isEmpty()
+        && counts.keySet().stream().allMatch(key -> key.endsWith(STARTED_SUFFIX));
   }
 
-  /** Whether all faults were partitions, which cannot hurt nodes that send no messages. */
+  /**
+   * Returns whether the only faults were partitions, and these dropped no message. That is to be
+   * expected if the nodes never send messages to each other.
+   */
   public boolean onlyPartitions() {
-    return effects.keySet().equals(Set.of("partition" + STARTED));
+    return counts.keySet().equals(Set.of("partition" + STARTED_SUFFIX));
   }
 
-  /** Such as {@code partition 2: dropped 310; kill 1: killed 3}; empty if there were no faults. */
+  /**
+   * Lists each fault with how often it started and what it did, as in {@code kill 1: killed 3;
+   * partition 2: dropped 310}. The text is empty if there were no faults.
+   */
   @Override
   public String toString() {
+    StringJoiner text = new StringJoiner("; ");
+    effectsByFault()
+        .forEach(
+            (fault, effects) -> {
+              Long startCount = counts.get(fault + STARTED_SUFFIX);
+              String label = startCount == null ? fault : fault + " " + startCount;
+              String outcome = effects.isEmpty() ? "did nothing" : String.join(", ", effects);
+              text.add(label + SEPARATOR + outcome);
+            });
+    return text + (provesNothing() ? "; so this proves nothing" : "");
+  }
+
+  /** Maps the name of each fault to its effects with their counts, such as {@code dropped 310}. */
+  private Map<String, List<String>> effectsByFault() {
     Map<String, List<String>> byFault = new TreeMap<>();
-    effects.forEach(
-        (effect, count) -> {
-          String[] words = effect.split(": ", 2);
-          List<String> did = byFault.computeIfAbsent(words[0], fault -> new ArrayList<>());
-          if (!effect.endsWith(STARTED)) {
-            did.add(words[1] + " " + count);
+    counts.forEach(
+        (key, count) -> {
+          String[] faultAndEffect = key.split(SEPARATOR, 2);
+          List<String> effects =
+              byFault.computeIfAbsent(faultAndEffect[0], unused -> new ArrayList<>());
+          if (!key.endsWith(STARTED_SUFFIX)) {
+            effects.add(faultAndEffect[1] + " " + count);
           }
         });
-    StringJoiner faults = new StringJoiner("; ");
-    byFault.forEach(
-        (fault, did) -> {
-          Long starts = effects.get(fault + STARTED);
-          String name = starts == null ? fault : fault + " " + starts;
-          faults.add(name + ": " + (did.isEmpty() ? "did nothing" : String.join(", ", did)));
-        });
-    return faults + (provesNothing() ? "; so this proves nothing" : "");
+    return byFault;
   }
 }

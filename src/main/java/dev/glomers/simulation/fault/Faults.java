@@ -4,6 +4,9 @@ import static java.util.Map.entry;
 
 import dev.glomers.part.Spelling;
 import dev.glomers.simulation.network.ActiveFaults;
+import dev.glomers.simulation.network.ActiveFaults.Delay;
+import dev.glomers.simulation.network.ActiveFaults.Hazard;
+import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
@@ -14,192 +17,246 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.ObjDoubleConsumer;
-import java.util.function.ObjLongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * All faults, by the names that {@code --nemesis} takes. Maelstrom has the first three, its release
- * 0.2.4 only {@code partition}; the frequency and strength of each of the others is drawn whenever
- * it begins.
+ * The catalog of all faults that the simulator can inject, under the names that {@code --nemesis}
+ * accepts.
+ *
+ * <p>{@code partition}, {@code kill} and {@code pause} come from Maelstrom, whose release 0.2.4 has
+ * only {@code partition}. The other faults are ours. Each time a fault starts, it draws anew which
+ * nodes it affects, or its probability or strength.
  */
 public final class Faults {
   private static final long NANOS_PER_MS = 1_000_000;
+  private static final long MAX_CLOCK_JUMP_MILLIS = 3_600_000;
+  private static final long MIN_DELAY_MILLIS = 10;
+  private static final long MAX_DELAY_MILLIS = 3000;
+  private static final long MAX_REORDERING_DELAY_MILLIS = 2000;
+
+  /** The probabilities from which a fault such as message loss picks one each time it starts. */
+  private static final List<Double> PROBABILITIES = List.of(0.01, 0.1, 0.3, 0.7);
+
+  /** A failed sync crashes its node, so it is this many times rarer than the other failures. */
+  private static final int SYNC_FAILURE_DIVISOR = 10;
 
   private static final Map<String, Fault> BY_NAME =
       Map.ofEntries(
-          entry("partition", cut("partition", Partition::draw)),
-          entry("one-way", cut("one-way", Partition::drawOneWay)),
-          entry("kill", new Fault(Faults::kill, Faults::restart)),
-          entry("pause", new Fault(Faults::pause, Faults::resume)),
-          entry("clock", new Fault(Faults::skew, Faults::setRight)),
-          entry("loss", share("messages lost", (on, p) -> on.loss = p)),
-          entry("duplication", share("messages duplicated", (on, p) -> on.duplication = p)),
+          entry("partition", partition("partition", Partition::draw)),
+          entry("one-way", partition("one-way", Partition::drawOneWay)),
+          entry("kill", new Fault(Faults::killNodes, Faults::restartNodes)),
+          entry("pause", new Fault(Faults::pauseNodes, Faults::resumeNodes)),
+          entry("clock", new Fault(Faults::skewClocks, Faults::resetClocks)),
+          entry("loss", hazard(Hazard.LOSS, "messages lost")),
+          entry("duplication", hazard(Hazard.DUPLICATION, "messages duplicated")),
           entry("reordering", reordering()),
-          entry("latency", delay("more", (on, t) -> on.spikeNanos = t)),
-          entry("slow-services", delay("for each request", (on, t) -> on.serviceDelayNanos = t)),
-          entry("service-loss", share("requests and replies lost", (on, p) -> on.serviceLoss = p)),
-          entry("slow-disk", delay("for each sync", (on, t) -> on.syncDelayNanos = t)),
-          entry("failing-sync", share("syncs fail", (on, p) -> on.syncFailure = p / 10)),
-          entry("full-disk", new Fault(Faults::fill, on -> on.world().faults.diskFull = false)),
-          entry("damaged-record", share("kills damage a record", (on, p) -> on.damage = p)));
+          entry("latency", delay(Delay.LATENCY_SPIKE, "more")),
+          entry("slow-services", delay(Delay.SERVICE, "for each request")),
+          entry("service-loss", hazard(Hazard.SERVICE_LOSS, "requests and replies lost")),
+          entry("slow-disk", delay(Delay.DISK_SYNC, "for each sync")),
+          entry("failing-sync", hazard(Hazard.SYNC_FAILURE, "syncs fail")),
+          entry("full-disk", fullDisk()),
+          entry("damaged-record", hazard(Hazard.RECORD_DAMAGE, "kills damage a record")));
 
-  /** Comes for a time, again and again; {@code start} returns in words what it does to whom. */
+  /**
+   * A fault that can be started and stopped repeatedly.
+   *
+   * @param start injects the fault, and returns a description of what it does for the trace
+   * @param stop undoes the fault
+   */
   record Fault(BiFunction<Target, RandomGenerator, String> start, Consumer<Target> stop) {}
 
-  /** What faults befall; of the nodes only the victims may be killed. */
-  record Target(World world, Servers servers, List<String> victims) {}
+  /**
+   * The simulated cluster into which faults are injected.
+   *
+   * @param killableNodes the IDs of the only nodes that the {@code kill} fault may kill
+   */
+  record Target(World world, Servers servers, List<String> killableNodes) {
+    ActiveFaults faults() {
+      return world.faults();
+    }
+  }
 
   private Faults() {}
 
-  /** The names of all faults. */
+  /** Returns the names of all faults, in alphabetical order. */
   public static List<String> names() {
     return BY_NAME.keySet().stream().sorted().toList();
   }
 
   /**
-   * @param possible the known faults
-   * @throws IllegalArgumentException if a name is not among them
+   * Validates the fault names of the {@code --nemesis} option.
+   *
+   * @throws IllegalArgumentException if a name is not among the supported ones
    */
-  public static void requireAll(List<String> names, List<String> possible) {
+  public static void requireSupported(List<String> names, List<String> supported) {
     for (String name : names) {
-      if (!possible.contains(name)) {
-        throw new IllegalArgumentException("glomers.part.nemesis: " + unknown(name, possible));
+      if (!supported.contains(name)) {
+        throw unsupported("glomers.part.nemesis", name, supported);
       }
     }
   }
 
-  /** Refuses what is not a fault's name and a number, as in {@code kill 0}. */
-  public static void requirePlanned(List<String> planned, List<String> possible) {
-    for (String fault : planned) {
-      String name = fault.split(" ", 2)[0];
-      if (!possible.contains(name)) {
-        throw new IllegalArgumentException("glomers.part.faults: " + unknown(name, possible));
-      } else if (!fault.matches("\\S+ \\d+")) {
+  /**
+   * Validates the entries of the {@code --faults} option. Each entry selects one occurrence of a
+   * fault by name and number, as in {@code kill 0}.
+   *
+   * @throws IllegalArgumentException if an entry names an unsupported fault or lacks the number
+   */
+  public static void requireValidOccurrences(List<String> occurrences, List<String> supported) {
+    for (String occurrence : occurrences) {
+      String name = occurrence.split(" ", 2)[0];
+      if (!supported.contains(name)) {
+        throw unsupported("glomers.part.faults", name, supported);
+      }
+      if (!occurrence.matches("\\S+ \\d+")) {
         throw new IllegalArgumentException(
-            "glomers.part.faults: " + fault + " needs a number: the first is '" + name + " 0'");
+            "glomers.part.faults: %s needs a number: the fault's first occurrence is '%s 0'"
+                .formatted(occurrence, name));
       }
     }
   }
 
-  private static String unknown(String name, List<String> possible) {
-    return Spelling.nearest(name, possible)
-        .map(near -> "no fault " + name + "; did you mean " + near + "?")
-        .orElse(name + " is none of " + String.join(", ", possible));
+  private static IllegalArgumentException unsupported(
+      String property, String name, List<String> supported) {
+    String problem =
+        Spelling.nearest(name, supported)
+            .map(suggestion -> "no fault " + name + "; did you mean " + suggestion + "?")
+            .orElse(name + " is none of " + String.join(", ", supported));
+    return new IllegalArgumentException(property + ": " + problem);
   }
 
   static Fault named(String name) {
     return Objects.requireNonNull(BY_NAME.get(name));
   }
 
-  private static String kill(Target on, RandomGenerator random) {
-    return "killed " + hit(on, on.victims(), random, ServerNode::kill, "kill: killed");
+  private static String killNodes(Target target, RandomGenerator random) {
+    List<ServerNode> nodes = drawLiveNodes(target.killableNodes(), target.servers(), random);
+    for (ServerNode node : nodes) {
+      node.kill();
+      target.faults().countEffect("kill: killed");
+    }
+    return "killed " + nodes.stream().map(ServerNode::id).toList();
   }
 
-  private static void restart(Target on) {
-    on.servers().nodes().filter(node -> !node.isAlive()).forEach(ServerNode::start);
+  private static void restartNodes(Target target) {
+    target.servers().nodes().filter(node -> !node.isAlive()).forEach(ServerNode::start);
   }
 
-  private static String pause(Target on, RandomGenerator random) {
-    return "paused " + hit(on, on.world().ids, random, ServerNode::pause, "pause: paused");
+  private static String pauseNodes(Target target, RandomGenerator random) {
+    List<ServerNode> nodes = drawLiveNodes(target.world().nodeIds(), target.servers(), random);
+    for (ServerNode node : nodes) {
+      node.pause();
+      target.faults().countEffect("pause: paused");
+    }
+    return "paused " + nodes.stream().map(ServerNode::id).toList();
   }
 
-  private static void resume(Target on) {
-    on.servers().nodes().filter(ServerNode::isPaused).forEach(ServerNode::resume);
+  private static void resumeNodes(Target target) {
+    target.servers().nodes().filter(ServerNode::isPaused).forEach(ServerNode::resume);
   }
 
-  /** Does something to one of the groups of nodes that Jepsen picks; returns the nodes. */
-  private static List<String> hit(
-      Target on, List<String> ids, RandomGenerator random, Consumer<ServerNode> harm, String did) {
-    List<String> shuffled = Partition.shuffled(ids, random);
+  /** Draws a group of the candidates as Jepsen does, and returns the members that are alive. */
+  private static List<ServerNode> drawLiveNodes(
+      List<String> candidates, Servers servers, RandomGenerator random) {
+    List<String> shuffled = RandomDraws.shuffled(candidates, random);
     int size = shuffled.size();
-    int count =
+    int groupSize =
         switch (random.nextInt(6)) {
-          case 0 -> 1 + random.nextInt(size);
+          case 0 -> 1 + random.nextInt(size); // any number of nodes
           case 1 -> 1;
-          case 2 -> (size - 1) / 3;
-          case 3 -> (size - 1) / 2;
-          case 4 -> size / 2 + 1;
+          case 2 -> (size - 1) / 3; // less than a third
+          case 3 -> (size - 1) / 2; // the largest minority
+          case 4 -> size / 2 + 1; // the smallest majority
           default -> size;
         };
-    List<ServerNode> targets =
-        shuffled.subList(0, count).stream()
-            .map(on.servers()::node)
-            .filter(ServerNode::isAlive)
-            .toList();
-    for (ServerNode target : targets) {
-      harm.accept(target);
-      on.world().faults.count(did);
+    return shuffled.subList(0, groupSize).stream()
+        .map(servers::node)
+        .filter(ServerNode::isAlive)
+        .toList();
+  }
+
+  /** Makes the wall clock of every node jump forward or backward by its own random amount. */
+  private static String skewClocks(Target target, RandomGenerator random) {
+    StringJoiner description = new StringJoiner(", ", "clocks ahead by ", "");
+    for (String id : target.world().nodeIds()) {
+      long jumpMillis = drawMillis(1, MAX_CLOCK_JUMP_MILLIS, random);
+      long offsetMillis = random.nextBoolean() ? jumpMillis : -jumpMillis;
+      target.servers().node(id).setClockOffset(Duration.ofMillis(offsetMillis));
+      target.faults().countEffect("clock: jumped");
+      description.add(id + " " + offsetMillis + " ms");
     }
-    return targets.stream().map(ServerNode::id).toList();
+    return description.toString();
   }
 
-  /** The nodes' clocks jump, either way. */
-  private static String skew(Target on, RandomGenerator random) {
-    StringJoiner words = new StringJoiner(", ", "clocks ahead by ", "");
-    for (String id : on.world().ids) {
-      long boundMillis = boundNanos(random, 1, 3_600_000) / NANOS_PER_MS;
-      long aheadMillis = random.nextBoolean() ? boundMillis : -boundMillis;
-      on.servers().node(id).skew(Duration.ofMillis(aheadMillis));
-      on.world().faults.count("clock: jumped");
-      words.add(id + " " + aheadMillis + " ms");
-    }
-    return words.toString();
+  private static void resetClocks(Target target) {
+    target.servers().nodes().forEach(node -> node.setClockOffset(Duration.ZERO));
   }
 
-  private static void setRight(Target on) {
-    on.servers().nodes().forEach(node -> node.skew(Duration.ZERO));
-  }
-
-  private static Fault cut(String name, BiFunction<List<String>, RandomGenerator, Partition> draw) {
+  private static Fault partition(
+      String name, BiFunction<List<String>, RandomGenerator, Partition> drawPartition) {
     return new Fault(
-        (on, random) -> {
-          Partition partition = draw.apply(on.world().ids, random);
-          on.world().cut(name, partition.unheard());
-          return partition.shape();
+        (target, random) -> {
+          Partition partition = drawPartition.apply(target.world().nodeIds(), random);
+          target.world().partition(name, partition.blockedSenders());
+          return partition.description();
         },
-        on -> on.world().faults.mend(name));
+        target -> target.faults().heal(name));
   }
 
   private static Fault reordering() {
-    Fault some = share("messages overtaken", (on, p) -> on.reordering = p);
+    Fault selectMessages = hazard(Hazard.REORDERING, "messages overtaken");
     return new Fault(
-        (on, random) -> {
-          on.world().faults.latenessNanos = boundNanos(random, 10, 2000);
-          return some.start().apply(on, random);
+        (target, random) -> {
+          long maxMillis = drawMillis(MIN_DELAY_MILLIS, MAX_REORDERING_DELAY_MILLIS, random);
+          target.faults().setMaxDelayNanos(Delay.REORDERING, maxMillis * NANOS_PER_MS);
+          return selectMessages.start().apply(target, random);
         },
-        some.stop());
+        selectMessages.stop());
   }
 
-  private static String fill(Target on, RandomGenerator random) {
-    on.world().faults.diskFull = true;
-    return "disks are full";
-  }
-
-  private static Fault delay(String what, ObjLongConsumer<ActiveFaults> set) {
+  private static Fault fullDisk() {
     return new Fault(
-        (on, random) -> {
-          long boundNanos = boundNanos(random, 10, 3000);
-          set.accept(on.world().faults, boundNanos);
-          return "up to " + boundNanos / NANOS_PER_MS + " ms " + what;
+        (target, unused) -> {
+          target.faults().setDiskFull(true);
+          return "disks are full";
         },
-        on -> set.accept(on.world().faults, 0));
+        target -> target.faults().setDiskFull(false));
   }
 
-  private static Fault share(String what, ObjDoubleConsumer<ActiveFaults> set) {
+  /**
+   * Creates a fault that activates an extra delay with a random upper bound.
+   *
+   * @param descriptionSuffix completes a description that begins like "up to 80 ms"
+   */
+  private static Fault delay(Delay delay, String descriptionSuffix) {
     return new Fault(
-        (on, random) -> {
-          double[] shares = {0.01, 0.1, 0.3, 0.7};
-          double share = shares[random.nextInt(shares.length)];
-          set.accept(on.world().faults, share);
-          return Math.round(share * 100) + " % of " + what;
+        (target, random) -> {
+          long maxMillis = drawMillis(MIN_DELAY_MILLIS, MAX_DELAY_MILLIS, random);
+          target.faults().setMaxDelayNanos(delay, maxMillis * NANOS_PER_MS);
+          return "up to " + maxMillis + " ms " + descriptionSuffix;
         },
-        on -> set.accept(on.world().faults, 0));
+        target -> target.faults().setMaxDelayNanos(delay, 0));
   }
 
-  /** Draws small bounds as often as big ones. */
-  private static long boundNanos(RandomGenerator random, long leastMillis, long mostMillis) {
-    double ratio = Math.pow((double) mostMillis / leastMillis, random.nextDouble());
-    return (long) (leastMillis * ratio) * NANOS_PER_MS;
+  /**
+   * Creates a fault that activates a hazard, such as message loss, with a random probability.
+   *
+   * @param descriptionSuffix completes a description that begins like "30 % of"
+   */
+  private static Fault hazard(Hazard hazard, String descriptionSuffix) {
+    int divisor = hazard == Hazard.SYNC_FAILURE ? SYNC_FAILURE_DIVISOR : 1;
+    return new Fault(
+        (target, random) -> {
+          double probability = RandomDraws.pick(PROBABILITIES, random);
+          target.faults().setProbability(hazard, probability / divisor);
+          return Math.round(probability * 100) + " % of " + descriptionSuffix;
+        },
+        target -> target.faults().setProbability(hazard, 0));
+  }
+
+  /** Draws a whole number of milliseconds from a log-uniform distribution. */
+  private static long drawMillis(long min, long max, RandomGenerator random) {
+    return (long) RandomDraws.logUniform((double) min, (double) max, random);
   }
 }

@@ -4,143 +4,179 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Faults.Fault;
 import dev.glomers.simulation.fault.Faults.Target;
+import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * Starts and stops each fault alternately, independently of the others. As in Jepsen the first
- * change comes at once, and the time between two changes is uniform over 0 to 2 x interval.
+ * The scheduler of a run's faults. It alternately starts and stops each fault of the test,
+ * independently of the other faults.
+ *
+ * <p>As in Jepsen, a fault first starts immediately, and the time until it is next started or
+ * stopped is uniform between zero and twice the test's nemesis interval. The occurrences of a fault
+ * are numbered from 0, so {@code kill 2} names the third time that nodes are killed.
  */
 public final class Nemesis {
-  /** The fault that remains when only a core of the nodes is healed. */
-  private static final String OUTSIDE = "outside the core";
+  /** The name of the permanent fault that affects the nodes which {@link #heal} leaves out. */
+  private static final String PERMANENT_FAULT = "outside the core";
 
   private final World world;
   private final Target target;
-  private final Optional<List<String>> planned;
-  private final double intervalNanos;
-  private final Map<String, FaultCycle> faults = new LinkedHashMap<>();
-  private final Set<String> began = new LinkedHashSet<>();
-  private boolean ended;
 
-  public Nemesis(World world, Servers servers, OfficialTest test, List<String> victims) {
+  /** The only occurrences, such as {@code kill 0}, that may happen. If absent, all may happen. */
+  private final Optional<List<String>> allowedOccurrences;
+
+  private final double meanIntervalNanos;
+  private final Map<String, FaultSchedule> schedules = new LinkedHashMap<>();
+  private final Set<String> occurrences = new LinkedHashSet<>();
+  private boolean frozen;
+
+  /** The state in which a node that is never healed stays until the end of the run. */
+  private enum PermanentFailure {
+    KILLED("killed"),
+    PAUSED("paused"),
+    ISOLATED("cut off");
+
+    /** The name of this state in traces and in the counts of fault effects. */
+    private final String label;
+
+    PermanentFailure(String label) {
+      this.label = label;
+    }
+  }
+
+  /** Creates a nemesis for a test's faults, which may kill only the {@code killableNodes}. */
+  public Nemesis(World world, Servers servers, OfficialTest test, List<String> killableNodes) {
     this.world = world;
-    target = new Target(world, servers, victims);
-    planned = test.find(TestOption.FAULTS);
-    intervalNanos = test.nemesisInterval() * 1e9;
-    test.nemesis().forEach(name -> faults.put(name, new FaultCycle(name)));
+    target = new Target(world, servers, killableNodes);
+    allowedOccurrences = test.find(TestOption.FAULTS);
+    meanIntervalNanos = test.nemesisInterval() * 1e9;
+    for (String name : test.nemesis()) {
+      schedules.put(name, new FaultSchedule(name));
+    }
   }
 
+  /** Starts every fault of the test, and keeps stopping and restarting each at random intervals. */
   public void start() {
-    faults.values().forEach(FaultCycle::change);
+    schedules.values().forEach(FaultSchedule::toggle);
   }
 
-  /** The faults that occurred. */
-  public Set<String> began() {
-    return began;
+  /** Neither starts nor stops any more faults. The faults that are active stay active. */
+  public void freeze() {
+    frozen = true;
   }
 
-  /** Ends all faults, for good. Nodes outside the core are left cut off, dead or paused instead. */
-  public void heal(Set<String> core) {
-    ended = true;
-    faults.values().forEach(FaultCycle::stop);
-    Map<String, String> left = new LinkedHashMap<>();
-    Set<String> apart = new LinkedHashSet<>();
-    RandomGenerator random = world.random.of(OUTSIDE);
-    for (String id : world.ids) {
-      if (!core.contains(id)) {
-        String state = leave(id, random);
-        left.put(id, state);
-        if (state.equals("cut off")) {
-          apart.add(id);
-        }
+  /** Returns the fault occurrences that have started so far, such as {@code kill 0}. */
+  public Set<String> occurrences() {
+    return Collections.unmodifiableSet(occurrences);
+  }
+
+  /**
+   * Ends all faults permanently for the given nodes. Each other node is killed, paused or isolated
+   * for the rest of the run.
+   */
+  public void heal(Set<String> healedNodes) {
+    freeze();
+    schedules.values().forEach(FaultSchedule::stop);
+
+    RandomGenerator random = world.random().of(PERMANENT_FAULT);
+    Map<String, String> failureLabels = new LinkedHashMap<>();
+    Set<String> isolatedNodes = new LinkedHashSet<>();
+    for (String id : world.nodeIds()) {
+      if (healedNodes.contains(id)) {
+        continue;
       }
+      PermanentFailure failure = RandomDraws.pick(possibleFailures(id), random);
+      switch (failure) {
+        case KILLED -> target.servers().node(id).kill();
+        case PAUSED -> target.servers().node(id).pause();
+        case ISOLATED -> isolatedNodes.add(id);
+      }
+      world.faults().countEffect(PERMANENT_FAULT + ": " + failure.label);
+      failureLabels.put(id, failure.label);
     }
-    if (!left.isEmpty()) {
-      world.faults.cut(OUTSIDE, Partition.isolating(apart, world.ids));
-      world.trace.faultStarted(world.clock.nowNanos(), OUTSIDE, "for ever: " + left);
+    if (!failureLabels.isEmpty()) {
+      Partition isolation = Partition.isolating(isolatedNodes, world.nodeIds());
+      world.faults().partition(PERMANENT_FAULT, isolation.blockedSenders());
+      world.trace().faultStarted(world.nowNanos(), PERMANENT_FAULT, "for ever: " + failureLabels);
     }
   }
 
-  /** Leaves a node in a state that the test's faults can cause; returns that state. */
-  private String leave(String id, RandomGenerator random) {
-    List<String> states = new ArrayList<>();
-    if (faults.containsKey("kill") && target.victims().contains(id)) {
-      states.add("killed");
+  /**
+   * Returns the permanent failures that match the test's faults for one node. Isolation stands in
+   * for every fault other than killing or pausing that node, and for a test without faults.
+   */
+  private List<PermanentFailure> possibleFailures(String id) {
+    List<PermanentFailure> failures = new ArrayList<>();
+    if (schedules.containsKey("kill") && target.killableNodes().contains(id)) {
+      failures.add(PermanentFailure.KILLED);
     }
-    if (faults.containsKey("pause")) {
-      states.add("paused");
+    if (schedules.containsKey("pause")) {
+      failures.add(PermanentFailure.PAUSED);
     }
-    if (states.isEmpty() || faults.size() > states.size()) {
-      states.add("cut off");
+    boolean hasOtherFaults = schedules.size() > failures.size();
+    if (failures.isEmpty() || hasOtherFaults) {
+      failures.add(PermanentFailure.ISOLATED);
     }
-    String state = states.get(random.nextInt(states.size()));
-    if (state.equals("killed")) {
-      target.servers().node(id).kill();
-    } else if (state.equals("paused")) {
-      target.servers().node(id).pause();
-    }
-    world.faults.count(OUTSIDE + ": " + state);
-    return state;
+    return failures;
   }
 
-  /** Starts no more faults; the present ones stay. */
-  public void stay() {
-    ended = true;
-  }
-
-  /** One fault from its first beginning to its last end. */
-  private final class FaultCycle {
+  /** The timer that alternately starts and stops one fault. */
+  private final class FaultSchedule {
     private final String name;
     private final Fault fault;
-    private final SplittableRandom times;
-    private int changes;
-    private boolean running;
+    private final RandomGenerator intervalRandom;
 
-    FaultCycle(String name) {
+    /** How often the timer has fired. The fault starts at even counts and stops at odd ones. */
+    private int toggleCount;
+
+    private boolean active;
+
+    FaultSchedule(String name) {
       this.name = name;
       fault = Faults.named(name);
-      times = world.random.of("times of " + name);
+      intervalRandom = world.random().of("times of " + name);
     }
 
-    void change() {
-      if (ended) {
+    void toggle() {
+      if (frozen) {
         return;
       }
-      if (changes % 2 == 0) {
-        start(changes / 2);
+      if (toggleCount % 2 == 0) {
+        startIfAllowed(toggleCount / 2);
       } else {
         stop();
       }
-      changes++;
-      world.clock.after((long) (times.nextDouble() * 2 * intervalNanos), this::change);
+      toggleCount++;
+      long intervalNanos = (long) (intervalRandom.nextDouble() * 2 * meanIntervalNanos);
+      world.clock.after(intervalNanos, this::toggle);
     }
 
-    private void start(int number) {
-      String which = name + " " + number;
-      if (planned.isEmpty() || planned.get().contains(which)) {
-        running = true;
-        began.add(which);
-        world.faults.count(name + ": started");
-        String what = fault.start().apply(target, world.random.of(name, number));
-        world.trace.faultStarted(world.clock.nowNanos(), name, what);
+    private void startIfAllowed(int number) {
+      String occurrence = name + " " + number;
+      if (allowedOccurrences.isEmpty() || allowedOccurrences.get().contains(occurrence)) {
+        active = true;
+        occurrences.add(occurrence);
+        world.faults().countEffect(name + FaultEffects.STARTED_SUFFIX);
+        String description = fault.start().apply(target, world.random().of(name, number));
+        world.trace().faultStarted(world.nowNanos(), name, description);
       }
     }
 
     void stop() {
-      if (running) {
-        running = false;
+      if (active) {
+        active = false;
         fault.stop().accept(target);
-        world.trace.faultEnded(world.clock.nowNanos(), name);
+        world.trace().faultEnded(world.nowNanos(), name);
       }
     }
   }

@@ -1,7 +1,7 @@
 package dev.glomers.simulation.fault;
 
+import dev.glomers.simulation.network.RandomDraws;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,18 +11,26 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * The links that a partition cuts.
+ * A network partition, given by the directed links that it blocks.
  *
- * @param shape the cut, in words
- * @param unheard the receivers, each with the senders whose messages it does not get
+ * @param description describes the partition for people who read the trace
+ * @param blockedSenders maps each receiver to the senders that cannot reach it. Jepsen calls this
+ *     map a grudge.
  * @see <a
  *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/nemesis.clj">Jepsen's
  *     grudges</a>
  */
-public record Partition(String shape, Map<String, Set<String>> unheard) {
-  /** One of Jepsen's four shapes. On few nodes some of them cut nothing. */
+public record Partition(String description, Map<String, Set<String>> blockedSenders) {
+  /** Jepsen builds an exact ring of majorities up to this cluster size, and a random one above. */
+  private static final int MAX_EXACT_RING_SIZE = 5;
+
+  /**
+   * Draws one of Jepsen's four kinds of partition: a single node, less than a third or half of the
+   * nodes are separated from the rest, or every node reaches a different majority. In clusters of
+   * up to three nodes, some of these kinds block no link.
+   */
   static Partition draw(List<String> nodes, RandomGenerator random) {
-    List<String> shuffled = shuffled(nodes, random);
+    List<String> shuffled = RandomDraws.shuffled(nodes, random);
     int size = nodes.size();
     return switch (random.nextInt(4)) {
       case 0 -> split("one node alone", shuffled, 1);
@@ -31,90 +39,99 @@ public record Partition(String shape, Map<String, Set<String>> unheard) {
       default ->
           new Partition(
               "a ring of majorities",
-              size <= 5 ? perfectRing(shuffled) : stochasticRing(shuffled, random));
+              size <= MAX_EXACT_RING_SIZE ? exactRing(shuffled) : randomRing(shuffled, random));
     };
   }
 
-  /** Cuts some nodes off in one direction: either they or the others do not hear the other side. */
+  /** Draws an asymmetric partition: a group of nodes can receive from the rest but not send. */
   static Partition drawOneWay(List<String> nodes, RandomGenerator random) {
-    List<String> shuffled = shuffled(nodes, random);
-    int some = 1 + random.nextInt(Math.max(1, nodes.size() - 1));
-    Set<String> senders = new LinkedHashSet<>(shuffled.subList(0, some));
-    Map<String, Set<String>> unheard = new LinkedHashMap<>();
-    shuffled.subList(some, nodes.size()).forEach(node -> unheard.put(node, senders));
-    return new Partition("nobody hears " + senders, unheard);
+    List<String> shuffled = RandomDraws.shuffled(nodes, random);
+    int groupSize = 1 + random.nextInt(Math.max(1, nodes.size() - 1));
+    Set<String> group = new LinkedHashSet<>(shuffled.subList(0, groupSize));
+    Map<String, Set<String>> blockedSenders = new LinkedHashMap<>();
+    for (String receiver : shuffled.subList(groupSize, nodes.size())) {
+      blockedSenders.put(receiver, group);
+    }
+    return new Partition("nobody hears " + group, blockedSenders);
   }
 
-  /** The receivers with their unheard senders, if some nodes are fully isolated. */
-  public static Map<String, Set<String>> isolating(Set<String> apart, List<String> nodes) {
-    Map<String, Set<String>> unheard = new LinkedHashMap<>();
-    nodes.forEach(node -> unheard.put(node, apart.contains(node) ? Set.copyOf(nodes) : apart));
-    return unheard;
+  /** Returns the partition in which each isolated node can exchange messages with no node. */
+  public static Partition isolating(Set<String> isolated, List<String> allNodes) {
+    Map<String, Set<String>> blockedSenders = new LinkedHashMap<>();
+    for (String receiver : allNodes) {
+      blockedSenders.put(receiver, isolated.contains(receiver) ? Set.copyOf(allNodes) : isolated);
+    }
+    return new Partition(isolated + " isolated", blockedSenders);
   }
 
-  /** Cuts the first nodes off from the others, in both directions. */
-  public static Partition split(String shape, List<String> nodes, int first) {
-    Set<String> side = new LinkedHashSet<>(nodes.subList(0, first));
-    Set<String> otherSide = new LinkedHashSet<>(nodes.subList(first, nodes.size()));
-    Map<String, Set<String>> unheard = new LinkedHashMap<>();
-    side.forEach(node -> unheard.put(node, otherSide));
-    otherSide.forEach(node -> unheard.put(node, side));
-    return new Partition(shape + ": " + side + " cut from " + otherSide, unheard);
+  /**
+   * Returns the partition that separates the first {@code sideSize} nodes of a list from the other
+   * nodes of the list, in both directions.
+   *
+   * @param label the beginning of the partition's description
+   */
+  public static Partition split(String label, List<String> nodes, int sideSize) {
+    Set<String> side = new LinkedHashSet<>(nodes.subList(0, sideSize));
+    Set<String> otherSide = new LinkedHashSet<>(nodes.subList(sideSize, nodes.size()));
+    Map<String, Set<String>> blockedSenders = new LinkedHashMap<>();
+    side.forEach(node -> blockedSenders.put(node, otherSide));
+    otherSide.forEach(node -> blockedSenders.put(node, side));
+    return new Partition(label + ": " + side + " cut from " + otherSide, blockedSenders);
   }
 
-  /** Every node hears a majority, and no two nodes hear the same one. */
-  private static Map<String, Set<String>> perfectRing(List<String> ring) {
+  /**
+   * Arranges the nodes in a ring, and lets each node receive only from the majority that is
+   * centered on it. Each node thus sees a different majority.
+   */
+  private static Map<String, Set<String>> exactRing(List<String> ring) {
     int size = ring.size();
     int majority = size / 2 + 1;
-    Map<String, Set<String>> unheard = new LinkedHashMap<>();
-    for (int first = 0; first < size; first++) {
-      Set<String> others = new LinkedHashSet<>(ring);
+    Map<String, Set<String>> blockedSenders = new LinkedHashMap<>();
+    for (int start = 0; start < size; start++) {
+      Set<String> outsideMajority = new LinkedHashSet<>(ring);
       for (int i = 0; i < majority; i++) {
-        others.remove(ring.get((first + i) % size));
+        outsideMajority.remove(ring.get((start + i) % size));
       }
-      unheard.put(ring.get((first + majority / 2) % size), others);
+      String center = ring.get((start + majority / 2) % size);
+      blockedSenders.put(center, outsideMajority);
     }
-    return unheard;
+    return blockedSenders;
   }
 
-  /** Joins the node with the fewest links to another with few, until all hear a majority. */
-  private static Map<String, Set<String>> stochasticRing(
-      List<String> nodes, RandomGenerator random) {
-    List<RingMember> peers = new ArrayList<>();
-    Map<String, Set<String>> unheard = new LinkedHashMap<>();
+  /**
+   * Builds a random graph in which every node reaches a majority. All links begin blocked. Each
+   * step takes the node with the fewest open links, and opens a link to the least connected node
+   * that it cannot reach yet. Ties are broken at random.
+   */
+  private static Map<String, Set<String>> randomRing(List<String> nodes, RandomGenerator random) {
+    List<RingMember> members = new ArrayList<>();
+    Map<String, Set<String>> blockedSenders = new LinkedHashMap<>();
     for (String node : nodes) {
-      RingMember peer = new RingMember(node, new LinkedHashSet<>(nodes));
-      peer.unheard.remove(node);
-      peers.add(peer);
-      unheard.put(node, peer.unheard);
+      Set<String> otherNodes = new LinkedHashSet<>(nodes);
+      otherNodes.remove(node);
+      members.add(new RingMember(node, otherNodes));
+      blockedSenders.put(node, otherNodes);
     }
+    int majority = nodes.size() / 2 + 1;
     while (true) {
-      List<RingMember> byLinks = shuffled(peers, random);
-      byLinks.sort(Comparator.comparingInt(peer -> -peer.unheard.size()));
-      RingMember peer = byLinks.get(0);
-      if (peer.unheard.size() < nodes.size() - nodes.size() / 2) {
-        return unheard;
+      List<RingMember> leastConnectedFirst = RandomDraws.shuffled(members, random);
+      leastConnectedFirst.sort(Comparator.comparingInt(member -> -member.blocked.size()));
+      RingMember leastConnected = leastConnectedFirst.get(0);
+      if (nodes.size() - leastConnected.blocked.size() >= majority) {
+        return blockedSenders;
       }
-      byLinks.stream()
-          .filter(other -> peer.unheard.contains(other.node))
+      leastConnectedFirst.stream()
+          .filter(other -> leastConnected.blocked.contains(other.node))
           .findFirst()
-          .ifPresent(peer::join);
+          .ifPresent(leastConnected::openLinkTo);
     }
   }
 
-  private record RingMember(String node, Set<String> unheard) {
-    void join(RingMember other) {
-      unheard.remove(other.node);
-      other.unheard.remove(node);
+  /** A node in a partition under construction, with the nodes that it cannot reach yet. */
+  private record RingMember(String node, Set<String> blocked) {
+    void openLinkTo(RingMember other) {
+      blocked.remove(other.node);
+      other.blocked.remove(node);
     }
-  }
-
-  /** The elements in random order. */
-  public static <T> List<T> shuffled(List<T> elements, RandomGenerator random) {
-    List<T> shuffled = new ArrayList<>(elements);
-    for (int i = shuffled.size() - 1; i > 0; i--) {
-      Collections.swap(shuffled, i, random.nextInt(i + 1));
-    }
-    return shuffled;
   }
 }

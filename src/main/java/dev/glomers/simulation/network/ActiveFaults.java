@@ -1,6 +1,8 @@
 package dev.glomers.simulation.network;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,83 +10,132 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The effects of the present faults on messages and disks, and counts of all effects so far. */
+/**
+ * The faults that are currently in force in a run. The nemesis changes these settings, and the
+ * network, the services and the disks consult them. This class also counts the effects that the
+ * faults have had, such as dropped messages.
+ */
 public final class ActiveFaults {
-  /** For each fault that cuts links: the receivers, each with the senders that it does not hear. */
-  private final Map<String, Map<String, Set<String>>> cuts = new LinkedHashMap<>();
-
-  private final Map<String, Long> effects = new TreeMap<>();
-
-  /** The share of messages between nodes that are lost. */
-  public double loss;
-
-  /** The share of messages between nodes that arrive twice. */
-  public double duplication;
-
-  /** The share of messages between nodes that are delayed by up to {@link #latenessNanos}. */
-  public double reordering;
-
-  public long latenessNanos;
-
-  /** The upper bound of the extra latency between servers. */
-  public long spikeNanos;
-
-  /** The upper bound of the time that a service takes for a request. */
-  public long serviceDelayNanos;
-
-  /** The share of requests to services, and of their replies, that are lost. */
-  public double serviceLoss;
-
-  /** The upper bound of the extra time that a disk's sync takes. */
-  public long syncDelayNanos;
-
-  /** The share of syncs that fail, which ends the process. */
-  public double syncFailure;
-
-  /** The share of kills that damage a record on the disk. */
-  public double damage;
-
-  /** Whether disks are full. */
-  public boolean diskFull;
-
-  /** The links that lose their next message, such as {@code n0 to n2}; once for each message. */
-  private final List<String> losing = new ArrayList<>();
-
-  public void loseNext(String src, String dest) {
-    losing.add(src + " to " + dest);
+  /** A failure that strikes each message, disk sync or kill with some probability. */
+  public enum Hazard {
+    /** A message between two nodes is lost. */
+    LOSS,
+    /** A message between two nodes is delivered twice. */
+    DUPLICATION,
+    /** A message between two nodes gets a {@link Delay#REORDERING}, so others can overtake it. */
+    REORDERING,
+    /** A request to a service, or the service's reply, is lost. */
+    SERVICE_LOSS,
+    /** A disk sync fails, which crashes the node. */
+    SYNC_FAILURE,
+    /** Killing a node corrupts a record on its disk. */
+    RECORD_DAMAGE
   }
 
-  /** Whether this message is to be lost; takes the entry out. */
-  boolean losesNext(Packet packet) {
-    return !losing.isEmpty()
+  /** An extra delay, which is drawn uniformly between zero and a maximum each time it applies. */
+  public enum Delay {
+    /** Delays the messages that {@link Hazard#REORDERING} strikes. */
+    REORDERING,
+    /** Delays every message that is neither from nor to a client. */
+    LATENCY_SPIKE,
+    /** Delays the handling of every request by a service. */
+    SERVICE,
+    /** Delays every disk sync. */
+    DISK_SYNC
+  }
+
+  private final Map<Hazard, Double> probabilities = new EnumMap<>(Hazard.class);
+  private final Map<Delay, Long> maxDelaysNanos = new EnumMap<>(Delay.class);
+  private boolean diskFull;
+
+  /** The partitions by fault name. Each maps a receiver to the senders that cannot reach it. */
+  private final Map<String, Map<String, Set<String>>> partitions = new LinkedHashMap<>();
+
+  /** The links that lose their next message. A link occurs once for each message to lose. */
+  private final List<Link> scheduledLosses = new ArrayList<>();
+
+  private final Map<String, Long> effectCounts = new TreeMap<>();
+
+  /** Returns the current probability of a hazard, from 0 (inactive) to 1. */
+  public double probability(Hazard hazard) {
+    return probabilities.getOrDefault(hazard, 0.0);
+  }
+
+  public void setProbability(Hazard hazard, double probability) {
+    probabilities.put(hazard, probability);
+  }
+
+  /** Returns the current upper bound of an extra delay, or 0 if the delay is inactive. */
+  public long maxDelayNanos(Delay delay) {
+    return maxDelaysNanos.getOrDefault(delay, 0L);
+  }
+
+  public void setMaxDelayNanos(Delay delay, long maxNanos) {
+    maxDelaysNanos.put(delay, maxNanos);
+  }
+
+  /** Returns whether the disks of all nodes currently reject writes for lack of space. */
+  public boolean isDiskFull() {
+    return diskFull;
+  }
+
+  public void setDiskFull(boolean diskFull) {
+    this.diskFull = diskFull;
+  }
+
+  /** Makes the network lose the next message from {@code src} that would reach {@code dest}. */
+  public void loseNextMessage(String src, String dest) {
+    scheduledLosses.add(new Link(src, dest));
+  }
+
+  /**
+   * Uses up one loss that {@link #loseNextMessage} scheduled for the packet's link, and returns
+   * whether there was one. Packets from or to clients are never lost in this way.
+   */
+  boolean consumeScheduledLoss(Packet packet) {
+    return !scheduledLosses.isEmpty()
         && !packet.involvesClient()
-        && losing.remove(packet.src() + " to " + packet.dest());
+        && scheduledLosses.remove(new Link(packet.src(), packet.dest()));
   }
 
-  public void cut(String fault, Map<String, Set<String>> unheard) {
-    cuts.put(fault, unheard);
+  /**
+   * Partitions the network until {@link #heal} is called with the same fault name.
+   *
+   * @param blockedSenders maps each receiver to the senders that cannot reach it. The map is not
+   *     copied, so later changes to it take effect.
+   */
+  public void partition(String fault, Map<String, Set<String>> blockedSenders) {
+    partitions.put(fault, blockedSenders);
   }
 
-  public void mend(String fault) {
-    cuts.remove(fault);
+  /** Removes the partition that the named fault created. Other partitions stay in force. */
+  public void heal(String fault) {
+    partitions.remove(fault);
   }
 
-  /** The fault that keeps this message from its receiver; null if none does. */
-  @Nullable String cutter(Packet packet) {
-    for (Map.Entry<String, Map<String, Set<String>>> cut : cuts.entrySet()) {
-      if (cut.getValue().getOrDefault(packet.dest(), Set.of()).contains(packet.src())) {
-        return cut.getKey();
+  /** Returns the name of the oldest partition that blocks the packet, or null if none does. */
+  @Nullable String blockingPartition(Packet packet) {
+    for (Map.Entry<String, Map<String, Set<String>>> partition : partitions.entrySet()) {
+      Set<String> blockedSenders = partition.getValue().getOrDefault(packet.dest(), Set.of());
+      if (blockedSenders.contains(packet.src())) {
+        return partition.getKey();
       }
     }
     return null;
   }
 
-  /** Counts one effect of a fault, such as {@code partition: dropped}. */
-  public void count(String effect) {
-    effects.merge(effect, 1L, Long::sum);
+  /**
+   * Counts one effect of a fault.
+   *
+   * @param effect a key of the form {@code <fault>: <effect>}, such as {@code partition: dropped}.
+   *     These keys are part of the stored format of sweep results.
+   */
+  public void countEffect(String effect) {
+    effectCounts.merge(effect, 1L, Long::sum);
   }
 
-  public Map<String, Long> effects() {
-    return effects;
+  /** Returns how often each effect was passed to {@link #countEffect}, sorted by effect. */
+  public Map<String, Long> effectCounts() {
+    return Collections.unmodifiableMap(effectCounts);
   }
 }

@@ -5,78 +5,102 @@ import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
 
 /**
- * A world's only clock and only queue of events. Times are nanoseconds since the world's start.
- * Time is a mere number here, so waiting costs nothing; only {@link RealClock} really waits.
+ * The virtual clock and event loop of a run. Everything that happens in a run is an action that
+ * this clock executes, one at a time, on the simulation's thread.
+ *
+ * <p>Times are nanoseconds since the start of the run. Virtual time jumps from one event to the
+ * next, so waiting costs nothing. The subclass {@link RealClock} waits in real time.
  */
 public class Clock {
   private final EventQueue events = new EventQueue();
 
   private long nowNanos;
 
+  /** Returns the time since the start of the run. */
   public long nowNanos() {
     return nowNanos;
   }
 
   /**
-   * Waits for a time. Returns false if it has not come, because an outside action had to run first,
-   * which may have changed the next event.
+   * Schedules an action for a point in time. If that time has passed, the action runs as soon as
+   * the events that are already due have run.
    */
-  boolean reach(long timeNanos) {
-    nowNanos = Math.max(nowNanos, timeNanos);
-    return true;
-  }
-
-  /**
-   * Runs until a condition holds that is certain to hold. Where waiting costs nothing it is not
-   * tested: enough time passes.
-   */
-  public void settle(long enoughNanos, BooleanSupplier settled) {
-    runUntil(nowNanos() + enoughNanos);
-  }
-
-  /** Runs an action soon, on the world's thread; on a real clock it may come from any thread. */
-  public void post(Runnable action) {
-    after(0, action);
-  }
-
-  /** The greatest delay of an event after its time. */
-  public long mostBelatedNanos() {
-    return 0;
-  }
-
-  /** Runs an action at a time; if the time has passed, at once, after the events already due. */
   public final ScheduledEvent at(long timeNanos, Runnable action) {
     return events.add(Math.max(timeNanos, nowNanos()), action);
   }
 
+  /** Schedules an action to run after a delay. */
   public final ScheduledEvent after(long delayNanos, Runnable action) {
     return at(nowNanos() + delayNanos, action);
   }
 
-  /** Runs all events before a time, and advances to it. */
+  /**
+   * Schedules an action to run soon on the simulation's thread. On a {@link RealClock}, any thread
+   * may call this method.
+   */
+  public void post(Runnable action) {
+    after(0, action);
+  }
+
+  /** Runs all events that are due before {@code endNanos}, and advances the clock to that time. */
   public final void runUntil(long endNanos) {
-    while (!advance(endNanos)) {
-      // Each advance is one event.
+    boolean reachedEnd = false;
+    while (!reachedEnd) {
+      ScheduledEvent next = events.peek();
+      if (next == null || next.timeNanos() >= endNanos) {
+        reachedEnd = waitUntil(endNanos);
+      } else {
+        runWhenDue(next);
+      }
     }
   }
 
-  /** Runs the next event; there must be one. */
+  /**
+   * Runs events until a condition holds that is certain to become true.
+   *
+   * <p>The virtual clock never tests the condition. Waiting costs it nothing, so it lets {@code
+   * sufficientNanos} pass, which the caller knows to be long enough. A {@link RealClock} ignores
+   * that duration and tests the condition after each event.
+   */
+  public void runUntilSettled(long sufficientNanos, BooleanSupplier settled) {
+    runUntil(nowNanos() + sufficientNanos);
+  }
+
+  /**
+   * Runs the next event. A {@link RealClock} may instead run an action that another thread posts
+   * before the event is due.
+   *
+   * @throws NoSuchElementException if the virtual clock has no event left
+   */
   public final void step() {
-    if (advance(Long.MAX_VALUE)) {
+    ScheduledEvent next = events.peek();
+    if (next != null) {
+      runWhenDue(next);
+    } else if (waitUntil(Long.MAX_VALUE)) {
       throw new NoSuchElementException("no event is scheduled");
     }
   }
 
-  /** Runs the next event before a time; if there is none, advances to it and returns true. */
-  final boolean advance(long endNanos) {
-    ScheduledEvent next = events.first();
-    if (next == null || next.timeNanos >= endNanos) {
-      return reach(endNanos);
+  private void runWhenDue(ScheduledEvent event) {
+    if (waitUntil(event.timeNanos())) {
+      events.removeFirst();
+      event.action().run();
     }
-    if (reach(next.timeNanos)) {
-      next.cancel();
-      next.action.run();
-    }
-    return false;
+  }
+
+  /**
+   * Advances the clock to a point in time.
+   *
+   * @return false if the wait ended early to run an action that another thread posted. That action
+   *     may have changed which event is next. The virtual clock always returns true.
+   */
+  boolean waitUntil(long timeNanos) {
+    nowNanos = Math.max(nowNanos, timeNanos);
+    return true;
+  }
+
+  /** Returns the longest time by which an event ran late. It is always 0 on the virtual clock. */
+  public long maxLagNanos() {
+    return 0;
   }
 }

@@ -1,79 +1,68 @@
 package dev.glomers.simulation.network;
 
-import java.util.Arrays;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Future events by their times, and those of one time in the order of their creation. A binary heap
- * whose events know their places: most are time-outs, which are cancelled and must leave at once.
+ * The actions that a {@link Clock} has yet to run, ordered by time. Actions with equal times keep
+ * the order in which they were added, which makes runs deterministic.
  */
 public final class EventQueue {
-  private ScheduledEvent[] heap = new ScheduledEvent[64];
-  private int size;
-  private long count;
+  /**
+   * The pending events. Many are timeouts that get canceled, and a sorted set removes those in
+   * logarithmic time, whereas a {@code PriorityQueue} would search for them linearly.
+   */
+  private final NavigableSet<ScheduledEvent> pending = new TreeSet<>(EventQueue::compare);
+
+  private long nextSequenceNumber;
 
   EventQueue() {}
 
+  private static int compare(ScheduledEvent left, ScheduledEvent right) {
+    int byTime = Long.compare(left.timeNanos, right.timeNanos);
+    return byTime != 0 ? byTime : Long.compare(left.sequenceNumber, right.sequenceNumber);
+  }
+
   ScheduledEvent add(long timeNanos, Runnable action) {
-    heap = size < heap.length ? heap : Arrays.copyOf(heap, 2 * size);
-    ScheduledEvent event = new ScheduledEvent(timeNanos, count++, action);
-    rise(event, size++);
+    ScheduledEvent event = new ScheduledEvent(timeNanos, nextSequenceNumber++, action);
+    pending.add(event);
     return event;
   }
 
-  @Nullable ScheduledEvent first() {
-    return size == 0 ? null : heap[0];
+  /** Returns the earliest event without removing it, or null if the queue is empty. */
+  @Nullable ScheduledEvent peek() {
+    return pending.isEmpty() ? null : pending.first();
   }
 
-  /** The gap sinks to the bottom, and the last event rises from there. */
-  private void remove(int place) {
-    ScheduledEvent last = heap[--size];
-    if (place == size) {
-      return;
-    }
-    int gap = place;
-    for (int child = 2 * gap + 1; child < size; child = 2 * gap + 1) {
-      child += child + 1 < size && heap[child + 1].isBefore(heap[child]) ? 1 : 0;
-      put(heap[child], gap);
-      gap = child;
-    }
-    rise(last, gap);
+  /** Removes the event that {@link #peek} returns. */
+  void removeFirst() {
+    pending.pollFirst();
   }
 
-  private void rise(ScheduledEvent event, int from) {
-    int gap = from;
-    for (; gap > 0 && event.isBefore(heap[(gap - 1) / 2]); gap = (gap - 1) / 2) {
-      put(heap[(gap - 1) / 2], gap);
-    }
-    put(event, gap);
-  }
-
-  private void put(ScheduledEvent event, int place) {
-    heap[place] = event;
-    event.place = place;
-  }
-
+  /** An action that is scheduled for a point in time, and that can be canceled until it runs. */
   public final class ScheduledEvent {
-    final long timeNanos;
-    final Runnable action;
-    private final long number;
-    private int place;
+    private final long timeNanos;
+    private final long sequenceNumber;
+    private final Runnable action;
 
-    private ScheduledEvent(long timeNanos, long number, Runnable action) {
+    private ScheduledEvent(long timeNanos, long sequenceNumber, Runnable action) {
       this.timeNanos = timeNanos;
-      this.number = number;
+      this.sequenceNumber = sequenceNumber;
       this.action = action;
     }
 
-    /** Takes it out of the queue, if it is still there. */
-    public void cancel() {
-      if (place < size && heap[place] == this) {
-        remove(place);
-      }
+    long timeNanos() {
+      return timeNanos;
     }
 
-    private boolean isBefore(ScheduledEvent other) {
-      return timeNanos == other.timeNanos ? number < other.number : timeNanos < other.timeNanos;
+    Runnable action() {
+      return action;
+    }
+
+    /** Prevents the action from running. Does nothing if it has already run or been canceled. */
+    public void cancel() {
+      pending.remove(this);
     }
   }
 }

@@ -9,100 +9,119 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes events as JSON objects, one a line. Each has a {@code time} in nanoseconds and an {@code
- * event}: {@code sent}, {@code delivered} and {@code dropped} of messages, {@code invoked} and
- * {@code completed} of operations, {@code fault-started} and {@code fault-ended}, {@code started},
- * {@code killed}, {@code paused} and {@code resumed} of nodes, and {@code logged}. A message is
- * written in full only when it is sent; later its number identifies it.
+ * A trace that writes each event as one line of JSON. Every line has a {@code time} in nanoseconds
+ * and one of these values in the field {@code event}:
+ *
+ * <ul>
+ *   <li>for messages: {@code sent}, {@code delivered}, {@code dropped};
+ *   <li>for client operations: {@code invoked}, {@code completed};
+ *   <li>for faults: {@code fault-started}, {@code fault-ended};
+ *   <li>for nodes: {@code started}, {@code killed}, {@code paused}, {@code resumed}, {@code
+ *       logged}.
+ * </ul>
+ *
+ * <p>Only the {@code sent} event contains the whole message. Later events refer to the message by
+ * its {@code id}. Users store these lines, so the names of events and fields must not change.
  */
 public final class JsonLinesTrace implements Trace {
-  private final Consumer<String> lines;
+  private final Consumer<String> output;
 
-  /**
-   * @param lines takes the lines, without line ends
-   */
-  public JsonLinesTrace(Consumer<String> lines) {
-    this.lines = lines;
+  /** Creates a trace that passes each line to {@code output}, without a line terminator. */
+  public JsonLinesTrace(Consumer<String> output) {
+    this.output = output;
   }
 
   @Override
   public void sent(long timeNanos, Packet packet) {
-    Json message = Json.ofTrustedText(packet.line());
-    tell(timeNanos, "sent", "id", packet.id(), "due", packet.dueNanos(), "message", message);
+    write(
+        new Line(timeNanos, "sent")
+            .with("id", packet.id())
+            .with("due", packet.dueNanos())
+            .with("message", Json.ofTrustedText(packet.line())));
   }
 
   @Override
   public void delivered(long timeNanos, Packet packet) {
-    tell(timeNanos, "delivered", "id", packet.id(), "src", packet.src(), "dest", packet.dest());
+    write(
+        new Line(timeNanos, "delivered")
+            .with("id", packet.id())
+            .with("src", packet.src())
+            .with("dest", packet.dest()));
   }
 
   @Override
-  public void dropped(long timeNanos, Packet packet, String why) {
-    String src = packet.src();
-    tell(timeNanos, "dropped", "id", packet.id(), "why", why, "src", src, "dest", packet.dest());
+  public void dropped(long timeNanos, Packet packet, String reason) {
+    write(
+        new Line(timeNanos, "dropped")
+            .with("id", packet.id())
+            .with("why", reason)
+            .with("src", packet.src())
+            .with("dest", packet.dest()));
   }
 
   @Override
   public void invoked(long timeNanos, Operation operation) {
-    operation(timeNanos, "invoked", operation, "operation", operation.request());
+    write(
+        operationLine(timeNanos, "invoked", operation)
+            .with("operation", operation.request())
+            .with("error", operation.error()));
   }
 
   @Override
   public void completed(long timeNanos, Operation operation) {
-    String outcome = operation.outcome().name().toLowerCase(Locale.ROOT);
-    operation(timeNanos, "completed", operation, "outcome", outcome);
+    write(
+        operationLine(timeNanos, "completed", operation)
+            .with("outcome", operation.outcome().name().toLowerCase(Locale.ROOT))
+            .with("error", operation.error()));
   }
 
-  private void operation(
-      long timeNanos, String event, Operation operation, String name, Object value) {
-    @Nullable Object[] fields = {
-      "process",
-      operation.process(),
-      "node",
-      operation.node(),
-      "name",
-      operation.name(),
-      "index",
-      operation.invocation(),
-      name,
-      value,
-      "error",
-      operation.error()
-    };
-    tell(timeNanos, event, fields);
+  private static Line operationLine(long timeNanos, String event, Operation operation) {
+    return new Line(timeNanos, event)
+        .with("process", operation.process())
+        .with("node", operation.node())
+        .with("name", operation.name())
+        .with("index", operation.invocation());
   }
 
   @Override
-  public void faultStarted(long timeNanos, String fault, String what) {
-    tell(timeNanos, "fault-started", "fault", fault, "what", what);
+  public void faultStarted(long timeNanos, String fault, String description) {
+    write(new Line(timeNanos, "fault-started").with("fault", fault).with("what", description));
   }
 
   @Override
   public void faultEnded(long timeNanos, String fault) {
-    tell(timeNanos, "fault-ended", "fault", fault);
+    write(new Line(timeNanos, "fault-ended").with("fault", fault));
   }
 
   @Override
-  public void changed(long timeNanos, String node, String how) {
-    tell(timeNanos, how, "node", node);
+  public void changed(long timeNanos, String node, String transition) {
+    write(new Line(timeNanos, transition).with("node", node));
   }
 
   @Override
   public void logged(long timeNanos, String node, String line) {
-    tell(timeNanos, "logged", "node", node, "line", line);
+    write(new Line(timeNanos, "logged").with("node", node).with("line", line));
   }
 
-  /** Writes the fields whose values are not null. */
-  private void tell(long timeNanos, String event, @Nullable Object... namesAndValues) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("time", timeNanos);
-    fields.put("event", event);
-    for (int i = 0; i < namesAndValues.length; i += 2) {
-      Object value = namesAndValues[i + 1];
-      if (value != null) {
-        fields.put(String.valueOf(namesAndValues[i]), value);
-      }
+  private void write(Line line) {
+    output.accept(Json.of(line.fields).toString());
+  }
+
+  /** The JSON fields of one trace event, in the order in which they are written. */
+  private static final class Line {
+    private final Map<String, Object> fields = new LinkedHashMap<>();
+
+    Line(long timeNanos, String event) {
+      fields.put("time", timeNanos);
+      fields.put("event", event);
     }
-    lines.accept(Json.of(fields).toString());
+
+    /** Adds a field, unless its value is null. */
+    Line with(String name, @Nullable Object value) {
+      if (value != null) {
+        fields.put(name, value);
+      }
+      return this;
+    }
   }
 }

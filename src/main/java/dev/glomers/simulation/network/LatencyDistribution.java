@@ -2,36 +2,44 @@ package dev.glomers.simulation.network;
 
 import java.util.random.RandomGenerator;
 
-/** The latencies of messages, by the names of {@code --latency-dist}. */
+/** The probability distribution of message latencies, as {@code --latency-dist} selects it. */
 public interface LatencyDistribution {
-  /** Nanoseconds, a whole number of milliseconds as in Maelstrom. */
+  /** Draws the latency of one message. */
   long drawNanos(RandomGenerator random);
 
   /**
-   * @param kind {@code constant}, {@code uniform} over 0 to 2 x mean, or {@code exponential}
-   * @param meanMillis in milliseconds
+   * Returns the named distribution. As in Maelstrom, its latencies are whole milliseconds.
+   *
+   * @param name {@code constant}, {@code uniform} (from 0 to twice the mean), {@code exponential},
+   *     or a result of {@link #former}
+   * @throws IllegalArgumentException if the name is unknown
    */
-  static LatencyDistribution of(String kind, long meanMillis) {
-    return switch (kind) {
-      case "constant" -> random -> nanos(meanMillis);
-      // Maelstrom's library draws from a half-open range.
-      case "uniform" -> random -> nanos(meanMillis == 0 ? 0 : random.nextLong(2 * meanMillis));
-      // Machines differ in a logarithm's last bit, which changes one draw in a trillion.
+  static LatencyDistribution of(String name, long meanMillis) {
+    return switch (name) {
+      case "constant" -> random -> toNanos(meanMillis);
+      // The upper bound is exclusive, as in the library that Maelstrom uses.
+      case "uniform" -> random -> toNanos(meanMillis == 0 ? 0 : random.nextLong(2 * meanMillis));
+      // Math.log may differ between machines in its last bit. After truncation to milliseconds,
+      // that changes about one draw in a trillion.
       case "exponential" ->
-          random -> nanos((long) (-meanMillis * Math.log(1 - random.nextDouble())));
-      case "jdk-exponential" -> random -> nanos((long) (meanMillis * random.nextExponential()));
+          random -> toNanos((long) (-meanMillis * Math.log(1 - random.nextDouble())));
+      case "jdk-exponential" -> random -> toNanos((long) (meanMillis * random.nextExponential()));
       default ->
           throw new IllegalArgumentException(
-              "glomers.part.latency-dist: " + kind + " is not constant, uniform or exponential");
+              "glomers.part.latency-dist: " + name + " is not constant, uniform or exponential");
     };
   }
 
-  /** What a kind meant in version 1 of addresses and saved failures; browsers lack those draws. */
-  static String former(String kind) {
-    return kind.equals("exponential") ? "jdk-exponential" : kind;
+  /**
+   * Translates a distribution name from version 1 of the formats for saved failures and run URLs,
+   * so that those runs still replay exactly. In version 1, {@code exponential} used the JDK's
+   * generator, which is not available when the simulator runs in a browser.
+   */
+  static String former(String name) {
+    return name.equals("exponential") ? "jdk-exponential" : name;
   }
 
-  private static long nanos(long millis) {
+  private static long toNanos(long millis) {
     return millis * 1_000_000;
   }
 }

@@ -1,7 +1,8 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.simulation.network.ActiveFaults.Delay;
+import dev.glomers.simulation.network.ActiveFaults.Hazard;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -12,8 +13,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages between nodes, services and clients, and counts them. One from or to a client
- * has no latency and meets no fault; one from or to a service is never cut off.
+ * The simulated network, which delivers and counts the messages between nodes, services and
+ * clients. As in Maelstrom, "servers" means the nodes and the services together.
+ *
+ * <p>Messages from or to a client have no latency, and network faults do not affect them. Messages
+ * from or to a service can be delayed or lost, but the nemesis never partitions a service.
  */
 public final class Network {
   private static final long NANOS_PER_MS = 1_000_000;
@@ -23,22 +27,36 @@ public final class Network {
   private final ActiveFaults faults;
   private final RandomStreams random;
   private final Trace trace;
+
+  /** The inboxes of the receivers that are currently connected, by ID. */
   private final Map<String, Inbox> inboxes = new HashMap<>();
-  private final Set<String> known = new HashSet<>();
 
-  /** The clients that Jepsen has closed, each with the reason. */
-  private final Map<String, ClosedClient> closed = new HashMap<>();
+  /** The IDs that are valid destinations. Killed nodes stay in this set; closed clients do not. */
+  private final Set<String> knownIds = new HashSet<>();
 
-  /** The randomness that decides the fate of messages, by receiver and sender. */
-  private final Map<String, Map<String, SplittableRandom>> links = new HashMap<>();
+  private final Map<String, ClosedClient> closedClients = new HashMap<>();
+
+  /** One random stream for each link, so that traffic on one link does not affect the others. */
+  private final Map<Link, SplittableRandom> linkRandoms = new HashMap<>();
 
   private final SlowMessages slowMessages = new SlowMessages();
 
-  private long sent;
-  private long sentBetweenServers;
-  private long packets;
-  private long arrived;
-  private long dropped;
+  private long messageCount;
+  private long serverMessageCount;
+
+  /** The number of packets created so far. A duplicated message becomes two packets. */
+  private long packetCount;
+
+  private long deliveredPacketCount;
+  private long droppedPacketCount;
+
+  /**
+   * The state of a client at the moment when it closed its connection.
+   *
+   * @param timedOut whether the client gave up waiting for a reply; otherwise all of its requests
+   *     had been answered
+   */
+  public record ClosedClient(String lastRequestType, boolean timedOut, long timeoutMillis) {}
 
   public Network(
       Clock clock,
@@ -53,13 +71,16 @@ public final class Network {
     this.trace = trace;
   }
 
-  /** Makes a node, a service or a client reachable. */
+  /** Connects a node, service or client, so that {@code receiver} gets the packets for its ID. */
   public void connect(String id, Consumer<Packet> receiver) {
-    known.add(id);
-    inboxes.put(id, new Inbox(receiver, Packet.isClient(id)));
+    knownIds.add(id);
+    inboxes.put(id, new Inbox(receiver));
   }
 
-  /** Loses all waiting messages for a receiver, and all later ones. */
+  /**
+   * Drops the packets that are in flight to a receiver, and all later ones until it connects again.
+   * Its ID stays a valid destination.
+   */
   public void disconnect(String id) {
     Inbox inbox = inboxes.remove(id);
     if (inbox != null) {
@@ -67,201 +88,213 @@ public final class Network {
     }
   }
 
-  /** Disconnects a client; {@code why} says why, as the end of a sentence. */
-  public void close(String client, ClosedClient why) {
-    disconnect(client);
-    known.remove(client);
-    closed.put(client, why);
+  /** Disconnects a client permanently, so that its ID is no longer a valid destination. */
+  public void closeClient(String id, ClosedClient finalState) {
+    disconnect(id);
+    knownIds.remove(id);
+    closedClients.put(id, finalState);
+  }
+
+  /** Returns the final state of a closed client, or null if the ID is not that of such a client. */
+  public @Nullable ClosedClient closedClient(String id) {
+    return closedClients.get(id);
+  }
+
+  /** Returns whether an ID is a valid destination, even if its receiver is currently down. */
+  public boolean isKnown(String id) {
+    return knownIds.contains(id);
   }
 
   /**
-   * The state in which a client closed its connection.
+   * Sends a message.
    *
-   * @param timedOut whether the client stopped waiting for a reply; otherwise it had received all
+   * @param line the message as JSON, without a line terminator. The network keeps the array, so the
+   *     caller must not modify it afterward.
    */
-  public record ClosedClient(String lastRequestType, boolean timedOut, long timeoutMillis) {}
-
-  /** Why a client was closed; null if it was not. */
-  public @Nullable ClosedClient whyClosed(String id) {
-    return closed.get(id);
-  }
-
-  /** Whether a receiver of this name is there, or may come back. */
-  public boolean isKnown(String id) {
-    return known.contains(id);
-  }
-
-  /** Sends a line that ends with a line end. The bytes are copied. */
-  public void send(String src, String dest, byte[] line, int length) {
-    byte[] copy = Arrays.copyOf(line, length - 1);
-    sent++;
+  public void send(String src, String dest, byte[] line) {
+    messageCount++;
     if (Packet.isClient(src) || Packet.isClient(dest)) {
-      put(src, dest, copy, 0);
+      enqueue(src, dest, line, 0);
     } else {
-      sentBetweenServers++;
-      sendBetweenServers(src, dest, copy);
+      serverMessageCount++;
+      sendBetweenServers(src, dest, line);
     }
   }
 
   private void sendBetweenServers(String src, String dest, byte[] line) {
-    // A source for one message, so that its draws do not depend on the faults.
-    SplittableRandom luck =
-        links
-            .computeIfAbsent(dest, any -> new HashMap<>())
-            .computeIfAbsent(src, any -> random.of(src + " to " + dest))
+    // Each message gets its own generator. A fault that makes extra draws for one message then
+    // leaves the draws for all later messages unchanged.
+    SplittableRandom messageRandom =
+        linkRandoms
+            .computeIfAbsent(new Link(src, dest), unused -> random.of(src + " to " + dest))
             .split();
     boolean betweenNodes = Packet.isNode(src) && Packet.isNode(dest);
-    if (luck.nextDouble() < (betweenNodes ? faults.loss : faults.serviceLoss)) {
-      drop(sent(src, dest, line, 0), betweenNodes ? "loss" : "service-loss");
+    if (strikes(betweenNodes ? Hazard.LOSS : Hazard.SERVICE_LOSS, messageRandom)) {
+      drop(createPacket(src, dest, line, 0), betweenNodes ? "loss" : "service-loss");
     } else if (betweenNodes) {
-      boolean twice = luck.nextDouble() < faults.duplication;
-      put(src, dest, line, latenessNanos(luck) + delayNanos(luck));
-      if (twice) {
-        faults.count("duplication: duplicated");
-        put(src, dest, line, latenessNanos(luck) + delayNanos(luck));
+      boolean duplicated = strikes(Hazard.DUPLICATION, messageRandom);
+      enqueue(src, dest, line, drawNodeToNodeDelayNanos(messageRandom));
+      if (duplicated) {
+        faults.countEffect("duplication: duplicated");
+        enqueue(src, dest, line, drawNodeToNodeDelayNanos(messageRandom));
       }
     } else {
-      put(src, dest, line, delayNanos(luck));
+      enqueue(src, dest, line, drawLatencyNanos(messageRandom));
     }
   }
 
-  private long delayNanos(SplittableRandom luck) {
-    double share = luck.nextDouble();
-    if (faults.spikeNanos > 0) {
-      faults.count("latency: delayed");
-    }
-    return (long) (share * faults.spikeNanos) + latency.drawNanos(luck);
+  private boolean strikes(Hazard hazard, SplittableRandom messageRandom) {
+    return messageRandom.nextDouble() < faults.probability(hazard);
   }
 
-  private long latenessNanos(SplittableRandom luck) {
-    boolean late = luck.nextDouble() < faults.reordering;
-    double share = luck.nextDouble();
-    if (!late) {
-      return 0;
+  /** Draws the delay of a message between nodes: its latency, plus any delay for reordering. */
+  private long drawNodeToNodeDelayNanos(SplittableRandom messageRandom) {
+    boolean reordered = strikes(Hazard.REORDERING, messageRandom);
+    // This draw is made even if it is not needed, so that the latency does not depend on the fault.
+    double fraction = messageRandom.nextDouble();
+    long reorderingNanos = 0;
+    if (reordered) {
+      faults.countEffect("reordering: delayed");
+      reorderingNanos = (long) (fraction * faults.maxDelayNanos(Delay.REORDERING));
     }
-    faults.count("reordering: delayed");
-    return (long) (share * faults.latenessNanos);
+    return reorderingNanos + drawLatencyNanos(messageRandom);
   }
 
-  private void put(String src, String dest, byte[] line, long delayNanos) {
-    Packet packet = sent(src, dest, line, delayNanos);
-    slowMessages.sent(clock.nowNanos(), delayNanos);
+  /** Draws the latency of a message between servers, including any active latency spike. */
+  private long drawLatencyNanos(SplittableRandom messageRandom) {
+    long maxSpikeNanos = faults.maxDelayNanos(Delay.LATENCY_SPIKE);
+    if (maxSpikeNanos > 0) {
+      faults.countEffect("latency: delayed");
+    }
+    long spikeNanos = (long) (messageRandom.nextDouble() * maxSpikeNanos);
+    return spikeNanos + latency.drawNanos(messageRandom);
+  }
+
+  private void enqueue(String src, String dest, byte[] line, long delayNanos) {
+    Packet packet = createPacket(src, dest, line, delayNanos);
+    slowMessages.recordIfSlow(clock.nowNanos(), delayNanos);
     Inbox inbox = inboxes.get(dest);
     if (inbox != null) {
-      inbox.put(packet);
+      inbox.add(packet);
     } else {
       drop(packet, "dead");
     }
   }
 
-  private Packet sent(String src, String dest, byte[] line, long delayNanos) {
-    Packet packet = new Packet(packets++, src, dest, line, clock.nowNanos() + delayNanos);
+  /** Creates the next packet and reports it to the trace as sent. */
+  private Packet createPacket(String src, String dest, byte[] line, long delayNanos) {
+    Packet packet = new Packet(packetCount++, src, dest, line, clock.nowNanos() + delayNanos);
     trace.sent(clock.nowNanos(), packet);
     return packet;
   }
 
-  private void drop(Packet packet, String why) {
-    dropped++;
+  private void drop(Packet packet, String reason) {
+    droppedPacketCount++;
     if (!packet.involvesClient()) {
-      faults.count(why + ": dropped");
+      faults.countEffect(reason + ": dropped");
     }
-    trace.dropped(clock.nowNanos(), packet, why);
+    trace.dropped(clock.nowNanos(), packet, reason);
   }
 
-  /** Whether the numbers of arrived, dropped and waiting messages add up to those sent. */
-  public boolean isAccountedFor() {
-    long waiting = 0;
+  /** Returns whether every packet so far was delivered, was dropped or is still in flight. */
+  public boolean accountsForAllPackets() {
+    long inFlightCount = 0;
     for (Inbox inbox : inboxes.values()) {
-      waiting += inbox.size();
+      inFlightCount += inbox.inFlightCount();
     }
-    return packets == arrived + dropped + waiting;
+    return packetCount == deliveredPacketCount + droppedPacketCount + inFlightCount;
   }
 
   public SlowMessages slowMessages() {
     return slowMessages;
   }
 
-  /** The number of messages so far. */
-  public long sent() {
-    return sent;
+  /** Returns the number of messages sent so far, including those that were lost. */
+  public long messageCount() {
+    return messageCount;
   }
 
-  /** The number of messages so far that were neither from nor to a client. */
-  public long sentBetweenServers() {
-    return sentBetweenServers;
+  /** Returns the number of messages sent so far that were neither from nor to a client. */
+  public long serverMessageCount() {
+    return serverMessageCount;
   }
 
   /**
-   * The messages for one receiver, and their only reader. As in Maelstrom the reader takes the
-   * message that is due first and <i>sleeps until it is due</i>: one that arrives meanwhile waits
-   * behind it, even if it is due sooner. A cut takes effect when a message is taken.
+   * The packets that are in flight to one receiver.
+   *
+   * <p>The inbox imitates Maelstrom's reader thread, which takes the packet that is due first and
+   * <i>sleeps until that packet is due</i>. This causes head-of-line blocking: a packet that is
+   * sent during the sleep has to wait, even if it is due earlier. Partitions are checked when the
+   * reader takes a packet, not when the packet is sent or delivered.
    */
   private final class Inbox {
     private final Consumer<Packet> receiver;
-    private final boolean ofClient;
-    private final PriorityQueue<Packet> waiting = new PriorityQueue<>();
-    private @Nullable ScheduledEvent reading;
+
+    /** The packets that the reader has not taken yet, ordered by the time when they are due. */
+    private final PriorityQueue<Packet> queued = new PriorityQueue<>();
+
+    /** The delivery of the packet that the reader has taken, or null if the reader is idle. */
+    private @Nullable ScheduledEvent currentDelivery;
+
+    /** Whether the taken packet is being delivered right now, and so is no longer in flight. */
     private boolean delivering;
 
-    Inbox(Consumer<Packet> receiver, boolean ofClient) {
-      this.ofClient = ofClient;
+    Inbox(Consumer<Packet> receiver) {
       this.receiver = receiver;
     }
 
-    void put(Packet packet) {
-      if (reading != null) {
-        waiting.add(packet);
-      } else if (!isCutOff(packet)) {
-        reading = sleepUntilDue(packet);
+    void add(Packet packet) {
+      queued.add(packet);
+      if (currentDelivery == null) {
+        takeNextPacket();
       }
     }
 
-    /** The number of waiting messages, including the one for which the reader sleeps. */
-    int size() {
-      return waiting.size() + (reading == null || delivering ? 0 : 1);
+    /** Returns the number of undelivered packets, including the one that the reader has taken. */
+    int inFlightCount() {
+      boolean readerHoldsPacket = currentDelivery != null && !delivering;
+      return queued.size() + (readerHoldsPacket ? 1 : 0);
     }
 
     void close() {
-      dropped += size();
-      waiting.clear();
-      if (reading != null) {
-        reading.cancel();
+      droppedPacketCount += inFlightCount();
+      queued.clear();
+      if (currentDelivery != null) {
+        currentDelivery.cancel();
       }
     }
 
-    private void take() {
-      Packet next = waiting.poll();
-      while (next != null && isCutOff(next)) {
-        next = waiting.poll();
+    /** Schedules the delivery of the earliest packet, dropping those that a partition blocks. */
+    private void takeNextPacket() {
+      currentDelivery = null;
+      while (currentDelivery == null && !queued.isEmpty()) {
+        Packet packet = queued.remove();
+        String partition = packet.involvesClient() ? null : faults.blockingPartition(packet);
+        if (partition == null) {
+          currentDelivery = scheduleDelivery(packet);
+        } else {
+          drop(packet, partition);
+        }
       }
-      reading = next == null ? null : sleepUntilDue(next);
     }
 
-    private boolean isCutOff(Packet packet) {
-      String cutter = ofClient || Packet.isClient(packet.src()) ? null : faults.cutter(packet);
-      if (cutter != null) {
-        drop(packet, cutter);
-      }
-      return cutter != null;
-    }
-
-    /** Maelstrom sleeps for whole milliseconds. */
-    private ScheduledEvent sleepUntilDue(Packet packet) {
-      long waitMillis = Math.max(0, packet.dueNanos() - clock.nowNanos()) / NANOS_PER_MS;
-      return clock.after(waitMillis * NANOS_PER_MS, () -> deliver(packet));
+    private ScheduledEvent scheduleDelivery(Packet packet) {
+      // Maelstrom rounds the time to sleep down to whole milliseconds.
+      long sleepMillis = Math.max(0, packet.dueNanos() - clock.nowNanos()) / NANOS_PER_MS;
+      return clock.after(sleepMillis * NANOS_PER_MS, () -> deliver(packet));
     }
 
     private void deliver(Packet packet) {
       delivering = true;
-      // Even on its receiver's doorstep a message may be lost by hand.
-      if (faults.losesNext(packet)) {
+      // A manual loss is checked last, so that a user can drop a packet that is already in flight.
+      if (faults.consumeScheduledLoss(packet)) {
         drop(packet, "by hand");
       } else {
-        arrived++;
+        deliveredPacketCount++;
         receiver.accept(packet);
       }
       delivering = false;
-      take();
+      takeNextPacket();
     }
   }
 }

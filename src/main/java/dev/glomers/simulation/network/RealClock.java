@@ -4,20 +4,19 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the machine's time. While no event is due, the world's thread runs the actions of other
- * threads.
+ * A clock that runs events in real time, for tests of nodes that are separate processes. While no
+ * event is due, the simulation's thread runs the actions that other threads have posted.
  */
 public final class RealClock extends Clock {
   private final long startNanos = System.nanoTime();
-  private final BlockingQueue<Runnable> outside = new LinkedBlockingQueue<>();
-  private long mostBelatedNanos;
+  private final BlockingQueue<Runnable> postedActions = new LinkedBlockingQueue<>();
+  private long maxLagNanos;
 
   @Override
   public void post(Runnable action) {
-    outside.add(action);
+    postedActions.add(action);
   }
 
   @Override
@@ -25,37 +24,38 @@ public final class RealClock extends Clock {
     return System.nanoTime() - startNanos;
   }
 
-  /** Due events go first, so that time advances however many actions other threads post. */
   @Override
-  boolean reach(long timeNanos) {
+  boolean waitUntil(long timeNanos) {
     long waitNanos = timeNanos - nowNanos();
+    // A due event takes priority over posted actions, so that other threads cannot starve it.
     if (waitNanos <= 0) {
-      mostBelatedNanos = Math.max(mostBelatedNanos, -waitNanos);
+      maxLagNanos = Math.max(maxLagNanos, -waitNanos);
       return true;
     }
     try {
-      @Nullable Runnable action = outside.poll(waitNanos, TimeUnit.NANOSECONDS);
-      if (action != null) {
-        action.run();
+      Runnable posted = postedActions.poll(waitNanos, TimeUnit.NANOSECONDS);
+      if (posted == null) {
+        return true;
       }
-      return action == null;
+      posted.run();
+      return false;
     } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+      throw new IllegalStateException("interrupted while waiting for the next event", e);
     }
   }
 
   @Override
-  public void settle(long enoughNanos, BooleanSupplier settled) {
-    long beforeNanos = mostBelatedNanos;
+  public void runUntilSettled(long sufficientNanos, BooleanSupplier settled) {
+    long previousMaxLagNanos = maxLagNanos;
     while (!settled.getAsBoolean()) {
       step();
     }
-    // No latency is measured meanwhile
-    mostBelatedNanos = beforeNanos;
+    // No operation's latency is measured during this wait, so events that ran late do not count.
+    maxLagNanos = previousMaxLagNanos;
   }
 
   @Override
-  public long mostBelatedNanos() {
-    return mostBelatedNanos;
+  public long maxLagNanos() {
+    return maxLagNanos;
   }
 }

@@ -9,64 +9,112 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Receives all events of a world as they happen; their times begin with the world. */
+/**
+ * A listener that receives every event of a run as it happens. All methods do nothing by default,
+ * so override only those that you need:
+ *
+ * <pre>{@code
+ * Trace lostMessages =
+ *     new Trace() {
+ *       public void dropped(long timeNanos, Packet packet, String reason) {
+ *         System.out.println(reason + ": " + packet.message());
+ *       }
+ *     };
+ * simulation.run(1, lostMessages);
+ * }</pre>
+ *
+ * <p>The methods are called on the simulation's thread. Times are nanoseconds since the start of
+ * the run.
+ */
 public interface Trace {
+  /** A trace that ignores all events. */
   Trace NONE = new Trace() {};
 
-  /** A trace that passes each event to all of these, in this order. */
+  /** Returns a trace that forwards each event to all given traces, in the given order. */
   static Trace all(Trace... traces) {
     return all(Trace.class, traces);
   }
 
-  /** The same as {@link #all(Trace...)}, for an interface that extends this one. */
+  /** Returns an instance of a subinterface that forwards each event to all given traces. */
   static <T extends Trace> T all(Class<T> type, T[] traces) {
-    InvocationHandler each =
-        (proxy, event, arguments) -> {
+    InvocationHandler forwarder =
+        (proxy, method, arguments) -> {
           try {
             for (Trace trace : traces) {
-              event.invoke(trace, arguments);
+              method.invoke(trace, arguments);
             }
             return null;
           } catch (InvocationTargetException e) {
             throw e.getTargetException();
           }
         };
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, each));
+    return type.cast(
+        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, forwarder));
   }
 
-  /** Why a node sends its next messages, until it has {@linkplain #handled handled} its event. */
+  /**
+   * Reports a node's own explanation for the messages that it sends next. The explanation applies
+   * until {@link #handled} reports the end of the node's current event.
+   */
   default void because(String reason) {}
 
+  /** Reports that a packet has entered the network. */
   default void sent(long timeNanos, Packet packet) {}
 
+  /** Reports that a packet has been handed to its receiver. */
   default void delivered(long timeNanos, Packet packet) {}
 
-  /** A message was lost; {@code why} is {@code partition}, {@code loss}, {@code dead} or such. */
-  default void dropped(long timeNanos, Packet packet, String why) {}
+  /**
+   * Reports that a packet was lost.
+   *
+   * @param reason the responsible fault, such as {@code partition} or {@code loss}, or {@code dead}
+   *     if the receiver was down
+   */
+  default void dropped(long timeNanos, Packet packet, String reason) {}
 
+  /** Reports that a client has started an operation. */
   default void invoked(long timeNanos, Operation operation) {}
 
+  /** Reports that a client's operation has succeeded, failed or timed out. */
   default void completed(long timeNanos, Operation operation) {}
 
-  /** The fault that starts next cuts receivers off from senders: {@code unheard} has both. */
-  default void cut(long timeNanos, String fault, Map<String, Set<String>> unheard) {}
+  /**
+   * Reports which links a partition blocks, just before {@link #faultStarted} reports its fault.
+   *
+   * @param blockedSenders maps each receiver to the senders that can no longer reach it
+   */
+  default void cut(long timeNanos, String fault, Map<String, Set<String>> blockedSenders) {}
 
-  /** A fault began; {@code what} says in words what it does to which nodes. */
-  default void faultStarted(long timeNanos, String fault, String what) {}
+  /**
+   * Reports that a fault has started.
+   *
+   * @param description a text for people that says what the fault does, and to which nodes
+   */
+  default void faultStarted(long timeNanos, String fault, String description) {}
 
+  /** Reports that a fault has ended. */
   default void faultEnded(long timeNanos, String fault) {}
 
-  /** {@code how}: a node was {@code started}, {@code killed}, {@code paused} or {@code resumed}. */
-  default void changed(long timeNanos, String node, String how) {}
+  /**
+   * Reports that the state of a node's process has changed.
+   *
+   * @param transition {@code started}, {@code killed}, {@code paused} or {@code resumed}
+   */
+  default void changed(long timeNanos, String node, String transition) {}
 
-  /** A node has handled an event; {@code shown} gives what it {@linkplain Node#shown shows}. */
-  default void handled(long timeNanos, String node, Supplier<Map<String, Object>> shown) {}
+  /**
+   * Reports that a simulated node has finished handling a message or a timer.
+   *
+   * @param state computes the {@linkplain Node#shown state that the node exposes for display}
+   */
+  default void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {}
 
-  /** Somebody did something by hand, such as {@code kill n1}. */
-  default void intervened(long timeNanos, String what) {}
+  /** Reports a manual intervention by the user, such as the command {@code kill n1}. */
+  default void intervened(long timeNanos, String command) {}
 
-  /** Another phase begins: faults, recovery or the last operations. */
+  /** Reports the start of a phase: {@code faults}, {@code recovery} or {@code last operations}. */
   default void phase(long timeNanos, String name) {}
 
+  /** Reports a log line from a node or a service, or from the simulator about a node. */
   default void logged(long timeNanos, String node, String line) {}
 }

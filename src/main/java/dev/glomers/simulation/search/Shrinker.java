@@ -13,9 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Makes a failed run smaller: a shorter time, fewer nodes, faults, operations and clients, no
- * latencies. It keeps each step after which the run still shows an anomaly of the same kind. Sets
- * are made smaller by delta debugging.
+ * Reduces a failing run to a smaller one that fails in the same way.
+ *
+ * <p>The shrinker reruns the seed with a shorter time limit, with fewer nodes, faults, operations
+ * and clients, and with simpler latencies. It keeps each change after which the run still has an
+ * anomaly of the original kind, and stops when no change succeeds. Faults and operations are
+ * removed by delta debugging.
  *
  * @see <a href="https://doi.org/10.1109/32.988498">Zeller and Hildebrandt, Simplifying and
  *     Isolating Failure-Inducing Input (2002), figure 3</a>
@@ -23,113 +26,154 @@ import java.util.stream.Stream;
 public final class Shrinker {
   private final Simulation simulation;
   private final long seed;
-  private final String kind;
-  private final BooleanSupplier goOn;
+
+  /** The kind of the original run's first anomaly, which every smaller run must also have. */
+  private final String anomalyKind;
+
+  private final BooleanSupplier shouldContinue;
   private Failure smallest;
 
-  /** A failed run, and a test in which only its faults and operations take place. */
+  /**
+   * A failing run, together with the test that reproduces it.
+   *
+   * @param test lists explicitly the faults and operations that took place in the run
+   */
   public record Failure(OfficialTest test, Run run) {
     static Failure of(OfficialTest test, Run run) {
       return new Failure(run.plan().orElseThrow().in(test), run);
     }
   }
 
-  private Shrinker(Simulation simulation, Run failed, BooleanSupplier goOn) {
+  private Shrinker(Simulation simulation, Run failed, BooleanSupplier shouldContinue) {
     this.simulation = simulation;
-    this.goOn = goOn;
+    this.shouldContinue = shouldContinue;
     seed = failed.seed();
-    kind = failed.anomalies().get(0).kind();
+    anomalyKind = failed.anomalies().get(0).kind();
     smallest = Failure.of(simulation.test(), failed);
   }
 
   /**
-   * Finds a small run of the same seed that fails in the same way.
+   * Finds a small run of the same seed that has the same kind of anomaly as a failed run.
    *
-   * @param failed a run of the simulation, with its plan
-   * @param goOn whether to continue; if not, the smallest run so far is the result
+   * @param failed an invalid run of the simulation, which must have its {@link Run#plan}
+   * @param shouldContinue is polled from several threads. Once it returns false, the smallest
+   *     failure found so far is the result.
    */
-  public static Failure shrink(Simulation simulation, Run failed, BooleanSupplier goOn) {
-    return new Shrinker(simulation, failed, goOn).shrink();
+  public static Failure shrink(Simulation simulation, Run failed, BooleanSupplier shouldContinue) {
+    return new Shrinker(simulation, failed, shouldContinue).shrink();
   }
 
   private Failure shrink() {
-    boolean smaller = true;
-    while (smaller && goOn.getAsBoolean()) {
-      smaller = shorten();
-      smaller |= lower(smallest.test().nodeCount(), n -> smallest.test().but().nodeCount(n));
-      smaller |= fewer(TestOption.FAULTS);
-      smaller |= fewer(TestOption.OPERATIONS);
-      smaller |= lower(smallest.test().clients(), n -> smallest.test().but().concurrency("" + n));
-      smaller |= closer();
+    boolean shrunk = true;
+    while (shrunk && shouldContinue.getAsBoolean()) {
+      shrunk = reduceTimeLimit();
+      shrunk |= reduceNodes();
+      shrunk |= removeElements(TestOption.FAULTS);
+      shrunk |= removeElements(TestOption.OPERATIONS);
+      shrunk |= reduceClients();
+      shrunk |= simplifyLatency();
     }
     return smallest;
   }
 
-  private boolean shorten() {
-    int nowSeconds = smallest.test().timeLimit();
-    return improve(
-        Stream.of(1, nowSeconds / 4, nowSeconds / 2, nowSeconds * 3 / 4, nowSeconds - 1)
-            .filter(seconds -> seconds > 0 && seconds < nowSeconds)
-            .map(seconds -> smallest.test().but().timeLimit(seconds).build()));
-  }
-
-  private boolean lower(int now, IntFunction<OfficialTest.Builder> to) {
-    return improve(IntStream.range(1, now).mapToObj(to).map(OfficialTest.Builder::build));
-  }
-
-  private boolean closer() {
+  private boolean reduceTimeLimit() {
     OfficialTest test = smallest.test();
-    return improve(
+    int limit = test.timeLimit();
+    return adoptFirstFailing(
+        Stream.of(1, limit / 4, limit / 2, limit * 3 / 4, limit - 1)
+            .filter(seconds -> seconds > 0 && seconds < limit)
+            .map(seconds -> test.but().timeLimit(seconds).build())
+            .toList());
+  }
+
+  private boolean reduceNodes() {
+    OfficialTest test = smallest.test();
+    return reduceCount(test.nodeCount(), count -> test.but().nodeCount(count).build());
+  }
+
+  private boolean reduceClients() {
+    OfficialTest test = smallest.test();
+    return reduceCount(
+        test.clients(), count -> test.but().concurrency(String.valueOf(count)).build());
+  }
+
+  /** Tries all counts below the current one, and adopts the lowest with which the test fails. */
+  private boolean reduceCount(int current, IntFunction<OfficialTest> testWithCount) {
+    return adoptFirstFailing(IntStream.range(1, current).mapToObj(testWithCount).toList());
+  }
+
+  /** Tries the test without any latency, and then with a constant latency. */
+  private boolean simplifyLatency() {
+    OfficialTest test = smallest.test();
+    return adoptFirstFailing(
         Stream.of(
                 test.but().latency(0).latencyDist("constant").build(),
                 test.but().latencyDist("constant").build())
-            .filter(kinder -> !kinder.equals(test)));
+            .filter(candidate -> !candidate.equals(test))
+            .toList());
   }
 
-  private <T> boolean fewer(TestOption<List<T>> option) {
-    boolean any = false;
-    int pieces = 1;
-    while (goOn.getAsBoolean() && !smallest.test().get(option).isEmpty()) {
-      OfficialTest test = smallest.test();
-      List<T> all = test.get(option);
-      // At most as many as there are elements, or one would be the whole again.
-      pieces = Math.min(pieces, all.size());
-      List<OfficialTest> attempts = new ArrayList<>();
-      for (int i = 0; i < pieces; i++) {
-        List<T> rest = new ArrayList<>(all);
-        rest.subList(all.size() * i / pieces, all.size() * (i + 1) / pieces).clear();
-        attempts.add(test.but().with(option, rest).build());
-      }
-      if (improve(attempts.stream())) {
-        any = true;
-        pieces = Math.max(2, pieces - 1);
-      } else if (pieces >= all.size()) {
+  /**
+   * Removes as many elements as possible from the test's list of faults or operations, and returns
+   * whether it removed any. The list is split into chunks, and the test is tried without each chunk
+   * in turn. If no chunk can be removed, the chunks are halved, down to single elements.
+   */
+  private <T> boolean removeElements(TestOption<List<T>> option) {
+    boolean removedAny = false;
+    int chunkCount = 1;
+    while (shouldContinue.getAsBoolean() && !smallest.test().get(option).isEmpty()) {
+      int size = smallest.test().get(option).size();
+      // An empty chunk would make a candidate equal to the current test.
+      chunkCount = Math.min(chunkCount, size);
+      if (adoptFirstFailing(testsWithoutOneChunk(option, chunkCount))) {
+        removedAny = true;
+        chunkCount = Math.max(2, chunkCount - 1);
+      } else if (chunkCount == size) {
         break;
       } else {
-        pieces *= 2;
+        chunkCount *= 2;
       }
     }
-    return any;
+    return removedAny;
   }
 
-  /** Keeps the first attempt that fails in the same way; false if none does. */
-  private boolean improve(Stream<OfficialTest> attempts) {
-    Optional<Failure> better =
-        attempts.toList().parallelStream()
-            .filter(attempt -> goOn.getAsBoolean())
-            .flatMap(attempt -> run(attempt).stream())
+  private <T> List<OfficialTest> testsWithoutOneChunk(TestOption<List<T>> option, int chunkCount) {
+    OfficialTest test = smallest.test();
+    List<T> elements = test.get(option);
+    List<OfficialTest> candidates = new ArrayList<>();
+    for (int chunk = 0; chunk < chunkCount; chunk++) {
+      int from = elements.size() * chunk / chunkCount;
+      int to = elements.size() * (chunk + 1) / chunkCount;
+      List<T> remaining = new ArrayList<>(elements);
+      remaining.subList(from, to).clear();
+      candidates.add(test.but().with(option, remaining).build());
+    }
+    return candidates;
+  }
+
+  /**
+   * Runs the candidates in parallel, and makes the first in the list that still fails the smallest
+   * known failure. Returns whether there was such a candidate.
+   */
+  private boolean adoptFirstFailing(List<OfficialTest> candidates) {
+    Optional<Failure> smaller =
+        candidates.parallelStream()
+            .filter(unused -> shouldContinue.getAsBoolean())
+            .flatMap(candidate -> reproduce(candidate).stream())
             .findFirst();
-    better.ifPresent(found -> smallest = found);
-    return better.isPresent();
+    smaller.ifPresent(failure -> smallest = failure);
+    return smaller.isPresent();
   }
 
-  /** Empty if an attempt does not fail in the same way, or the workload allows no such test. */
-  private Optional<Failure> run(OfficialTest attempt) {
+  /** Runs a candidate test, and returns its failure if it has the original kind of anomaly. */
+  private Optional<Failure> reproduce(OfficialTest candidate) {
     try {
-      Run run = simulation.testing(attempt).run(seed);
-      boolean same = run.anomalies().stream().anyMatch(each -> each.kind().equals(kind));
-      return same ? Optional.of(Failure.of(attempt, run)) : Optional.empty();
+      Run run = simulation.testing(candidate).run(seed);
+      boolean sameKind =
+          run.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals(anomalyKind));
+      return sameKind ? Optional.of(Failure.of(candidate, run)) : Optional.empty();
     } catch (IllegalArgumentException e) {
+      // The workload rejects the candidate's settings, such as its number of clients.
       return Optional.empty();
     }
   }

@@ -1,72 +1,77 @@
 package dev.glomers.simulation.search;
 
+import static dev.glomers.simulation.network.RandomDraws.pick;
+
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Victims;
-import dev.glomers.simulation.fault.Partition;
+import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.network.RandomStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 /**
- * Draws all settings of a run from its seed. A test in which everything is possible rarely does one
- * thing often; of many tests that leave things out, some do.
+ * Swarm testing: derives the settings of each run from its seed, including the cluster size, the
+ * load, the latency and a subset of the faults.
  *
- * @param simulation the nodes, and the test whose workload they get
- * @param faults the faults of which each run has some
+ * <p>A test that enables all faults at once rarely repeats one of them often enough to reach a deep
+ * bug. Among many tests that each omit most faults, some do.
+ *
+ * @param simulation supplies the nodes, the workload and the settings that are not varied
+ * @param faults the names of the faults from which each run draws its subset
  * @see <a href="https://doi.org/10.1145/2338965.2336763">Groce et al., Swarm Testing (2012)</a>
  */
 public record Swarm(Simulation simulation, List<String> faults) {
-  private static final List<String> LATENCIES = List.of("constant", "uniform", "exponential");
+  private static final List<String> LATENCY_DISTRIBUTIONS =
+      List.of("constant", "uniform", "exponential");
 
-  /** Even numbers for each node, as lin-kv requires. */
-  private static final List<String> CLIENTS = List.of("2n", "4n");
+  /** Two or four clients per node. The lin-kv workload requires an even number per node. */
+  private static final List<String> CONCURRENCIES = List.of("2n", "4n");
 
   private static final List<String> TOPOLOGIES = List.of("grid", "line", "total", "tree4");
-  private static final int MOST_FAULTS = 4;
-  private static final int MOST_NODES = 9;
+  private static final int MAX_FAULTS = 4;
+  private static final int MAX_NODES = 9;
 
-  /** The nodes have this many latencies to converge, in addition to Maelstrom's time. */
-  private static final int HOPS = 40;
+  /** The time that Maelstrom gives the nodes to converge after the faults have ended. */
+  private static final Duration BASE_RECOVERY_TIME = Duration.ofSeconds(10);
 
-  /** The test with the settings that a seed draws. */
+  /** The time to converge is extended by this multiple of the run's mean message latency. */
+  private static final int EXTRA_RECOVERY_HOPS = 40;
+
+  /** Returns the simulation with the settings that a seed selects. Run it with the same seed. */
   public Simulation of(long seed) {
     RandomGenerator random = new RandomStreams(seed).of("swarm");
-    OfficialTest test = simulation.test();
-    // A challenge for a single node sends nothing to others.
-    int nodes = test.nodeCount() == 1 ? 1 : (int) Math.round(between(random, 2, MOST_NODES));
-    int latencyMillis = random.nextBoolean() ? 0 : (int) between(random, 1, 300);
-    OfficialTest drawn =
-        test.but()
-            .nodeCount(nodes)
-            .concurrency(any(random, CLIENTS))
-            .rate(between(random, 5, 200))
+    OfficialTest base = simulation.test();
+    // A solution for a single node does not replicate, so it would fail in a larger cluster.
+    int nodeCount = base.nodeCount() == 1 ? 1 : (int) Math.round(draw(2, MAX_NODES, random));
+    int latencyMillis = random.nextBoolean() ? 0 : (int) draw(1, 300, random);
+    OfficialTest varied =
+        base.but()
+            .nodeCount(nodeCount)
+            .concurrency(pick(CONCURRENCIES, random))
+            .rate(draw(5, 200, random))
             .timeLimit(random.nextInt(2, 12))
             .latency(latencyMillis)
-            .latencyDist(any(random, LATENCIES))
-            .topology(any(random, TOPOLOGIES))
-            .nemesis(some(random))
-            .nemesisInterval(between(random, 0.2, 5))
+            .latencyDist(pick(LATENCY_DISTRIBUTIONS, random))
+            .topology(pick(TOPOLOGIES, random))
+            .nemesis(drawFaults(random))
+            .nemesisInterval(draw(0.2, 5, random))
             .build();
     return simulation
-        .testing(drawn)
-        .killing(any(random, List.of(Victims.values())))
-        .recovering(Duration.ofSeconds(10).plusMillis((long) HOPS * latencyMillis));
+        .testing(varied)
+        .killing(pick(List.of(Victims.values()), random))
+        .recovering(BASE_RECOVERY_TIME.plusMillis((long) EXTRA_RECOVERY_HOPS * latencyMillis));
   }
 
-  private List<String> some(RandomGenerator random) {
-    List<String> shuffled = Partition.shuffled(faults, random);
-    return shuffled.subList(0, random.nextInt(Math.min(MOST_FAULTS, faults.size()) + 1));
+  private List<String> drawFaults(RandomGenerator random) {
+    List<String> shuffled = RandomDraws.shuffled(faults, random);
+    int count = random.nextInt(Math.min(MAX_FAULTS, faults.size()) + 1);
+    return shuffled.subList(0, count);
   }
 
-  private static <T> T any(RandomGenerator random, List<T> values) {
-    return values.get(random.nextInt(values.size()));
-  }
-
-  /** Draws small numbers as often as great ones. */
-  private static double between(RandomGenerator random, double least, double most) {
-    double value = least * Math.pow(most / least, random.nextDouble());
-    return Math.round(10 * value) / 10.0;
+  /** Draws a number from a log-uniform distribution, rounded to one decimal place. */
+  private static double draw(double min, double max, RandomGenerator random) {
+    return Math.round(10 * RandomDraws.logUniform(min, max, random)) / 10.0;
   }
 }

@@ -9,83 +9,118 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to a key-value store: an operation on the value of one key. A field that is missing is
- * null, as in Maelstrom.
- *
- * @param from the value that a {@code cas} expects; null for other operations
- * @param to the new value; null for a read
- * @param create whether a {@code cas} creates a missing key
+ * A read, write or compare-and-set of one key in a key-value store. As in Maelstrom, a field that
+ * the message omits counts as the JSON value {@code null}.
  */
-record KvRequest(Json key, @Nullable Json from, @Nullable Json to, boolean create) {
-  private record Fields(
+sealed interface KvRequest {
+  Json key();
+
+  /**
+   * Returns the value that the key has after this request.
+   *
+   * @param current the key's value before the request, or null if the key does not exist
+   * @throws RpcException if the request fails on that value
+   */
+  Json applyTo(@Nullable Json current);
+
+  /** Returns the body of the reply to a successful request that left the key with this value. */
+  Record reply(Json value);
+
+  /** Executes this request on the contents of a store, and returns the body of the reply. */
+  default Record executeOn(Map<Json, Json> store) {
+    Json value = applyTo(store.get(key()));
+    store.put(key(), value);
+    return reply(value);
+  }
+
+  /**
+   * Parses a request.
+   *
+   * @throws IllegalArgumentException if the message's type is not read, write or cas
+   */
+  static KvRequest parse(Message message) {
+    Fields fields = message.body(Fields.class);
+    Json key = fields.key().orElse(Json.NULL);
+    return switch (String.valueOf(message.type())) {
+      case "read" -> new Read(key);
+      case "write" -> new Write(key, fields.value().orElse(Json.NULL));
+      case "cas" ->
+          new Cas(
+              key,
+              fields.from().orElse(Json.NULL),
+              fields.to().orElse(Json.NULL),
+              isTruthy(fields.createIfNotExists().orElse(Json.NULL)));
+      default -> throw new IllegalArgumentException("unsupported message type: " + message.type());
+    };
+  }
+
+  /** Maelstrom is written in Clojure, where every value except null and false counts as true. */
+  private static boolean isTruthy(Json value) {
+    return !value.isNull() && !value.equals(Json.of(false));
+  }
+
+  private static RpcException keyDoesNotExist() {
+    return new RpcException(ErrorCode.KEY_DOES_NOT_EXIST, "key does not exist");
+  }
+
+  /** The JSON fields that the body of a read, write or cas request may have. */
+  record Fields(
       Optional<Json> key,
       Optional<Json> value,
       Optional<Json> from,
       Optional<Json> to,
       Optional<Json> createIfNotExists) {}
 
-  /**
-   * @throws IllegalArgumentException if the message's type is unknown
-   */
-  static KvRequest of(Message message) {
-    Fields fields = message.body(Fields.class);
-    Json key = fields.key.orElse(Json.NULL);
-    return switch (String.valueOf(message.type())) {
-      case "read" -> new KvRequest(key, null, null, false);
-      case "write" -> new KvRequest(key, null, fields.value.orElse(Json.NULL), false);
-      case "cas" -> {
-        // In Clojure all values are true but these two.
-        Json create = fields.createIfNotExists.orElse(Json.NULL);
-        boolean isTruthy = !create.isNull() && !create.equals(Json.of(false));
-        Json from = fields.from.orElse(Json.NULL);
-        yield new KvRequest(key, from, fields.to.orElse(Json.NULL), isTruthy);
+  record Read(Json key) implements KvRequest {
+    @Override
+    public Json applyTo(@Nullable Json current) {
+      if (current == null) {
+        throw keyDoesNotExist();
       }
-      default -> throw new IllegalArgumentException("no such type: " + message.type());
-    };
+      return current;
+    }
+
+    @Override
+    public Record reply(Json value) {
+      return new ReadOk(value);
+    }
   }
 
-  KvRequest withoutCreation() {
-    return new KvRequest(key, from, to, false);
+  record Write(Json key, Json value) implements KvRequest {
+    @Override
+    public Json applyTo(@Nullable Json current) {
+      return value;
+    }
+
+    @Override
+    public Record reply(Json unused) {
+      return new WriteOk();
+    }
   }
 
-  /** Carries out the operation, and returns the reply. */
-  Record runOn(Map<Json, Json> state) {
-    Json value = apply(state.get(key));
-    state.put(key, value);
-    return reply(value);
-  }
-
-  /**
-   * The value after the operation.
-   *
-   * @param present the value before it; null if there is none
-   * @throws RpcException if the operation fails on this value
-   */
-  Json apply(@Nullable Json present) {
-    if (present == null) {
-      if (to == null || (from != null && !create)) {
-        throw new RpcException(ErrorCode.KEY_DOES_NOT_EXIST, "key does not exist");
+  /** A compare-and-set, which replaces the key's value with {@code to} if it is {@code from}. */
+  record Cas(Json key, Json from, Json to, boolean createIfNotExists) implements KvRequest {
+    @Override
+    public Json applyTo(@Nullable Json current) {
+      if (current == null && !createIfNotExists) {
+        throw keyDoesNotExist();
+      }
+      if (current != null && !from.equals(current)) {
+        throw new RpcException(
+            ErrorCode.PRECONDITION_FAILED, "current value " + current + " is not " + from);
       }
       return to;
     }
-    if (from != null && !from.equals(present)) {
-      throw new RpcException(
-          ErrorCode.PRECONDITION_FAILED, "current value " + present + " is not " + from);
+
+    @Override
+    public Record reply(Json unused) {
+      return new CasOk();
     }
-    return to == null ? present : to;
   }
 
-  private record ReadOk(Json value) {}
+  record ReadOk(Json value) {}
 
-  private record WriteOk() {}
+  record WriteOk() {}
 
-  private record CasOk() {}
-
-  /** The reply of a successful operation, given the value after it. */
-  Record reply(Json value) {
-    if (to == null) {
-      return new ReadOk(value);
-    }
-    return from == null ? new WriteOk() : new CasOk();
-  }
+  record CasOk() {}
 }

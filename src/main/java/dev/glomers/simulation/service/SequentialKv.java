@@ -4,30 +4,43 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code seq-kv}: keeps its last 32 states. A request runs on a random one between the last state
- * that its sender saw and the newest; if it would change that state, it runs on the newest instead.
+ * Maelstrom's {@code seq-kv}, a sequentially consistent key-value store that serves stale reads.
+ *
+ * <p>Every update creates a new, numbered version of the whole store, and Maelstrom keeps the last
+ * 32 versions in a ring buffer. A request runs on a random version between the last one that its
+ * sender saw and the newest one. If the request would modify that version, it runs on the newest
+ * version instead.
  */
 public final class SequentialKv implements Service {
-  private static final int KEPT = 32;
+  private static final int RING_SIZE = 32;
 
   private final RandomGenerator random;
   private final boolean wrapsAround;
 
-  /** Instead of whole states, the values of each key, by the number of the first state with it. */
-  private final Map<Json, TreeMap<Integer, Json>> versions = new HashMap<>();
+  /**
+   * The recent values of each key, indexed by the store version that wrote them. This avoids
+   * copying the whole store for each version.
+   */
+  private final Map<Json, NavigableMap<Integer, Json>> historyByKey = new HashMap<>();
 
-  private final Map<String, Integer> lastSeen = new HashMap<>();
-  private int newest;
+  /** The store version on which each sender's latest request ran. */
+  private final Map<String, Integer> lastSeenVersions = new HashMap<>();
+
+  private int newestVersion;
 
   /**
-   * @param wrapsAround whether a client that lags by more than 32 states reads a wrong state, as in
-   *     Maelstrom, whose index into the ring wraps around; if not, it reads the oldest
+   * Creates an empty store.
+   *
+   * @param wrapsAround decides what a request sees if its version has left the ring buffer. If
+   *     true, the index wraps around as it does in Maelstrom, so a sender's reads can go back in
+   *     time. If false, the request sees the oldest version in the ring buffer.
    */
   public SequentialKv(RandomGenerator random, boolean wrapsAround) {
     this.random = random;
@@ -36,37 +49,46 @@ public final class SequentialKv implements Service {
 
   @Override
   public Record handle(Message message) {
-    String client = Objects.requireNonNull(message.src());
-    KvRequest request = KvRequest.of(message);
-    TreeMap<Integer, Json> values =
-        versions.computeIfAbsent(request.key(), absent -> new TreeMap<>());
-    int oldest = lastSeen.getOrDefault(client, 0);
-    int state = oldest + random.nextInt(newest - oldest + 1);
-    lastSeen.put(client, state);
-    Json present = valueIn(kept(state), values);
-    Json value = request.apply(present);
-    if (!Objects.equals(value, present)) {
-      // Even a request that fails here creates a new state, equal to the previous one.
-      lastSeen.put(client, ++newest);
-      value = request.apply(valueIn(newest - 1, values));
-      values.put(newest, value);
-      // Of the values that are as old as the oldest kept state, only the last is still visible.
-      Integer visible = values.floorKey(newest - KEPT + 1);
-      if (visible != null) {
-        values.headMap(visible).clear();
-      }
+    String sender = Objects.requireNonNull(message.src());
+    KvRequest request = KvRequest.parse(message);
+    NavigableMap<Integer, Json> history =
+        historyByKey.computeIfAbsent(request.key(), unused -> new TreeMap<>());
+
+    int lastSeen = lastSeenVersions.getOrDefault(sender, 0);
+    int version = lastSeen + random.nextInt(newestVersion - lastSeen + 1);
+    lastSeenVersions.put(sender, version);
+    Json before = valueAt(versionInRing(version), history);
+    Json after = request.applyTo(before);
+    if (Objects.equals(after, before)) {
+      return request.reply(after);
     }
-    return request.reply(value);
+
+    // The new version is created first: a request that fails on the newest version still adds a
+    // version, with unchanged contents.
+    newestVersion++;
+    lastSeenVersions.put(sender, newestVersion);
+    Json written = request.applyTo(valueAt(newestVersion - 1, history));
+    history.put(newestVersion, written);
+    discardInvisibleValues(history);
+    return request.reply(written);
   }
 
-  /** The state that the ring holds in the slot of a state. */
-  private int kept(int state) {
-    int lag = newest - state;
-    return newest - (wrapsAround ? lag % KEPT : Math.min(lag, KEPT - 1));
+  /** Returns the version that the ring buffer yields when the given version is requested. */
+  private int versionInRing(int version) {
+    int lag = newestVersion - version;
+    return newestVersion - (wrapsAround ? lag % RING_SIZE : Math.min(lag, RING_SIZE - 1));
   }
 
-  private static @Nullable Json valueIn(int state, TreeMap<Integer, Json> values) {
-    Map.Entry<Integer, Json> last = values.floorEntry(state);
-    return last == null ? null : last.getValue();
+  /** Discards a key's values that were overwritten by the oldest version in the ring buffer. */
+  private void discardInvisibleValues(NavigableMap<Integer, Json> history) {
+    Integer oldestVisible = history.floorKey(newestVersion - RING_SIZE + 1);
+    if (oldestVisible != null) {
+      history.headMap(oldestVisible).clear();
+    }
+  }
+
+  private static @Nullable Json valueAt(int version, NavigableMap<Integer, Json> history) {
+    Map.Entry<Integer, Json> lastWrite = history.floorEntry(version);
+    return lastWrite == null ? null : lastWrite.getValue();
   }
 }

@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * One of Maelstrom's services. Each handles one request at a time; they differ in which of their
- * states a request sees.
+ * A service that Maelstrom offers to nodes, such as a key-value store. A service handles one
+ * request at a time. The key-value stores differ only in how stale the state that a request sees
+ * can be; {@link SequentialKv} is the one that has its own class.
  *
  * @see <a
  *     href="https://github.com/jepsen-io/maelstrom/blob/main/src/maelstrom/service.clj">Maelstrom's
@@ -18,40 +19,49 @@ import java.util.random.RandomGenerator;
  */
 public interface Service {
   /**
-   * Handles a request, and returns the body of the reply.
+   * Handles a request and returns the body of the reply.
    *
    * @throws dev.glomers.protocol.RpcException if the reply is an error
-   * @throws IllegalArgumentException if there is none, because the request's type is unknown
+   * @throws IllegalArgumentException if the request's type is unknown, in which case the service
+   *     sends no reply
    */
   Record handle(Message request);
 
-  /** {@code lin-kv}: keeps one state. */
-  static Service linearizable() {
-    Map<Json, Json> state = new HashMap<>();
-    return request -> KvRequest.of(request).runOn(state);
+  /** Creates {@code lin-kv}, a linearizable key-value store with a single copy of its data. */
+  static Service linearizableKv() {
+    Map<Json, Json> store = new HashMap<>();
+    return request -> KvRequest.parse(request).executeOn(store);
   }
 
   /**
-   * {@code lww-kv}: two replicas. Each request runs on a random one. Maelstrom also merges two
-   * random replicas before each request, but then discards the merged state ({@code Eventual}), so
-   * its replicas never converge. Neither do these.
+   * Creates {@code lww-kv}, a key-value store that runs each request on a random one of its two
+   * replicas, and ignores {@code create_if_not_exists}.
+   *
+   * <p>The replicas never converge, because Maelstrom's do not: its {@code Eventual} service merges
+   * two replicas before each request, but then discards the merged state.
    */
-  static Service lastWriteWins(RandomGenerator random) {
+  static Service lastWriteWinsKv(RandomGenerator random) {
     List<Map<Json, Json>> replicas = List.of(new HashMap<>(), new HashMap<>());
-    return request ->
-        KvRequest.of(request).withoutCreation().runOn(replicas.get(random.nextInt(2)));
-  }
-
-  /** {@code lin-tso}: a counter. */
-  static Service timestamps() {
-    AtomicLong next = new AtomicLong();
-    return request -> {
-      if (!"ts".equals(request.type())) {
-        throw new IllegalArgumentException("no such type: " + request.type());
+    return message -> {
+      KvRequest request = KvRequest.parse(message);
+      if (request instanceof KvRequest.Cas cas) {
+        request = new KvRequest.Cas(cas.key(), cas.from(), cas.to(), false);
       }
-      return new TsOk(next.getAndIncrement());
+      return request.executeOn(replicas.get(random.nextInt(replicas.size())));
     };
   }
 
+  /** Creates {@code lin-tso}, a timestamp oracle that replies with 0, 1, 2 and so on. */
+  static Service timestampOracle() {
+    AtomicLong nextTimestamp = new AtomicLong();
+    return request -> {
+      if (!"ts".equals(request.type())) {
+        throw new IllegalArgumentException("unsupported message type: " + request.type());
+      }
+      return new TsOk(nextTimestamp.getAndIncrement());
+    };
+  }
+
+  /** The timestamp oracle's reply, in which {@code ts} is the timestamp. */
   record TsOk(long ts) {}
 }

@@ -1,11 +1,9 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.protocol.AwaitedReply;
 import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
@@ -15,8 +13,6 @@ import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Connection;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,44 +20,57 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A client as in Maelstrom: one request in flight, and what is no answer to it is ignored. */
+/**
+ * The connection over which one simulated client sends requests to one node. Like Maelstrom's
+ * clients, it has at most one request in flight, and ignores every message that is not the reply to
+ * that request.
+ */
 public final class ClientConnection implements Connection {
+  /** The process number of a client whose requests, such as {@code init}, are not in a history. */
+  public static final int NO_PROCESS = -1;
+
+  /** Stands in for a missing or malformed error code. Unknown codes count as indefinite errors. */
+  private static final int UNKNOWN_ERROR_CODE = -1;
+
+  private final World world;
   private final String id;
   private final int process;
-  private final Duration timeout;
   private final String node;
-  private final Supplier<Challenge> peer;
-  private final World world;
-  private final JsonWriter line = new JsonWriter();
-  private final Map<String, AwaitedReply> replies = new HashMap<>();
+  private final Supplier<Challenge> nodeChallenge;
+  private final Duration timeout;
   private long lastMsgId;
-  private @Nullable PendingCall<?> pending;
-  private @Nullable CompletableFuture<?> last;
-  private boolean gaveUp;
-  private @Nullable Class<?> asked;
+
+  /** The most recent request, or null before the first one. */
+  private @Nullable Call<?> lastCall;
+
+  private boolean awaitingReply;
+
+  /** Whether any request on this connection has timed out. */
+  private boolean timedOut;
 
   ClientConnection(
-      World world, int process, String node, Supplier<Challenge> peer, Duration timeout) {
-    id = world.nameClient();
-    this.process = process;
-    this.timeout = timeout;
-    this.node = node;
-    this.peer = peer;
+      World world, int process, String node, Supplier<Challenge> nodeChallenge, Duration timeout) {
     this.world = world;
-    world.network.connect(id, this::receive);
+    this.id = world.allocateClientId();
+    this.process = process;
+    this.node = node;
+    this.nodeChallenge = nodeChallenge;
+    this.timeout = timeout;
+    world.network().connect(id, this::receive);
   }
 
-  /** Gives up: later messages are lost. */
-  public void leave() {
-    world.network.disconnect(id);
+  /** Stops receiving. Later messages to this client are dropped, without penalty for the node. */
+  public void abandon() {
+    world.network().disconnect(id);
   }
 
   /**
-   * Closes the client, as Jepsen does: a node that writes to it now is {@linkplain
-   * ServerNode#silence silenced}.
+   * Closes the client, as Jepsen does. A node that sends this client a message afterward violates
+   * the protocol and is {@linkplain ProtocolMonitor silenced}.
    */
   public void close() {
-    world.network.close(id, new ClosedClient(asked(), gaveUp, timeout.toMillis()));
+    ClosedClient finalState = new ClosedClient(lastRequestType(), timedOut, timeout.toMillis());
+    world.network().closeClient(id, finalState);
   }
 
   @Override
@@ -76,112 +85,103 @@ public final class ClientConnection implements Connection {
 
   @Override
   public Challenge peer() {
-    return peer.get();
+    return nodeChallenge.get();
   }
 
   @Override
-  public <R extends Record> CompletionStage<R> call(Record body, Class<R> reply) {
-    return call(body, Body.type(reply), message -> message.closedBody(reply));
+  public <R extends Record> CompletionStage<R> call(Record body, Class<R> replyClass) {
+    return call(body, Body.type(replyClass), reply -> reply.closedBody(replyClass));
   }
 
   @Override
-  public <R> CompletionStage<R> call(Record body, String type, Function<Message, R> parser) {
-    if (pending != null) {
-      throw new IllegalStateException("a client has one request in flight");
+  public <R> CompletionStage<R> call(Record body, String replyType, Function<Message, R> parser) {
+    if (awaitingReply) {
+      throw new IllegalStateException("a client cannot send a request while it awaits a reply");
     }
-    long msgId = ++lastMsgId;
     CompletableFuture<R> result = new CompletableFuture<>();
-    last = result;
-    ScheduledEvent expiry = world.clock.after(timeout.toNanos(), () -> expire(result));
-    pending = new PendingCall<>(awaited(type), parser, result, expiry);
-    line.clear();
-    asked = body.getClass();
-    Codec.encode(line, id, node, msgId, null, body);
-    world.network.send(id, node, line.bytes(), line.length());
+    ScheduledEvent timeoutEvent = world.clock.after(timeout.toNanos(), () -> timeOut(result));
+    lastCall = new Call<>(body, replyType, parser, result, timeoutEvent);
+    awaitingReply = true;
+    lastMsgId++;
+    world.network().send(id, node, Packet.encodeLine(id, node, lastMsgId, null, body));
     return result;
   }
 
-  private AwaitedReply awaited(String type) {
-    AwaitedReply awaited = replies.get(type);
-    if (awaited == null) {
-      awaited = new AwaitedReply(node, id, type);
-      replies.put(type, awaited);
-    }
-    return awaited;
+  /** Returns the message type of the most recent request, or "" if there has been none. */
+  public String lastRequestType() {
+    return lastCall == null ? "" : Body.type(lastCall.request.getClass());
   }
 
-  /** The type of the last request. */
-  public String asked() {
-    return asked == null ? "" : Body.type(asked);
-  }
-
-  /** Whether no reply is awaited. */
+  /** Returns whether no request is in flight. */
   public boolean isIdle() {
-    return pending == null;
+    return !awaitingReply;
   }
 
-  /** The failure of the last request; null if it did not fail. */
-  public @Nullable Throwable failure() {
-    return last == null || !last.isCompletedExceptionally()
-        ? null
-        : last.handle((reply, failure) -> failure).join();
+  /** Returns why the most recent request failed, or null if it has not failed. */
+  public @Nullable Throwable lastFailure() {
+    if (lastCall == null || !lastCall.result.isCompletedExceptionally()) {
+      return null;
+    }
+    return lastCall.result.handle((unused, failure) -> failure).join();
   }
 
-  private void expire(CompletableFuture<?> result) {
-    pending = null;
-    gaveUp = true;
-    String words = "no reply from " + node + " within " + timeout.toMillis() + " ms";
-    result.completeExceptionally(new RpcException(ErrorCode.TIMEOUT, words));
+  private void timeOut(CompletableFuture<?> result) {
+    awaitingReply = false;
+    timedOut = true;
+    String text = "no reply from " + node + " within " + timeout.toMillis() + " ms";
+    result.completeExceptionally(new RpcException(ErrorCode.TIMEOUT, text));
   }
 
   private void receive(Packet packet) {
     world.delivered(packet);
-    PendingCall<?> call = pending;
-    if (call == null) {
+    Call<?> call = lastCall;
+    if (call == null || !awaitingReply) {
       return;
     }
-    Message message = call.awaited.decode(packet.line());
+    Message message = Codec.decode(packet.line(), 0, packet.line().length);
     if (message.inReplyTo() != null && message.inReplyTo() == lastMsgId) {
-      pending = null;
-      call.expiry.cancel();
-      call.settle(message);
+      awaitingReply = false;
+      call.timeoutEvent.cancel();
+      call.complete(message);
     }
   }
 
-  record Error(Optional<Json> code, Optional<Json> text) {}
+  /** The body of an error reply. Maelstrom accepts any JSON value in either field, or none. */
+  record ErrorBody(Optional<Json> code, Optional<Json> text) {
+    RpcException toException() {
+      return new RpcException(
+          convertOrDefault(code, Integer.class, UNKNOWN_ERROR_CODE),
+          convertOrDefault(text, String.class, "no text"));
+    }
 
-  /** Maelstrom takes any code and any text; what is no code that it knows is indefinite. */
-  private static RpcException failure(Message message) {
-    Error error = message.body(Error.class);
-    int code = or(error.code, Integer.class, -1);
-    return new RpcException(code, or(error.text, String.class, "no text"));
-  }
-
-  private static <T> T or(Optional<Json> field, Class<T> type, T otherwise) {
-    try {
-      return field.map(value -> value.as(type)).orElse(otherwise);
-    } catch (RpcException misfit) {
-      return otherwise;
+    private static <T> T convertOrDefault(Optional<Json> field, Class<T> type, T defaultValue) {
+      try {
+        return field.map(value -> value.as(type)).orElse(defaultValue);
+      } catch (RpcException wrongType) {
+        return defaultValue;
+      }
     }
   }
 
-  private record PendingCall<R>(
-      AwaitedReply awaited,
+  /** A request that was sent, with everything that is needed to process its reply. */
+  private record Call<R>(
+      Record request,
+      String replyType,
       Function<Message, R> parser,
       CompletableFuture<R> result,
-      ScheduledEvent expiry) {
-    void settle(Message message) {
+      ScheduledEvent timeoutEvent) {
+    void complete(Message reply) {
       try {
-        if ("error".equals(message.type())) {
-          result.completeExceptionally(failure(message));
-        } else if (awaited.type().equals(message.type())) {
-          result.complete(parser.apply(message));
+        if ("error".equals(reply.type())) {
+          result.completeExceptionally(reply.body(ErrorBody.class).toException());
+        } else if (replyType.equals(reply.type())) {
+          result.complete(parser.apply(reply));
         } else {
           result.completeExceptionally(
-              MalformedReplyException.wrongType(awaited.type(), message.toString()));
+              MalformedReplyException.wrongType(replyType, reply.toString()));
         }
       } catch (RuntimeException e) {
-        result.completeExceptionally(MalformedReplyException.unreadable(e, message.toString()));
+        result.completeExceptionally(MalformedReplyException.unreadable(e, reply.toString()));
       }
     }
   }

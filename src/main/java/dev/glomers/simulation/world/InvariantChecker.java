@@ -5,242 +5,214 @@ import dev.glomers.runtime.Node;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.simulation.world.Claims.Claim;
+import dev.glomers.simulation.world.InvariantViolation.BrokenInvariant;
+import dev.glomers.simulation.world.InvariantViolation.ConditionFalse;
+import dev.glomers.simulation.world.InvariantViolation.FinalValueChanged;
+import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
+import dev.glomers.simulation.world.InvariantViolation.NumberDecreased;
+import dev.glomers.simulation.world.InvariantViolation.PeerOverestimated;
+import dev.glomers.simulation.world.InvariantViolation.SequencesDiverged;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
- * Checks the nodes' claims after each of their events. Sequences are compared among living nodes:
- * an item that only killed nodes had binds nobody any more.
+ * Checks the {@link Invariants} that nodes state about their own state, after every event that a
+ * node handles. The first broken invariant ends the run with a {@link Violation}.
+ *
+ * <p>Replicated sequences are compared only among live nodes. Once all nodes that held an item have
+ * been killed, other nodes may put a different item in its place.
  */
-public final class InvariantChecker implements Invariants {
-  /** Nodes make their expensive claims after one in this many events. */
-  private static final int FULL = 64;
+public final class InvariantChecker {
+  /** Nodes check their expensive invariants only after one in this many events. */
+  private static final int FULL_CHECK_INTERVAL = 64;
 
   private final Clock clock;
-  private final boolean marking;
-  private final Consumer<Invariants> world;
-  private final Map<String, LifeClaims> lives = new HashMap<>();
+  private final CoverageTracker coverage;
+  private final Consumer<Invariants> simulatorInvariants;
+  private final Incarnation simulator = new Incarnation(InvariantViolation.SIMULATOR, true);
+
+  /** The current incarnation of each node, or the upcoming one if the node is down, by node ID. */
+  private final Map<String, Incarnation> incarnations = new HashMap<>();
+
+  /** The replicated sequences that nodes have reported, by name. */
   private final Map<Object, Sequence> sequences = new HashMap<>();
-  private final Map<Object, Object> settled = new HashMap<>();
-  private final Map<String, Situation> situations = new HashMap<>();
-  private final LifeClaims theWorld = new LifeClaims("the world", -1, true);
-  private LifeClaims life = theWorld;
-  private Supplier<String> event = () -> "?";
-  private boolean anyKilled;
-  private long checks;
+
+  /** The values that nodes have declared final, by name. They outlast any kill. */
+  private final Map<Object, Object> finalValues = new HashMap<>();
+
+  private long checkCount;
 
   /**
-   * @param marking whether to record which situations are reached
-   * @param world the world's own claims, made as often as the nodes' expensive ones; more rarely if
-   *     there are more nodes than {@value #FULL}
-   */
-  InvariantChecker(Clock clock, boolean marking, Consumer<Invariants> world) {
-    this.clock = clock;
-    this.marking = marking;
-    this.world = world;
-  }
-
-  /**
-   * The claims of one life of a node.
+   * The checker's record of one incarnation of a node.
    *
-   * @param index the node's number
-   * @param first whether the node has never been killed
-   * @param situations 1 for those that it is in
+   * @param isFirst whether the node has never been killed
+   * @param monotonicNumbers the last reported value of each number that must not decrease, by name
    */
-  private record LifeClaims(
-      String node, int index, boolean first, Claims numbers, Claims situations) {
-    LifeClaims(String node, int index, boolean first) {
-      this(node, index, first, new Claims(), new Claims());
+  private record Incarnation(String node, boolean isFirst, Map<String, Long> monotonicNumbers) {
+    Incarnation(String node, boolean isFirst) {
+      this(node, isFirst, new HashMap<>());
     }
   }
 
-  /** The items that living nodes have claimed, and how many each has, by its number. */
+  /** A replicated, append-only sequence, of which each live node must hold a prefix. */
   private static final class Sequence {
+    /** The longest prefix that a live node has reported. */
     final List<Object> items = new ArrayList<>();
-    int[] counts = {};
 
-    int count(LifeClaims life) {
-      return life.index < counts.length ? counts[life.index] : 0;
-    }
-  }
+    /** The length of each live node's prefix. Nodes without items have no entry. */
+    final Map<String, Integer> lengthByNode = new HashMap<>();
 
-  /** How many nodes are in a situation, and in which ways it was reached. */
-  private static final class Situation {
-    int nodes;
-    int mostNodes;
-    boolean whenKilled;
-  }
-
-  /** A node begins a life. */
-  void born(String id) {
-    lives.putIfAbsent(id, new LifeClaims(id, lives.size(), true));
-  }
-
-  /** A node's life has ended. Items that no living node has are forgotten. */
-  void died(String id) {
-    LifeClaims ended = life(id);
-    situations.forEach(
-        (name, situation) -> {
-          if (ended.situations.get(name).value == 1) {
-            situation.nodes--;
-            situation.whenKilled = true;
-          }
-        });
-    anyKilled = true;
-    lives.put(id, new LifeClaims(id, ended.index, false));
-    for (Sequence each : sequences.values()) {
-      if (each.count(ended) > 0) {
-        each.counts[ended.index] = 0;
-        each.items.subList(Arrays.stream(each.counts).max().orElse(0), each.items.size()).clear();
+    /** Forgets a killed node's prefix, and the items that no other node holds. */
+    void removeNode(String node) {
+      if (lengthByNode.remove(node) != null) {
+        int longest = lengthByNode.values().stream().mapToInt(Integer::intValue).max().orElse(0);
+        items.subList(longest, items.size()).clear();
       }
     }
   }
 
   /**
-   * Checks a node's claims after an event, which {@code what} tells in words.
+   * Creates the checker of one run.
    *
-   * @throws Violation if a claim fails
+   * @param simulatorInvariants states the invariants of the simulator itself
    */
-  public void check(String id, Node node, Supplier<String> what) {
-    life = life(id);
-    event = what;
-    checks++;
-    node.invariants(this);
-    if (lives.size() <= FULL ? inFull() : checks % lives.size() == 0) {
-      life = theWorld;
-      world.accept(this);
+  InvariantChecker(
+      Clock clock, CoverageTracker coverage, Consumer<Invariants> simulatorInvariants) {
+    this.clock = clock;
+    this.coverage = coverage;
+    this.simulatorInvariants = simulatorInvariants;
+  }
+
+  void onNodeStarted(String node) {
+    incarnations.putIfAbsent(node, new Incarnation(node, true));
+    coverage.onNodeStarted(node);
+  }
+
+  /** Forgets everything that a killed node has reported, except for the values declared final. */
+  void onNodeKilled(String node) {
+    incarnations.put(node, new Incarnation(node, false));
+    sequences.values().forEach(sequence -> sequence.removeNode(node));
+    coverage.onNodeKilled(node);
+  }
+
+  /**
+   * Checks the invariants of a node that has just handled an event.
+   *
+   * @throws Violation if an invariant does not hold
+   */
+  public void check(String id, Node node, NodeEvent event) {
+    checkCount++;
+    node.invariants(new Check(incarnation(id), event));
+    // Checking the simulator takes time linear in the number of nodes, so large clusters check it
+    // less often. This keeps the cost per event constant.
+    if (checkCount % Math.max(FULL_CHECK_INTERVAL, incarnations.size()) == 0) {
+      simulatorInvariants.accept(new Check(simulator, event));
     }
   }
 
-  /** The number of events after which claims were checked. */
-  public long checks() {
-    return checks;
+  /** Returns the number of events after which a node's invariants were checked. */
+  public long checkCount() {
+    return checkCount;
   }
 
-  /** The number of events after which all claims were checked. */
-  public long fullChecks() {
-    return checks / FULL;
+  /** Returns the number of events after which a node's expensive invariants were checked too. */
+  public long fullCheckCount() {
+    return checkCount / FULL_CHECK_INTERVAL;
   }
 
-  /** The checks that were not made, with the reason. */
+  /**
+   * Returns a note that no invariants were checked, if the nodes stated none. Nodes count as
+   * stating invariants if a current incarnation has reported a number that must not decrease.
+   */
   public List<SkippedCheck> skippedChecks() {
-    boolean none = lives.values().stream().allMatch(each -> each.numbers.isEmpty());
-    return none && checks > 0 ? List.of(SkippedCheck.Simple.NO_INVARIANTS) : List.of();
+    boolean noneStated =
+        incarnations.values().stream()
+            .allMatch(incarnation -> incarnation.monotonicNumbers.isEmpty());
+    return noneStated && checkCount > 0 ? List.of(SkippedCheck.Simple.NO_INVARIANTS) : List.of();
   }
 
-  @Override
-  public void holds(String what, boolean condition) {
-    if (!condition) {
-      throw violation("it is false that " + what);
+  private Incarnation incarnation(String node) {
+    return Objects.requireNonNull(incarnations.get(node));
+  }
+
+  /** Receives and verifies the invariants that one node states after one event. */
+  private final class Check implements Invariants {
+    private final Incarnation incarnation;
+    private final NodeEvent event;
+
+    Check(Incarnation incarnation, NodeEvent event) {
+      this.incarnation = incarnation;
+      this.event = event;
     }
-  }
 
-  @Override
-  public long grows(String what, long value) {
-    Claim last = life.numbers.get(what);
-    long before = last.value;
-    if (last.isMade && value < before) {
-      throw violation(what + " fell from " + before + " to " + value);
+    @Override
+    public void holds(String description, boolean condition) {
+      if (!condition) {
+        throw violation(new ConditionFalse(description));
+      }
     }
-    last.isMade = true;
-    last.value = value;
-    return before;
-  }
 
-  @Override
-  public void has(Object name, Object item) {
-    Sequence sequence = sequence(name);
-    if (sequence.counts.length < lives.size()) {
-      sequence.counts = Arrays.copyOf(sequence.counts, lives.size());
+    @Override
+    public long grows(String name, long value) {
+      Long previous = incarnation.monotonicNumbers.put(name, value);
+      if (previous == null) {
+        return 0;
+      }
+      if (value < previous) {
+        throw violation(new NumberDecreased(name, previous, value));
+      }
+      return previous;
     }
-    List<Object> items = sequence.items;
-    int index = sequence.counts[life.index]++;
-    if (index == items.size()) {
-      items.add(item);
-    } else if (!Objects.equals(items.get(index), item)) {
-      String words = "item %d of %s is %s, but another node has %s there";
-      throw violation(words.formatted(index, name, item, items.get(index)));
+
+    @Override
+    public void has(Object sequenceName, Object item) {
+      Sequence sequence = sequences.computeIfAbsent(sequenceName, unused -> new Sequence());
+      int index = sequence.lengthByNode.merge(incarnation.node, 1, Integer::sum) - 1;
+      List<Object> items = sequence.items;
+      if (index == items.size()) {
+        items.add(item);
+      } else if (!Objects.equals(items.get(index), item)) {
+        throw violation(new SequencesDiverged(sequenceName, index, item, items.get(index)));
+      }
     }
-  }
 
-  @Override
-  public void settles(Object name, Object value) {
-    Object before = settled.putIfAbsent(name, value);
-    if (before != null && !before.equals(value)) {
-      throw violation("%s is %s, but it was %s".formatted(name, value, before));
+    @Override
+    public void settles(Object name, Object value) {
+      Object finalValue = finalValues.putIfAbsent(name, value);
+      if (finalValue != null && !finalValue.equals(value)) {
+        throw violation(new FinalValueChanged(name, finalValue, value));
+      }
     }
-  }
 
-  @Override
-  public void knows(String peer, Object name, long count) {
-    LifeClaims other = life(peer);
-    int has = sequence(name).count(other);
-    if (other.first && has < count) {
-      throw violation(
-          "it assumes that %s has %d of %s, but it has %d".formatted(peer, count, name, has));
+    @Override
+    public void knows(String peer, Object sequenceName, long assumedLength) {
+      Sequence sequence = sequences.get(sequenceName);
+      int length = sequence == null ? 0 : sequence.lengthByNode.getOrDefault(peer, 0);
+      // If the peer was ever killed, the assumption may have been true of an earlier incarnation.
+      if (incarnation(peer).isFirst && length < assumedLength) {
+        throw violation(new PeerOverestimated(peer, sequenceName, assumedLength, length));
+      }
     }
-  }
 
-  @Override
-  public void reaches(String name, BooleanSupplier asked) {
-    if (!marking) {
-      return;
+    @Override
+    public void reaches(String coveragePoint, BooleanSupplier condition) {
+      coverage.update(incarnation.node, coveragePoint, condition);
     }
-    int now = asked.getAsBoolean() ? 1 : 0;
-    Claim last = life.situations.get(name);
-    if (!last.isMade || last.value != now) {
-      Situation situation = situations.computeIfAbsent(name, any -> new Situation());
-      situation.nodes += now - (int) last.value;
-      last.isMade = true;
-      last.value = now;
-      situation.mostNodes = Math.max(situation.mostNodes, situation.nodes);
+
+    @Override
+    public boolean inFull() {
+      return checkCount % FULL_CHECK_INTERVAL == 0;
     }
-  }
 
-  /** The situations that nodes have named, and whether a node was ever in each. */
-  public SortedMap<String, Boolean> situations() {
-    SortedMap<String, Boolean> reached = new TreeMap<>();
-    situations.forEach(
-        (name, situation) -> {
-          reached.put(name, situation.mostNodes > 0);
-          if (lives.size() > 1) {
-            reached.put(name + ", two nodes at once", situation.mostNodes > 1);
-          }
-          if (anyKilled) {
-            reached.put(name + ", when killed", situation.whenKilled);
-          }
-        });
-    return reached;
-  }
-
-  @Override
-  public boolean inFull() {
-    return checks % FULL == 0;
-  }
-
-  private Sequence sequence(Object name) {
-    Sequence known = sequences.get(name);
-    return known != null ? known : sequences.computeIfAbsent(name, any -> new Sequence());
-  }
-
-  private LifeClaims life(String id) {
-    return Objects.requireNonNull(lives.get(id));
-  }
-
-  private Violation violation(String claim) {
-    String words = "at %.6f s, at %s, %s; just before, it %s";
-    double seconds = clock.nowNanos() / 1e9;
-    return new Violation(
-        new Anomaly("invariant", words.formatted(seconds, life.node, claim, event.get()), true));
+    private Violation violation(BrokenInvariant invariant) {
+      InvariantViolation evidence =
+          new InvariantViolation(incarnation.node, clock.nowNanos(), invariant, event);
+      return new Violation(new Anomaly("invariant", evidence, /* beyondMaelstrom= */ true));
+    }
   }
 }

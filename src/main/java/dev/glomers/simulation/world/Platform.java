@@ -3,14 +3,18 @@ package dev.glomers.simulation.world;
 import dev.glomers.simulation.network.Clock;
 import java.util.List;
 
-/** The differences between worlds: how time passes, and what a node is. */
+/**
+ * Supplies the clock and the nodes of a simulation. One platform runs nodes as objects on a virtual
+ * clock, and another runs them as processes on the real clock. The clients, the network and the
+ * checkers are the same on every platform.
+ */
 public interface Platform {
-  /** The clock of one run. */
+  /** Creates the clock for one run. */
   Clock clock();
 
-  /** A node of one run. */
+  /** Creates one node for one run. The simulation starts the node later. */
   ServerNode node(String id, World world);
 
-  /** The names of the faults that these nodes can suffer. */
+  /** Returns the names of the faults that can be injected into this platform's nodes. */
   List<String> faults();
 }

@@ -2,201 +2,253 @@ package dev.glomers.simulation.world;
 
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A node of a world, running or between two lives: an object of ours, or a process. */
+/**
+ * A node of the cluster under test, which the simulation can start, kill, pause and resume.
+ *
+ * <p>One object represents the node for the whole run. Each start begins a new <i>incarnation</i>:
+ * one run of the node's process, with empty memory, that lasts until the next kill.
+ *
+ * <p>The final methods of this class keep the network, the trace and the checkers informed. A
+ * subclass supplies the process itself, which may be an object in this JVM or a real process, by
+ * implementing {@link #begin}, {@link #end}, {@link #halt}, {@link #proceed} and {@link #receive}.
+ */
 public abstract class ServerNode {
-  /** The upper bound of {@link #startUpNanos}. */
-  public static final long LONGEST_START_NANOS = 1_000_000_000;
+  /** The longest time between the start of a simulated process and its {@code init} request. */
+  public static final long MAX_STARTUP_NANOS = 1_000_000_000;
+
+  /** Effectively no timeout: a subclass decides for itself when {@code init} takes too long. */
+  private static final Duration INIT_TIMEOUT = Duration.ofDays(1);
+
+  /** The environment of the run to which this node belongs. */
+  protected final World world;
 
   private final String id;
-  protected final World world;
-  final List<Long> killsNanos = new ArrayList<>();
+  private final List<Long> killTimesNanos = new ArrayList<>();
   private boolean alive;
   private boolean paused;
+
+  /** The body of Maelstrom's {@code init} request, which gives a node its ID and all node IDs. */
+  record Init(String nodeId, List<String> nodeIds) {}
 
   protected ServerNode(String id, World world) {
     this.id = id;
     this.world = world;
   }
 
+  /**
+   * Handles a packet that the network delivers to this node, which may be paused. An implementation
+   * calls {@link World#delivered} when it passes the packet to the process.
+   */
   public abstract void receive(Packet packet);
 
-  /** Begins a life, with empty memory. */
+  /** Starts the process of a new incarnation, with empty memory. */
   protected abstract void begin();
 
-  /** Ends the life at once, if there is one. */
+  /** Terminates the process immediately. Also called at the end of the run, even on a dead node. */
   protected abstract void end();
 
-  /** Stops, as by SIGSTOP. */
+  /** Suspends the process, as SIGSTOP does. */
   protected abstract void halt();
 
-  /** Resumes after {@link #halt}. */
+  /** Resumes the process after {@link #halt}, as SIGCONT does. */
   protected abstract void proceed();
 
   /**
-   * The {@code init} of the present life has failed, or has succeeded if {@code failure} is null.
+   * Called when the {@code init} request to the current incarnation has completed.
+   *
+   * @param failure why the request failed, or null if the node accepted it
    */
   protected void initialised(@Nullable Throwable failure) {}
 
-  /** The node has not answered the set-up request correctly. */
-  public void refusedSetUp(String request, Throwable failure) {}
+  /** Called when a set-up request of the workload, such as {@code topology}, has failed. */
+  public void refusedSetUp(String requestType, Throwable failure) {}
 
-  /** How long it takes to start; {@code init} cannot be sent before. */
-  long startUpNanos() {
-    return 0;
-  }
-
-  /** Whether the node is lost for good, because its journal is damaged. */
-  public boolean isLost() {
-    return false;
-  }
-
-  /** Whether it has answered {@code init}, if it runs. */
+  /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
   protected boolean isReady() {
     return true;
   }
 
-  /** Waits until {@link #end} has taken effect. */
+  /** Blocks until the process that {@link #end} terminated is gone. */
   protected void awaitEnd() {}
 
-  /** The challenge that runs here, or ran last; an empty one if it is not visible from here. */
-  Challenge challenge() {
-    return (cluster, on) -> {};
+  /** Draws the time that a new process needs before it can be sent {@code init}. */
+  long drawStartupNanos() {
+    return 0;
   }
 
-  /** Sets how far the node's clock is ahead of the true time; negative if it is behind. */
-  public void skew(Duration ahead) {
-    throw new UnsupportedOperationException("the clock of " + id);
-  }
-
-  /** Whether a kill loses nothing that the node has acknowledged. */
-  boolean isLasting() {
+  /** Returns whether the node can never start again, because its journal on disk is corrupt. */
+  public boolean isPermanentlyDown() {
     return false;
   }
 
-  /** Starts the process, with empty memory, and sends it {@code init} once it is up. */
+  /** Returns whether the node uses a disk, so that a kill must lose no acknowledged write. */
+  boolean isDurable() {
+    return false;
+  }
+
+  /**
+   * Returns the challenge object of the latest incarnation, for checkers to inspect. A node that
+   * runs outside this JVM returns a challenge that does nothing.
+   */
+  Challenge challenge() {
+    return (cluster, handlers) -> {};
+  }
+
+  /** Sets how far the node's wall clock is ahead of the true time, or behind it if negative. */
+  public void setClockOffset(Duration offset) {
+    throw new UnsupportedOperationException("the clock of node " + id + " cannot be changed");
+  }
+
+  /** Starts a new incarnation, and sends it {@code init} once its process is up. */
   public final void start() {
-    startProcess();
-    int life = killsNanos.size();
+    startWithoutInit();
+    int incarnation = incarnation();
     world.clock.after(
-        startUpNanos(),
+        drawStartupNanos(),
         () -> {
           if (alive) {
-            sendInit(life);
+            sendInit(incarnation);
           }
         });
   }
 
-  record Init(String nodeId, List<String> nodeIds) {}
-
-  private void sendInit(int life) {
-    // The node itself decides what takes too long.
-    ClientConnection client = connect(-1, Duration.ofDays(1));
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles success and failure.
+  private void sendInit(int incarnation) {
+    ClientConnection client = connectClient(ClientConnection.NO_PROCESS, INIT_TIMEOUT);
     client
-        .call(new Init(id, world.ids), "init_ok", reply -> reply)
+        .call(new Init(id, world.nodeIds()), "init_ok", reply -> reply)
         .whenComplete(
-            (ok, failure) -> {
+            (unused, failure) -> {
               client.close();
-              if (life == killsNanos.size()) {
+              if (incarnation == incarnation()) {
                 initialised(failure);
               }
             });
   }
 
-  /** Starts the process, with empty memory; {@code init} comes from elsewhere. */
-  public final void startProcess() {
-    world.silenced.remove(id);
+  /** Starts a new incarnation, and leaves it to the caller to send {@code init}. */
+  public final void startWithoutInit() {
+    world.protocolMonitor().onNodeStarted(id);
     begin();
     alive = true;
-    world.invariants.born(id);
-    world.network.connect(id, this::receive);
-    changed("started");
+    world.invariantChecker().onNodeStarted(id);
+    world.network().connect(id, this::receive);
+    traceTransition("started");
   }
 
-  private void changed(String how) {
-    world.trace.changed(nowNanos(), id, how);
-  }
-
-  /** A client of this node for a new process; it waits so long for a reply. */
-  public final ClientConnection connect(int process, Duration timeout) {
-    return new ClientConnection(world, process, id, this::challenge, timeout);
-  }
-
-  /** Ends the process at once. Its memory and the messages in flight to it are lost. */
+  /** Kills the process. Its memory and the messages that are in flight to it are lost. */
   public final void kill() {
-    world.network.disconnect(id);
+    world.network().disconnect(id);
     alive = false;
     paused = false;
-    killsNanos.add(nowNanos());
+    killTimesNanos.add(nowNanos());
     end();
-    world.invariants.died(id);
-    changed("killed");
+    world.invariantChecker().onNodeKilled(id);
+    traceTransition("killed");
   }
 
-  public final boolean isAlive() {
-    return alive;
-  }
-
-  /** Stops the process: it does nothing, and messages to it and its timers wait. */
+  /** Suspends the process. Its incoming messages and its timers wait until {@link #resume}. */
   public final void pause() {
     paused = true;
     halt();
-    changed("paused");
+    traceTransition("paused");
   }
 
-  public final boolean isPaused() {
-    return paused;
-  }
-
+  /** Resumes a paused process, which then handles the messages and timers that it missed. */
   public final void resume() {
     paused = false;
-    changed("resumed");
+    traceTransition("resumed");
     proceed();
+  }
+
+  private void traceTransition(String transition) {
+    world.trace().changed(nowNanos(), id, transition);
+  }
+
+  /**
+   * Connects a new client to this node.
+   *
+   * @param process the number that identifies the client in the history
+   * @param timeout how long the client waits for each reply
+   */
+  public final ClientConnection connectClient(int process, Duration timeout) {
+    return new ClientConnection(world, process, id, this::challenge, timeout);
   }
 
   public final String id() {
     return id;
   }
 
-  /** Nanoseconds since the start of the run. */
+  /** Returns whether the node has a process, which may be paused. */
+  public final boolean isAlive() {
+    return alive;
+  }
+
+  public final boolean isPaused() {
+    return paused;
+  }
+
+  /** Returns the number of the current incarnation, which equals the number of kills so far. */
+  private int incarnation() {
+    return killTimesNanos.size();
+  }
+
+  final List<Long> killTimesNanos() {
+    return List.copyOf(killTimesNanos);
+  }
+
+  /** Returns the time since the start of the run. */
   protected final long nowNanos() {
-    return world.clock.nowNanos();
+    return world.nowNanos();
   }
 
   /**
-   * Sends a line that ends with a line end. The bytes are copied.
+   * Sends a message that this node's process has written. A message with an invalid sender or
+   * receiver {@linkplain #silence silences} the node instead.
    *
-   * @param src the node itself, or whoever it claims to be
+   * @param src the sender that the message names, which may differ from this node's ID
+   * @param line a buffer that holds the message as JSON, followed by a newline. It is copied.
+   * @param length the number of bytes in the buffer, including the newline
    */
   protected final void send(String src, String dest, byte[] line, int length) {
-    boolean reachable = world.network.isKnown(dest);
-    ClosedClient closed = reachable ? null : world.network.whyClosed(dest);
-    if (closed != null) {
-      silence(
-          closed.timedOut()
-              ? new ProtocolViolation.LateReply(id, dest, closed.timeoutMillis())
-              : new ProtocolViolation.SecondReply(id, dest, closed.lastRequestType()));
-    } else if (!src.equals(id) && !world.network.isKnown(src)) {
-      silence(new ProtocolViolation.UnknownSource(id, src));
-    } else if (!reachable) {
-      silence(new ProtocolViolation.UnknownDestination(id, dest));
+    ProtocolViolation violation = findAddressViolation(src, dest);
+    if (violation != null) {
+      silence(violation);
     }
-    if (!world.silenced.contains(id)) {
-      world.network.send(src, dest, line, length);
+    if (!world.protocolMonitor().isSilenced(id)) {
+      world.network().send(src, dest, Arrays.copyOf(line, length - 1));
     }
   }
 
+  private @Nullable ProtocolViolation findAddressViolation(String src, String dest) {
+    Network network = world.network();
+    boolean destKnown = network.isKnown(dest);
+    ClosedClient closed = destKnown ? null : network.closedClient(dest);
+    if (closed != null) {
+      return closed.timedOut()
+          ? new ProtocolViolation.LateReply(id, dest, closed.timeoutMillis())
+          : new ProtocolViolation.SecondReply(id, dest, closed.lastRequestType());
+    }
+    if (!src.equals(id) && !network.isKnown(src)) {
+      return new ProtocolViolation.UnknownSource(id, src);
+    }
+    return destKnown ? null : new ProtocolViolation.UnknownDestination(id, dest);
+  }
+
   /**
-   * From now on this life is not heard: after such a line Maelstrom's thread that reads a node's
-   * output takes no more of it.
+   * Reports a protocol violation and discards all later messages of the current incarnation, since
+   * Maelstrom stops reading a node's output after such a violation.
    */
   protected final void silence(ProtocolViolation violation) {
-    world.silence(violation, isReady());
+    world.protocolMonitor().silence(violation, isReady());
   }
 }

@@ -14,27 +14,32 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The nodes of a world, and the services that they use. */
+/** The servers of a run: the nodes under test, and Maelstrom's services that they can call. */
 public final class Servers {
   private final Map<String, ServerNode> nodes = new LinkedHashMap<>();
 
   /**
-   * @param create makes the node of an id
-   * @param seqKvWrapsAround see {@link SequentialKv}
+   * Creates the nodes without starting them, and connects the services to the network.
+   *
+   * @param nodeFactory creates the node for an ID
+   * @param seqKvWrapsAround whether {@link SequentialKv} reproduces Maelstrom's wrap-around bug
    */
-  public Servers(World world, Function<String, ServerNode> create, boolean seqKvWrapsAround) {
-    world.ids.forEach(id -> nodes.put(id, create.apply(id)));
-    RandomStreams random = world.random;
-    connect("lin-kv", Service.linearizable(), world);
+  public Servers(World world, Function<String, ServerNode> nodeFactory, boolean seqKvWrapsAround) {
+    for (String id : world.nodeIds()) {
+      nodes.put(id, nodeFactory.apply(id));
+    }
+    RandomStreams random = world.random();
+    connect("lin-kv", Service.linearizableKv(), world);
     connect("seq-kv", new SequentialKv(random.of("seq-kv's replies"), seqKvWrapsAround), world);
-    connect("lww-kv", Service.lastWriteWins(random.of("lww-kv's replies")), world);
-    connect("lin-tso", Service.timestamps(), world);
+    connect("lww-kv", Service.lastWriteWinsKv(random.of("lww-kv's replies")), world);
+    connect("lin-tso", Service.timestampOracle(), world);
   }
 
   private static void connect(String id, Service service, World world) {
-    world.network.connect(id, new SimulatedService(id, service, world)::receive);
+    world.network().connect(id, new SimulatedService(id, service, world)::receive);
   }
 
+  /** Returns all nodes, whether alive or not, beginning with {@code n0}. */
   public Stream<ServerNode> nodes() {
     return nodes.values().stream();
   }
@@ -43,30 +48,34 @@ public final class Servers {
     return Objects.requireNonNull(nodes.get(id));
   }
 
-  /** Whether each running node has answered {@code init}. */
-  public boolean isReady() {
+  /** Returns whether every running node has answered {@code init}. */
+  public boolean areAllNodesReady() {
     return nodes().allMatch(ServerNode::isReady);
   }
 
-  /** Ends all that is left of the nodes. */
+  /** Terminates the processes of all nodes, and waits until they are gone. */
   public void close() {
     nodes().forEach(ServerNode::end);
     nodes().forEach(ServerNode::awaitEnd);
   }
 
-  /** The state at the end of the run, if the faults ended for these nodes. */
-  public EndState endState(Set<String> core) {
+  /**
+   * Returns the facts about the nodes that checkers need at the end of a run.
+   *
+   * @param healedNodes the nodes for which the faults ended, and which therefore must converge
+   */
+  public EndState endState(Set<String> healedNodes) {
     Map<String, Challenge> challenges = new LinkedHashMap<>();
-    Map<String, List<Long>> kills = new LinkedHashMap<>();
-    Set<String> lasting = new HashSet<>();
+    Map<String, List<Long>> killTimesNanos = new LinkedHashMap<>();
+    Set<String> durableNodes = new HashSet<>();
     nodes.forEach(
         (id, node) -> {
           challenges.put(id, node.challenge());
-          kills.put(id, node.killsNanos);
-          if (node.isLasting()) {
-            lasting.add(id);
+          killTimesNanos.put(id, node.killTimesNanos());
+          if (node.isDurable()) {
+            durableNodes.add(id);
           }
         });
-    return new EndState(core, challenges, kills, lasting);
+    return new EndState(healedNodes, challenges, killTimesNanos, durableNodes);
   }
 }

@@ -5,6 +5,8 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.simulation.network.ActiveFaults;
+import dev.glomers.simulation.network.ActiveFaults.Delay;
+import dev.glomers.simulation.network.ActiveFaults.Hazard;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -16,163 +18,202 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * A node's disk, which outlives its processes. A kill loses any suffix of the unsynced records; a
- * torn record is lost as a whole, because its checksum fails. A replacement happens completely or
- * not at all. A damaged record is cut off if it is the last and never was durable; any other ends
- * each process that opens the journal, because a new one would number the node's lives anew.
+ * The disk of a simulated node, which holds the node's journal (its write-ahead log) across kills.
+ *
+ * <p>The disk models what a crash does to a real journal:
+ *
+ * <ul>
+ *   <li>A kill loses a random suffix of the records that are not synced yet. A partly written
+ *       (torn) record is lost as a whole, because its checksum would fail.
+ *   <li>A replacement of the whole journal takes effect completely or not at all.
+ *   <li>If the last record is damaged and was never durable, opening the journal discards it.
+ *   <li>If a durable record is damaged, every process that opens the journal crashes. The node
+ *       cannot start with an empty journal instead, because it would reuse incarnation numbers.
+ * </ul>
  */
 final class SimulatedDisk {
-  /** The longest time of a sync that nothing slows down. */
-  private static final long SYNC_NANOS = 5_000_000;
+  /** The longest time that a sync takes while no fault slows the disk down. */
+  private static final long MAX_SYNC_NANOS = 5_000_000;
 
-  /** One in this many damaged records is an old one. */
-  private static final int ONE_OLD_OF = 8;
+  /** One in this many cases of damage hits a durable record, rather than the unsynced tail. */
+  private static final int DURABLE_DAMAGE_ODDS = 8;
+
+  private enum Damage {
+    NONE,
+    /** The journal ends with a torn record that was never durable. Opening the journal fixes it. */
+    TORN_TAIL,
+    /** A durable record is corrupt. This is permanent. */
+    CORRUPT
+  }
+
+  private enum WriteMode {
+    APPEND,
+    REPLACE
+  }
+
+  private record PendingWrite(WriteMode mode, List<Json> records, CompletableFuture<Void> synced) {}
 
   private final ActiveFaults faults;
   private final SplittableRandom random;
-  private final Consumer<String> end;
-  private final List<Json> records = new ArrayList<>();
+  private final Consumer<String> crashProcess;
+  private final List<Json> durableRecords = new ArrayList<>();
 
-  /** Whether a damaged record that never was durable comes after all others. */
-  private boolean torn;
+  /** The writes of the running process that are not synced yet, oldest first. */
+  private final Queue<PendingWrite> pendingWrites = new ArrayDeque<>();
 
-  /** Whether a durable record is damaged. */
-  private boolean lost;
-
-  /** The writes of the living process that are not known to be durable. */
-  private final Queue<PendingWrite> writes = new ArrayDeque<>();
-
-  private boolean syncing;
-
-  private record PendingWrite(List<Json> records, boolean replaces, CompletableFuture<Void> done) {}
+  private Damage damage = Damage.NONE;
+  private boolean syncInProgress;
 
   /**
-   * @param end ends the process that owns the disk; takes a line that says why
+   * Creates an empty disk.
+   *
+   * @param crashProcess crashes the process that uses the disk, and takes the reason for the log
    */
-  SimulatedDisk(ActiveFaults faults, SplittableRandom random, Consumer<String> end) {
+  SimulatedDisk(ActiveFaults faults, SplittableRandom random, Consumer<String> crashProcess) {
     this.faults = faults;
     this.random = random;
-    this.end = end;
+    this.crashProcess = crashProcess;
   }
 
-  /** The disk as the process with this scheduler sees it. */
+  /**
+   * Returns the storage interface for one incarnation of the node. Disk operations complete on that
+   * incarnation's scheduler, so they wait during a pause and never complete after a kill.
+   */
   Storage storage(Scheduler scheduler) {
     return new Storage() {
       @Override
-      public CompletionStage<Void> open(String node, Consumer<Json> record) {
+      public CompletionStage<Void> open(String node, Consumer<Json> recordConsumer) {
         CompletableFuture<Void> opened = new CompletableFuture<>();
-        scheduler.after(
-            delay(),
-            () -> {
-              if (lost) {
-                end.accept("the journal is damaged");
-                return;
-              }
-              if (torn) {
-                faults.count("damaged-record: cut off");
-                torn = false;
-              }
-              records.forEach(record);
-              opened.complete(null);
-            });
+        scheduler.after(drawAccessTime(), () -> replay(recordConsumer, opened));
         return opened;
       }
 
       @Override
-      public CompletionStage<Void> append(List<?> added) {
-        return write(added, false);
+      public CompletionStage<Void> append(List<?> records) {
+        return write(WriteMode.APPEND, records, scheduler);
       }
 
       @Override
-      public CompletionStage<Void> replace(List<?> all) {
-        return write(all, true);
-      }
-
-      private CompletionStage<Void> write(List<?> written, boolean replaces) {
-        List<Json> texts = written.stream().map(Json::of).toList();
-        PendingWrite write = new PendingWrite(texts, replaces, new CompletableFuture<>());
-        writes.add(write);
-        if (!syncing) {
-          sync(scheduler);
-        }
-        return write.done;
+      public CompletionStage<Void> replace(List<?> records) {
+        return write(WriteMode.REPLACE, records, scheduler);
       }
     };
   }
 
-  private void sync(Scheduler scheduler) {
-    syncing = true;
-    int count = writes.size();
-    scheduler.after(delay(), () -> synced(count, scheduler));
-  }
-
-  private void synced(int count, Scheduler scheduler) {
-    if (random.nextDouble() < faults.syncFailure) {
-      faults.count("failing-sync: ended a process");
-      end.accept("a sync failed");
+  private void replay(Consumer<Json> recordConsumer, CompletableFuture<Void> opened) {
+    if (damage == Damage.CORRUPT) {
+      crashProcess.accept("the journal is damaged");
       return;
     }
-    List<Runnable> then = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
-      PendingWrite write = writes.remove();
-      if (faults.diskFull) {
-        faults.count("full-disk: refused");
-        then.add(() -> write.done.completeExceptionally(new StorageException.Full("full")));
+    if (damage == Damage.TORN_TAIL) {
+      faults.countEffect("damaged-record: cut off");
+      damage = Damage.NONE;
+    }
+    durableRecords.forEach(recordConsumer);
+    opened.complete(null);
+  }
+
+  private CompletionStage<Void> write(WriteMode mode, List<?> records, Scheduler scheduler) {
+    List<Json> encoded = records.stream().map(Json::of).toList();
+    PendingWrite write = new PendingWrite(mode, encoded, new CompletableFuture<>());
+    pendingWrites.add(write);
+    if (!syncInProgress) {
+      startSync(scheduler);
+    }
+    return write.synced;
+  }
+
+  /** Starts one sync for all pending writes (group commit). Later writes wait for the next sync. */
+  private void startSync(Scheduler scheduler) {
+    syncInProgress = true;
+    int writeCount = pendingWrites.size();
+    scheduler.after(drawAccessTime(), () -> finishSync(writeCount, scheduler));
+  }
+
+  private void finishSync(int writeCount, Scheduler scheduler) {
+    if (random.nextDouble() < faults.probability(Hazard.SYNC_FAILURE)) {
+      faults.countEffect("failing-sync: ended a process");
+      crashProcess.accept("a sync failed");
+      return;
+    }
+    List<Runnable> completions = new ArrayList<>();
+    for (int i = 0; i < writeCount; i++) {
+      PendingWrite write = pendingWrites.remove();
+      if (faults.isDiskFull()) {
+        faults.countEffect("full-disk: refused");
+        completions.add(
+            () -> write.synced.completeExceptionally(new StorageException.Full("full")));
       } else {
-        keep(write, write.records.size());
-        then.add(() -> write.done.complete(null));
+        persist(write, write.records.size());
+        completions.add(() -> write.synced.complete(null));
       }
     }
-    syncing = false;
-    if (!writes.isEmpty()) {
-      sync(scheduler);
+    syncInProgress = false;
+    if (!pendingWrites.isEmpty()) {
+      startSync(scheduler);
     }
-    then.forEach(Runnable::run);
+    // The node's callbacks run last, because they may write again.
+    completions.forEach(Runnable::run);
   }
 
-  private void keep(PendingWrite write, int count) {
-    if (write.replaces) {
-      records.clear();
+  /** Makes the first {@code recordCount} records of a write durable. */
+  private void persist(PendingWrite write, int recordCount) {
+    if (write.mode == WriteMode.REPLACE) {
+      durableRecords.clear();
     }
-    records.addAll(write.records.subList(0, count));
+    durableRecords.addAll(write.records.subList(0, recordCount));
   }
 
-  void killed() {
-    boolean gone = faults.diskFull;
-    boolean partial = false;
-    for (PendingWrite write : writes) {
+  /** Applies a kill: persists a random prefix of the pending writes, and may damage a record. */
+  void onProcessKilled() {
+    boolean restIsLost = faults.isDiskFull();
+    boolean appendInterrupted = false;
+    for (PendingWrite write : pendingWrites) {
       int size = write.records.size();
-      int kept = write.replaces ? random.nextInt(2) * size : random.nextInt(size + 1);
-      if (!gone && kept > 0) {
-        keep(write, kept);
+      // The draw is made for lost writes too. Skipping it would change the runs of saved seeds.
+      int survivingCount =
+          write.mode == WriteMode.REPLACE ? random.nextInt(2) * size : random.nextInt(size + 1);
+      if (restIsLost) {
+        continue;
       }
-      if (!gone && kept < size) {
-        gone = true;
-        partial = !write.replaces;
+      if (survivingCount > 0) {
+        persist(write, survivingCount);
+      }
+      if (survivingCount < size) {
+        restIsLost = true;
+        appendInterrupted = write.mode == WriteMode.APPEND;
       }
     }
-    writes.clear();
-    syncing = false;
-    if (faults.damage > 0 && !torn && !lost && random.nextDouble() < faults.damage) {
-      if (random.nextInt(ONE_OLD_OF) == 0 && records.size() > 1) {
-        faults.count("damaged-record: lost a node");
-        lost = true;
-      } else {
-        torn = partial;
-      }
+    pendingWrites.clear();
+    syncInProgress = false;
+    maybeDamageRecord(appendInterrupted);
+  }
+
+  private void maybeDamageRecord(boolean appendInterrupted) {
+    double probability = faults.probability(Hazard.RECORD_DAMAGE);
+    if (probability == 0 || damage != Damage.NONE || random.nextDouble() >= probability) {
+      return;
+    }
+    if (random.nextInt(DURABLE_DAMAGE_ODDS) == 0 && durableRecords.size() > 1) {
+      faults.countEffect("damaged-record: lost a node");
+      damage = Damage.CORRUPT;
+    } else if (appendInterrupted) {
+      damage = Damage.TORN_TAIL;
     }
   }
 
-  /** Whether no process can use the disk any more. */
-  boolean isLost() {
-    return lost;
+  /** Returns whether a durable record is damaged, so that no process can open the journal again. */
+  boolean isCorrupt() {
+    return damage == Damage.CORRUPT;
   }
 
-  private Duration delay() {
-    long nanos = random.nextLong(SYNC_NANOS);
-    if (faults.syncDelayNanos > 0) {
-      faults.count("slow-disk: delayed");
-      nanos += random.nextLong(faults.syncDelayNanos);
+  /** Draws the time that one sync takes, or the time to open the journal. */
+  private Duration drawAccessTime() {
+    long nanos = random.nextLong(MAX_SYNC_NANOS);
+    long maxExtraNanos = faults.maxDelayNanos(Delay.DISK_SYNC);
+    if (maxExtraNanos > 0) {
+      faults.countEffect("slow-disk: delayed");
+      nanos += random.nextLong(maxExtraNanos);
     }
     return Duration.ofNanos(nanos);
   }

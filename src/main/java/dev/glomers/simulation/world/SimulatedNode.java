@@ -9,6 +9,9 @@ import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Transport;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
+import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
+import dev.glomers.simulation.world.InvariantViolation.TimerFired;
 import jakarta.inject.Provider;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,140 +20,157 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A node that is an object, with its challenge and its life. */
+/**
+ * A node that runs a challenge as an object in this JVM. It uses the same runtime classes as a real
+ * node, but gives them a simulated clock, network and disk.
+ */
 public final class SimulatedNode extends ServerNode {
-  private static final Instant EPOCH = Instant.ofEpochSecond(1_767_225_600); // 2026 begins
+  /** The wall-clock time at which every run starts: 2026-01-01 at 00:00 UTC. */
+  private static final Instant RUN_START_TIME = Instant.ofEpochSecond(1_767_225_600);
 
-  /** A node that ended by itself is restarted after this time. */
+  /** The time after which a node that crashed because of a disk failure is restarted. */
   private static final long RESTART_DELAY_NANOS = 1_000_000_000;
 
-  private final Software software;
+  private final ChallengeFactory challengeFactory;
   private final SplittableRandom random;
-  private final SplittableRandom ofStartUps;
-  private final Queue<Runnable> backlog = new ArrayDeque<>();
-  private @Nullable Life life;
-  private @Nullable Node node;
+  private final SplittableRandom startupRandom;
+
+  /** The deliveries and timers that became due during the current pause, oldest first. */
+  private final Queue<Runnable> missedEvents = new ArrayDeque<>();
+
+  /** The running incarnation, or null while the node is down. */
+  private @Nullable Incarnation incarnation;
+
+  /** The runtime of the latest incarnation. It stays available for inspection after a kill. */
+  private @Nullable Node runtime;
+
+  /** The challenge of the latest incarnation. It stays available for inspection after a kill. */
   private @Nullable Challenge challenge;
-  private Duration skew = Duration.ZERO;
 
-  /** When the process was last stopped, by its own clock. */
-  private Duration stopped = Duration.ZERO;
-
+  /** The node's disk, or null if no incarnation has requested storage yet. */
   private @Nullable SimulatedDisk disk;
 
-  /** Creates a node's challenge, anew each time the node starts. */
+  private Duration wallClockOffset = Duration.ZERO;
+
+  /** The time at which the latest pause began, on the incarnation's monotonic clock. */
+  private Duration pausedAt = Duration.ZERO;
+
+  /** Creates a new challenge object for each incarnation of a node. */
   @FunctionalInterface
-  public interface Software {
-    Challenge install(MessageBus bus, Scheduler scheduler, Provider<Storage> storage);
+  public interface ChallengeFactory {
+    Challenge create(MessageBus bus, Scheduler scheduler, Provider<Storage> storage);
   }
 
-  public SimulatedNode(String id, World world, Software software) {
+  public SimulatedNode(String id, World world, ChallengeFactory challengeFactory) {
     super(id, world);
-    this.software = software;
-    random = world.random.of(id);
-    ofStartUps = random.split();
+    this.challengeFactory = challengeFactory;
+    random = world.random().of(id);
+    startupRandom = random.split();
   }
 
   @Override
   protected void begin() {
-    Life born = new Life(random.split());
-    Messenger messenger = new Messenger(born, born);
-    challenge = software.install(messenger, born, () -> disk().storage(born));
-    node = new Node(challenge, messenger, line -> world.log(id(), line));
-    life = born;
+    Incarnation started = new Incarnation(random.split());
+    Messenger messenger = new Messenger(started, started);
+    challenge = challengeFactory.create(messenger, started, () -> attachDisk().storage(started));
+    runtime = new Node(challenge, messenger, line -> world.log(id(), line));
+    incarnation = started;
   }
 
   @Override
-  long startUpNanos() {
-    return ofStartUps.nextLong(LONGEST_START_NANOS);
+  long drawStartupNanos() {
+    return startupRandom.nextLong(MAX_STARTUP_NANOS);
   }
 
-  private SimulatedDisk disk() {
+  /** Creates the node's disk if this is its first use, and returns the disk. */
+  private SimulatedDisk attachDisk() {
     if (disk == null) {
-      Consumer<String> end = why -> world.clock.after(0, () -> fail(why));
-      disk = new SimulatedDisk(world.faults, random.split(), end);
+      Consumer<String> crashSoon = reason -> world.clock.after(0, () -> crash(reason));
+      disk = new SimulatedDisk(world.faults(), random.split(), crashSoon);
     }
     return disk;
   }
 
-  /** The process has ended by itself; restarts it unless that is useless. */
-  private void fail(String why) {
-    if (isAlive()) {
-      world.log(id(), id() + ": " + why);
-      kill();
-      world.clock.after(
-          RESTART_DELAY_NANOS,
-          () -> {
-            if (!isAlive() && !isLost()) {
-              start();
-            }
-          });
+  /** Kills the node after a disk failure, and restarts it later unless its journal is corrupt. */
+  private void crash(String reason) {
+    if (!isAlive()) {
+      return;
     }
+    world.log(id(), id() + ": " + reason);
+    kill();
+    world.clock.after(
+        RESTART_DELAY_NANOS,
+        () -> {
+          if (!isAlive() && !isPermanentlyDown()) {
+            start();
+          }
+        });
   }
 
   @Override
   protected void end() {
-    life = null;
-    backlog.clear();
+    incarnation = null;
+    missedEvents.clear();
     if (disk != null) {
-      disk.killed();
+      disk.onProcessKilled();
     }
   }
 
   @Override
-  boolean isLasting() {
+  boolean isDurable() {
     return disk != null;
   }
 
   @Override
-  public boolean isLost() {
-    return disk != null && disk.isLost();
+  public boolean isPermanentlyDown() {
+    return disk != null && disk.isCorrupt();
   }
 
   @Override
   protected void halt() {
-    stopped = Objects.requireNonNull(life).now();
+    pausedAt = Objects.requireNonNull(incarnation).now();
   }
 
   @Override
   protected void proceed() {
-    for (Runnable missed = backlog.poll(); missed != null; missed = backlog.poll()) {
-      missed.run();
+    while (!missedEvents.isEmpty()) {
+      missedEvents.remove().run();
     }
   }
 
   @Override
-  public void skew(Duration ahead) {
-    skew = ahead;
+  public void setClockOffset(Duration offset) {
+    wallClockOffset = offset;
   }
 
   @Override
   public void receive(Packet packet) {
     if (isPaused()) {
-      // A process that was stopped cannot tell when a message came meanwhile.
-      backlog.add(() -> receive(packet, stopped));
+      // A suspended process cannot know when a message arrived, only that the pause had begun.
+      missedEvents.add(() -> handle(packet, pausedAt));
     } else {
-      receive(packet, Objects.requireNonNull(life).now());
+      handle(packet, Objects.requireNonNull(incarnation).now());
     }
   }
 
-  private void receive(Packet packet, Duration came) {
+  private void handle(Packet packet, Duration arrivalTime) {
     world.delivered(packet);
-    node().receive(packet.message(node()::bodyOf), came);
-    handled(() -> "received " + packet.message());
+    runtime().receive(packet.message(runtime()::bodyOf), arrivalTime);
+    checkAndTrace(new MessageReceived(packet));
   }
 
-  private void handled(Supplier<String> event) {
-    world.invariants.check(id(), node(), event);
-    world.trace.handled(nowNanos(), id(), node()::shown);
+  /** Checks the node's invariants after an event, and reports the node's state to the trace. */
+  private void checkAndTrace(NodeEvent event) {
+    world.invariantChecker().check(id(), runtime(), event);
+    world.trace().handled(nowNanos(), id(), runtime()::shown);
   }
 
-  public Node node() {
-    return Objects.requireNonNull(node);
+  /** Returns the runtime that dispatches messages to the challenge of the latest incarnation. */
+  public Node runtime() {
+    return Objects.requireNonNull(runtime);
   }
 
   @Override
@@ -158,16 +178,17 @@ public final class SimulatedNode extends ServerNode {
     return Objects.requireNonNull(challenge);
   }
 
-  /** A run of the node from its start to its kill, with time and network as it sees them. */
-  private final class Life implements Scheduler, Transport {
+  /** The clock, timers, randomness and network access of the node from one start to its kill. */
+  private final class Incarnation implements Scheduler, Transport {
     private final RandomGenerator random;
 
-    /** A process's clock starts with it, so peers must not mix up the clocks of two lives. */
-    private final long bornNanos = nowNanos();
+    /**
+     * The origin of this incarnation's monotonic clock. As in a real process, the clock restarts
+     * with each incarnation, which exposes code that compares times from different incarnations.
+     */
+    private final long startNanos = nowNanos();
 
-    private Duration age = Duration.ZERO;
-
-    Life(RandomGenerator random) {
+    Incarnation(RandomGenerator random) {
       this.random = random;
     }
 
@@ -178,21 +199,17 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public void because(String reason) {
-      world.trace.because(reason);
+      world.trace().because(reason);
     }
 
     @Override
     public Duration now() {
-      long ageNanos = nowNanos() - bornNanos;
-      if (age.toNanos() != ageNanos) {
-        age = Duration.ofNanos(ageNanos);
-      }
-      return age;
+      return Duration.ofNanos(nowNanos() - startNanos);
     }
 
     @Override
     public Instant wallClock() {
-      return EPOCH.plusNanos(nowNanos()).plus(skew);
+      return RUN_START_TIME.plusNanos(nowNanos()).plus(wallClockOffset);
     }
 
     @Override
@@ -202,46 +219,46 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-
       return new SimulatedTimer(delay, task);
     }
 
-    private final class SimulatedTimer implements Timer, Runnable {
+    /** A timer that waits while the node is paused, and never fires after the node's kill. */
+    private final class SimulatedTimer implements Timer {
+      private final Runnable task;
       private final ScheduledEvent event;
-      private Runnable task;
+
+      /** Suppresses a timer that became due during a pause, and was canceled before it ran. */
+      private boolean canceled;
 
       SimulatedTimer(Duration delay, Runnable task) {
         this.task = task;
-        event = world.clock.after(Math.max(0, delay.toNanos()), this);
+        event = world.clock.after(Math.max(0, delay.toNanos()), this::fire);
       }
 
-      @Override
-      public void run() {
+      private void fire() {
         if (isPaused()) {
-          backlog.add(this);
-        } else {
-          Life.this.run(task);
+          missedEvents.add(this::fire);
+        } else if (incarnation == Incarnation.this) {
+          if (!canceled) {
+            runTask();
+          }
+          checkAndTrace(new TimerFired());
+        }
+      }
+
+      private void runTask() {
+        try {
+          task.run();
+        } catch (RuntimeException e) {
+          world.log(id(), id() + ": timer failed: " + e);
         }
       }
 
       @Override
       public void cancel() {
         event.cancel();
-        // Its time may have come, while the node is paused.
-        task = () -> {};
+        canceled = true;
       }
-    }
-
-    private void run(Runnable task) {
-      if (life != this) {
-        return;
-      }
-      try {
-        task.run();
-      } catch (RuntimeException e) {
-        world.log(id(), id() + ": timer failed: " + e);
-      }
-      handled(() -> "ran a timer's task");
     }
   }
 }

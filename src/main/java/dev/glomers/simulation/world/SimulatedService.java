@@ -1,67 +1,70 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.simulation.network.ActiveFaults.Delay;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.service.Service;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** One of Maelstrom's services as a receiver of messages. */
+/**
+ * Connects a {@link Service} to the simulated network: decodes its requests, delays them while the
+ * {@code slow-services} fault is active, and sends its replies.
+ */
 final class SimulatedService {
   private final String id;
   private final Service service;
   private final World world;
-  private final RandomGenerator random;
-  private final JsonWriter line = new JsonWriter();
+  private final RandomGenerator delayRandom;
+
+  /** The body of an error reply. The record's name determines the message type, {@code error}. */
+  @SuppressWarnings("JavaLangClash") // The protocol dictates the name.
+  record Error(int code, String text) {}
+
+  /** The {@code msg_id} field of a request as arbitrary JSON, for IDs that are not integers. */
+  private record RawMsgId(Optional<Json> msgId) {}
 
   SimulatedService(String id, Service service, World world) {
     this.id = id;
     this.service = service;
     this.world = world;
-    random = world.random.of(id);
+    delayRandom = world.random().of(id);
   }
 
   void receive(Packet packet) {
     world.delivered(packet);
     Message request = packet.message();
-    long mostNanos = world.faults.serviceDelayNanos;
-    if (mostNanos == 0) {
-      answer(request);
+    long maxDelayNanos = world.faults().maxDelayNanos(Delay.SERVICE);
+    if (maxDelayNanos == 0) {
+      handle(request);
     } else {
-      world.faults.count("slow-services: delayed");
-      world.clock.after(random.nextLong(mostNanos), () -> answer(request));
+      world.faults().countEffect("slow-services: delayed");
+      world.clock.after(delayRandom.nextLong(maxDelayNanos), () -> handle(request));
     }
   }
 
-  record Error(int code, String text) {}
-
-  /** A request whose number is no number, or missing. */
-  private record Numbered(Optional<Json> msgId) {}
-
-  private void answer(Message request) {
+  private void handle(Message request) {
     try {
       reply(request, service.handle(request));
     } catch (RpcException failure) {
       reply(request, new Error(failure.code(), String.valueOf(failure.getMessage())));
-    } catch (IllegalArgumentException unknown) {
-      world.log(id, id + " does not answer: " + unknown.getMessage());
+    } catch (IllegalArgumentException unsupported) {
+      world.log(id, id + " does not reply: " + unsupported.getMessage());
     }
   }
 
   private void reply(Message request, Record body) {
     String dest = request.src();
-    if (dest != null) {
-      Object number =
-          request.msgId() != null
-              ? request.msgId()
-              : request.body(Numbered.class).msgId().orElse(Json.NULL);
-      line.clear();
-      Codec.encode(line, id, dest, null, number, body);
-      world.network.send(id, dest, line.bytes(), line.length());
+    if (dest == null) {
+      return;
     }
+    // The reply echoes the request's msg_id whatever its JSON type, and has null if it is missing.
+    Object inReplyTo =
+        request.msgId() != null
+            ? request.msgId()
+            : request.body(RawMsgId.class).msgId().orElse(Json.NULL);
+    world.network().send(id, dest, Packet.encodeLine(id, dest, null, inReplyTo, body));
   }
 }

@@ -1,7 +1,6 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.runtime.Invariants;
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.LatencyDistribution;
@@ -11,128 +10,135 @@ import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Findings;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** What servers and clients have in common: time, chance, faults, the network and the trace. */
+/**
+ * The environment that the nodes, services and clients of one run share. The world creates and
+ * connects the network, the active faults and the run-time checks, assigns the IDs of nodes and
+ * clients, and records events with their times in the trace and the log.
+ */
 public final class World {
-  private static final int MOST_LOGGED = 100;
+  private static final int MAX_LOG_LINES = 100;
 
+  /**
+   * The run's clock and event loop. This is a public field because it is released API: subclasses
+   * of {@link ServerNode} schedule their timers through it.
+   */
   public final Clock clock;
-  public final RandomStreams random;
-  public final Trace trace;
-  public final ActiveFaults faults = new ActiveFaults();
-  public final Network network;
-  public final InvariantChecker invariants;
+
+  // TRANSITIONAL: nodeIds()
   public final List<String> ids;
 
+  // TRANSITIONAL: protocolMonitor().report(violation)
+  public final Findings remarks;
+
+  private final List<String> nodeIds;
+  private final RandomStreams random;
+  private final Trace trace;
+  private final ActiveFaults faults = new ActiveFaults();
+  private final Network network;
+  private final ProtocolMonitor protocolMonitor;
+  private final InvariantChecker invariantChecker;
+  private final List<String> logLines = new ArrayList<>();
+  private int nextClientNumber;
+
   /**
-   * What is wrong with lines that nodes wrote. Maelstrom checks replies against its schemas too; of
-   * the rest it at most warns in its log.
-   */
-  public final Findings remarks = new Findings(Set.of("malformed-reply"));
-
-  private final List<String> log = new ArrayList<>();
-
-  /** The nodes that nobody hears any more. */
-  final Set<String> silenced = new HashSet<>();
-
-  private int clients;
-  private boolean begun;
-
-  /**
-   * @param marking whether to record which situations are reached
+   * Creates a world for the nodes {@code n0}, {@code n1} and so on. {@link Servers} creates the
+   * nodes themselves.
+   *
+   * @param coverage receives the coverage points that the nodes report
    */
   public World(
       int nodeCount,
       LatencyDistribution latency,
       Clock clock,
       RandomStreams random,
-      boolean marking,
+      CoverageTracker coverage,
       Trace trace) {
     this.clock = clock;
     this.random = random;
     this.trace = trace;
-    ids = IntStream.range(0, nodeCount).mapToObj(i -> "n" + i).toList();
+    nodeIds = IntStream.range(0, nodeCount).mapToObj(index -> "n" + index).toList();
     network = new Network(clock, latency, faults, random, trace);
-    invariants = new InvariantChecker(clock, marking, this::claim);
+    protocolMonitor = new ProtocolMonitor(clock, trace, nodeCount);
+    invariantChecker = new InvariantChecker(clock, coverage, this::checkOwnInvariants);
+    ids = nodeIds;
+    remarks = protocolMonitor.findings();
   }
 
-  private void claim(Invariants always) {
-    always.grows("the time", clock.nowNanos());
-    always.holds("each message has arrived, was dropped or waits", network.isAccountedFor());
+  /** States the invariants of the simulator itself, which guard against bugs in the simulator. */
+  private void checkOwnInvariants(Invariants invariants) {
+    invariants.grows("the time", nowNanos());
+    invariants.holds(
+        "every packet was delivered, was dropped or is in flight", network.accountsForAllPackets());
   }
 
-  public String nameClient() {
-    return "c" + clients++;
+  /** Returns the time since the start of the run. */
+  public long nowNanos() {
+    return clock.nowNanos();
   }
 
-  /** The clients begin: from now on a node that cannot start is no reason to end the run. */
-  public void begin() {
-    begun = true;
+  public List<String> nodeIds() {
+    return nodeIds;
+  }
+
+  public RandomStreams random() {
+    return random;
+  }
+
+  public Trace trace() {
+    return trace;
+  }
+
+  public ActiveFaults faults() {
+    return faults;
+  }
+
+  public Network network() {
+    return network;
+  }
+
+  public ProtocolMonitor protocolMonitor() {
+    return protocolMonitor;
+  }
+
+  public InvariantChecker invariantChecker() {
+    return invariantChecker;
+  }
+
+  /** Allocates an unused client ID: {@code c0}, then {@code c1}, and so on. */
+  public String allocateClientId() {
+    return "c" + nextClientNumber++;
   }
 
   /**
-   * Nobody hears a node any more.
+   * Partitions the network on behalf of a fault, and reports the blocked links to the trace.
    *
-   * @param ready whether it has answered {@code init}
+   * @param blockedSenders maps each receiver to the senders that can no longer reach it
    */
-  void silence(ProtocolViolation violation, boolean ready) {
-    String node = violation.node();
-    if (!silenced.add(node)) {
-      return;
-    }
-    ProtocolViolation evidence = new ProtocolViolation.Silenced(clock.nowNanos(), violation);
-    trace.logged(clock.nowNanos(), node, evidence.description());
-    remarks.add(evidence.kind(), evidence);
-    if (!begun && !ready) {
-      end(new Violation(new ProtocolViolation.SilencedBeforeInit(node)));
-    } else if (begun && silenced.size() == ids.size()) {
-      end(new Silence());
-    }
+  public void partition(String fault, Map<String, Set<String>> blockedSenders) {
+    faults.partition(fault, blockedSenders);
+    trace.cut(nowNanos(), fault, blockedSenders);
   }
 
-  /** Whether any node is silenced at present. */
-  public boolean anySilenced() {
-    return !silenced.isEmpty();
-  }
-
-  /** Not thrown here, where a node might catch it. */
-  private void end(RuntimeException why) {
-    clock.after(
-        0,
-        () -> {
-          throw why;
-        });
-  }
-
-  /** Nobody hears any node any more: every further operation would time out. */
-  public static final class Silence extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-  }
-
-  /** A fault cuts receivers off from senders: {@code unheard} has both. */
-  public void cut(String fault, Map<String, Set<String>> unheard) {
-    faults.cut(fault, unheard);
-    trace.cut(clock.nowNanos(), fault, unheard);
-  }
-
+  /** Records a packet's delivery in the trace. A receiver calls this before handling the packet. */
   public void delivered(Packet packet) {
-    trace.delivered(clock.nowNanos(), packet);
+    trace.delivered(nowNanos(), packet);
   }
 
+  /** Records a log line of the node or service with this ID, in the trace and the run's log. */
   public void log(String id, String line) {
-    if (log.size() < MOST_LOGGED) {
-      log.add("%.3f s: %s".formatted(clock.nowNanos() / 1e9, line));
+    if (logLines.size() < MAX_LOG_LINES) {
+      logLines.add("%.3f s: %s".formatted(nowNanos() / 1e9, line));
     }
-    trace.logged(clock.nowNanos(), id, line);
+    trace.logged(nowNanos(), id, line);
   }
 
-  /** The first lines that were logged, each with its time. */
-  public List<String> log() {
-    return log;
+  /** Returns the first {@value #MAX_LOG_LINES} log lines of the run, each prefixed by its time. */
+  public List<String> logLines() {
+    return List.copyOf(logLines);
   }
 }

@@ -16,87 +16,94 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PartitionTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 5, 7, 25})
-  void aSplitCutsBothWays(int size) {
+  void partitionIntoTwoSidesBlocksBothDirections(int size) {
     draw(size).stream()
-        .filter(partition -> !partition.shape().equals("a ring of majorities"))
+        .filter(partition -> !partition.description().equals("a ring of majorities"))
         .forEach(
             partition ->
                 partition
-                    .unheard()
+                    .blockedSenders()
                     .forEach(
                         (receiver, senders) ->
                             senders.forEach(
                                 sender ->
-                                    assertThat(partition.unheard().get(sender))
+                                    assertThat(partition.blockedSenders().get(sender))
                                         .contains(receiver))));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5, 6, 8, 25})
-  void inTheRingEveryNodeHearsAMajorityAndNotAll(int size) {
-    for (Partition ring : shaped(size, "a ring of majorities")) {
-      assertThat(ring.unheard()).hasSize(size);
-      ring.unheard()
+  void ringPartitionLetsEveryNodeReachAMajorityButNotAllNodes(int size) {
+    for (Partition ring : drawWithDescription(size, "a ring of majorities")) {
+      assertThat(ring.blockedSenders()).hasSize(size);
+      ring.blockedSenders()
           .forEach(
-              (node, unheard) -> {
-                assertThat(unheard).doesNotContain(node);
-                assertThat(size - unheard.size()).isGreaterThan(size / 2);
-                assertThat(unheard).isNotEmpty();
+              (node, blockedSenders) -> {
+                assertThat(blockedSenders).doesNotContain(node);
+                assertThat(size - blockedSenders.size()).isGreaterThan(size / 2);
+                assertThat(blockedSenders).isNotEmpty();
               });
     }
   }
 
   @Test
-  void inTheRingOfFiveNoTwoHearTheSame() {
-    for (Partition ring : shaped(5, "a ring of majorities")) {
-      Set<Set<String>> views = new HashSet<>(ring.unheard().values());
-      assertThat(views).hasSize(5);
+  void ringPartitionOfFiveNodesGivesEachNodeADifferentMajority() {
+    for (Partition ring : drawWithDescription(5, "a ring of majorities")) {
+      Set<Set<String>> distinctBlockedSets = new HashSet<>(ring.blockedSenders().values());
+      assertThat(distinctBlockedSets).hasSize(5);
     }
   }
 
   @Test
-  void onTwoNodesHalfOfTheShapesCutNothing() {
-    double cutting = draw(2).stream().filter(PartitionTest::cuts).count();
-    assertThat(cutting / draw(2).size()).isBetween(0.4, 0.6);
+  void halfOfTheRandomPartitionsOfTwoNodesBlockNoLink() {
+    double blockingCount = draw(2).stream().filter(PartitionTest::blocksAnyLink).count();
+    assertThat(blockingCount / draw(2).size()).isBetween(0.4, 0.6);
   }
 
   @Test
-  void onThreeNodesAQuarterOfTheShapesCutsNothing() {
-    double cutting = draw(3).stream().filter(PartitionTest::cuts).count();
-    assertThat(cutting / draw(3).size()).isBetween(0.65, 0.85);
+  void aQuarterOfTheRandomPartitionsOfThreeNodesBlockNoLink() {
+    double blockingCount = draw(3).stream().filter(PartitionTest::blocksAnyLink).count();
+    assertThat(blockingCount / draw(3).size()).isBetween(0.65, 0.85);
   }
 
   @Test
-  void lessThanAThirdIsLessThanAThird() {
+  void partitionOfLessThanAThirdSeparatesEightOfTwentyFiveNodes() {
     for (Partition partition : draw(25)) {
-      if (partition.shape().startsWith("less than a third")) {
-        long small =
-            partition.unheard().values().stream().filter(unheard -> unheard.size() == 17).count();
-        assertThat(small).isEqualTo(8);
+      if (partition.description().startsWith("less than a third")) {
+        long smallSideSize =
+            partition.blockedSenders().values().stream()
+                .filter(blocked -> blocked.size() == 17)
+                .count();
+        assertThat(smallSideSize).isEqualTo(8);
       }
     }
   }
 
   @Test
-  void oneWayCutsAreNotCutTheOtherWay() {
+  void oneWayPartitionLeavesTheReverseDirectionOpen() {
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < 100; i++) {
-      Map<String, Set<String>> unheard = Partition.drawOneWay(nodes(5), random).unheard();
-      assertThat(unheard).isNotEmpty();
-      unheard.forEach(
+      Map<String, Set<String>> blockedSenders =
+          Partition.drawOneWay(nodes(5), random).blockedSenders();
+      assertThat(blockedSenders).isNotEmpty();
+      blockedSenders.forEach(
           (receiver, senders) ->
               senders.forEach(
                   sender ->
-                      assertThat(unheard.getOrDefault(sender, Set.of())).doesNotContain(receiver)));
+                      assertThat(blockedSenders.getOrDefault(sender, Set.of()))
+                          .doesNotContain(receiver)));
     }
   }
 
-  private static boolean cuts(Partition partition) {
-    return partition.unheard().values().stream().anyMatch(unheard -> !unheard.isEmpty());
+  private static boolean blocksAnyLink(Partition partition) {
+    return partition.blockedSenders().values().stream()
+        .anyMatch(blockedSenders -> !blockedSenders.isEmpty());
   }
 
-  private static List<Partition> shaped(int size, String shape) {
-    return draw(size).stream().filter(partition -> partition.shape().equals(shape)).toList();
+  private static List<Partition> drawWithDescription(int size, String description) {
+    return draw(size).stream()
+        .filter(partition -> partition.description().equals(description))
+        .toList();
   }
 
   private static List<Partition> draw(int size) {

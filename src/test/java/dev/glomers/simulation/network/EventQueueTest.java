@@ -11,24 +11,25 @@ import org.junit.jupiter.api.Test;
 
 class EventQueueTest {
   @Test
-  void whatIsNotCancelledComesByTimeAndThenByAge() {
+  void uncanceledEventsAreOrderedByTimeAndThenByInsertion() {
     SplittableRandom random = new SplittableRandom(1);
     EventQueue queue = new EventQueue();
-    List<ScheduledEvent> all = new ArrayList<>();
-    List<ScheduledEvent> left = new ArrayList<>();
+    List<ScheduledEvent> added = new ArrayList<>();
+    List<ScheduledEvent> remaining = new ArrayList<>();
     for (int i = 0; i < 1000; i++) {
-      all.add(queue.add(random.nextInt(100), () -> {}));
-      left.add(all.get(i));
-      ScheduledEvent perhapsAgain = all.get(random.nextInt(all.size()));
-      perhapsAgain.cancel();
-      left.remove(perhapsAgain);
+      added.add(queue.add(random.nextInt(100), () -> {}));
+      remaining.add(added.get(i));
+      // This may pick an event that has already been canceled, which must be harmless.
+      ScheduledEvent toCancel = added.get(random.nextInt(added.size()));
+      toCancel.cancel();
+      remaining.remove(toCancel);
     }
-    left.sort(Comparator.comparingLong(event -> event.timeNanos));
-    assertThat(left).hasSizeGreaterThan(100);
-    for (ScheduledEvent next : left) {
-      assertThat(queue.first()).isSameAs(next);
-      next.cancel();
+    remaining.sort(Comparator.comparingLong(ScheduledEvent::timeNanos));
+    assertThat(remaining).hasSizeGreaterThan(100);
+    for (ScheduledEvent next : remaining) {
+      assertThat(queue.peek()).isSameAs(next);
+      queue.removeFirst();
     }
-    assertThat(queue.first()).isNull();
+    assertThat(queue.peek()).isNull();
   }
 }

@@ -33,38 +33,38 @@ class NetworkTest {
 
   private void send(int atMillis, String src, String dest) {
     clock.runUntil(atMillis * NANOS_PER_MS);
-    byte[] line = "{}\n".getBytes(StandardCharsets.UTF_8);
-    network.send(src, dest, line, line.length);
+    byte[] line = "{}".getBytes(StandardCharsets.UTF_8);
+    network.send(src, dest, line);
   }
 
-  /** What arrives within a second, in this order. */
+  /** Runs the first second, and asserts that exactly these messages arrived, in this order. */
   private void assertArrivals(String... expected) {
     clock.runUntil(1000 * NANOS_PER_MS);
     assertThat(arrivals).containsExactly(expected);
   }
 
   @Test
-  void aMessageBetweenNodesTakesItsLatency() {
+  void messageBetweenNodesArrivesAfterTheLatency() {
     send(0, "n0", "n1");
     assertArrivals("n0 -> n1 at 100");
   }
 
   @Test
-  void aClientsMessageTakesNoTime() {
+  void messagesFromAndToClientsHaveNoLatency() {
     send(0, "c0", "n1");
     send(0, "n1", "c0");
     assertArrivals("c0 -> n1 at 0", "n1 -> c0 at 0");
   }
 
   @Test
-  void aClientsRequestWaitsBehindTheMessageForWhichTheReaderSleeps() {
+  void clientRequestWaitsBehindAnEarlierMessageThatIsStillInFlight() {
     send(0, "n0", "n1");
     send(50, "c0", "n1");
     assertArrivals("n0 -> n1 at 100", "c0 -> n1 at 100");
   }
 
   @Test
-  void ofThoseThatWaitTheOneThatIsDueFirstComesFirst() {
+  void queuedMessagesAreDeliveredInOrderOfTheirDueTimes() {
     send(0, "n0", "n1");
     send(50, "n0", "n1");
     send(60, "c0", "n1");
@@ -72,23 +72,23 @@ class NetworkTest {
   }
 
   @Test
-  void whetherAMessageIsCutOffIsDecidedWhenItIsTaken() {
+  void newPartitionDropsQueuedMessagesButNotTheOneAtTheHeadOfTheInbox() {
     send(0, "n0", "n1");
     send(10, "n0", "n1");
-    faults.cut("partition", Map.of("n1", Set.of("n0")));
+    faults.partition("partition", Map.of("n1", Set.of("n0")));
     assertArrivals("n0 -> n1 at 100");
-    assertThat(faults.effects()).containsEntry("partition: dropped", 1L);
+    assertThat(faults.effectCounts()).containsEntry("partition: dropped", 1L);
   }
 
   @Test
-  void whatIsSentToWhomeverIsNotThereIsLost() {
+  void messageToADisconnectedNodeIsLost() {
     network.disconnect("n1");
     send(0, "n0", "n1");
     assertArrivals();
   }
 
   @Test
-  void whatWaitsForOneThatGoesIsLost() {
+  void messageInFlightIsLostIfItsReceiverDisconnectsAndReconnects() {
     send(0, "n0", "n1");
     network.disconnect("n1");
     connect("n1");
@@ -96,11 +96,11 @@ class NetworkTest {
   }
 
   @Test
-  void allMessagesCountAndThoseOfServersApart() {
+  void serverMessageCountExcludesClientMessagesButTotalCountIncludesThem() {
     send(0, "c0", "n0");
     send(0, "n0", "n1");
     send(0, "n0", "seq-kv");
-    assertThat(network.sent()).isEqualTo(3);
-    assertThat(network.sentBetweenServers()).isEqualTo(2);
+    assertThat(network.messageCount()).isEqualTo(3);
+    assertThat(network.serverMessageCount()).isEqualTo(2);
   }
 }

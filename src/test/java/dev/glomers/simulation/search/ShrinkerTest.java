@@ -17,58 +17,59 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** What a seed draws, and how a run that fails becomes smaller. */
+/** Tests the shrinking of failed runs, and the independence of faults on which shrinking relies. */
 class ShrinkerTest {
-  private static final NodeFactory ONE_IS_DEAF = BrokenNodes.deaf(FloodingNode::new, at("n1"));
+  private static final NodeFactory N1_IGNORES_ITS_PEERS =
+      BrokenNodes.deaf(FloodingNode::new, at("n1"));
 
   @Test
-  void leavesNothingThatDoesNotMatter() {
+  void shrinkingRemovesTheFaultsOperationsAndNodesThatTheFailureDoesNotNeed() {
     Simulation simulation =
-        Runs.simulation("broadcast", 5, 30, ONE_IS_DEAF, "pause", "duplication");
+        Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS, "pause", "duplication");
     Run failed = simulation.run(1);
-    Shrinker.Failure small = Shrinker.shrink(simulation, failed, () -> true);
-    assertThat(Runs.kinds(small.run())).contains(failed.anomalies().get(0).kind());
-    assertThat(small.run().plan().orElseThrow().faults()).isEmpty();
-    assertThat(small.run().plan().orElseThrow().operations()).hasSizeLessThanOrEqualTo(2);
-    assertThat(small.test().nodeCount()).isLessThanOrEqualTo(3);
-    assertThat(small.test().timeLimit()).isLessThan(simulation.test().timeLimit());
+    Shrinker.Failure shrunk = Shrinker.shrink(simulation, failed, () -> true);
+    assertThat(Runs.kinds(shrunk.run())).contains(failed.anomalies().get(0).kind());
+    assertThat(shrunk.run().plan().orElseThrow().faults()).isEmpty();
+    assertThat(shrunk.run().plan().orElseThrow().operations()).hasSizeLessThanOrEqualTo(2);
+    assertThat(shrunk.test().nodeCount()).isLessThanOrEqualTo(3);
+    assertThat(shrunk.test().timeLimit()).isLessThan(simulation.test().timeLimit());
   }
 
   @Test
-  void keepsWhatItHasWhenTimeIsOver() {
-    Simulation simulation = Runs.simulation("broadcast", 5, 30, ONE_IS_DEAF);
+  void shrinkingReturnsTheOriginalRunIfItIsStoppedImmediately() {
+    Simulation simulation = Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS);
     Run failed = simulation.run(1);
-    Shrinker.Failure same = Shrinker.shrink(simulation, failed, () -> false);
-    assertThat(same.run()).isSameAs(failed);
-    assertThat(same.run().plan().orElseThrow().operations())
+    Shrinker.Failure result = Shrinker.shrink(simulation, failed, () -> false);
+    assertThat(result.run()).isSameAs(failed);
+    assertThat(result.run().plan().orElseThrow().operations())
         .hasSameSizeAs(failed.plan().orElseThrow().operations());
   }
 
   @Test
-  void whatIsLeftOutLeavesTheOthersAsTheyWere() {
+  void removingSomeFaultsLeavesTheTimesAndTargetsOfTheOthersUnchanged() {
     Simulation simulation =
         Runs.simulation("broadcast", 5, 30, FloodingNode::new, "partition", "loss", "latency");
-    List<String> all = faults(simulation);
+    List<String> originalStarts = faultStarts(simulation);
     Plan plan = simulation.run(1).plan().orElseThrow();
-    Set<String> rest = new TreeSet<>(plan.faults());
-    rest.remove("partition 0");
-    rest.remove("loss 1");
-    assertThat(faults(simulation.only(new Plan(rest, plan.operations()))))
-        .hasSize(rest.size())
-        .isSubsetOf(all);
+    Set<String> remainingFaults = new TreeSet<>(plan.faults());
+    remainingFaults.remove("partition 0");
+    remainingFaults.remove("loss 1");
+    assertThat(faultStarts(simulation.only(new Plan(remainingFaults, plan.operations()))))
+        .hasSize(remainingFaults.size())
+        .isSubsetOf(originalStarts);
   }
 
-  /** When which fault begins, and what it does. */
-  private static List<String> faults(Simulation simulation) {
-    List<String> begun = new ArrayList<>();
+  /** Runs seed 1, and returns the time, name and description of each fault that starts. */
+  private static List<String> faultStarts(Simulation simulation) {
+    List<String> starts = new ArrayList<>();
     simulation.run(
         1,
         new Trace() {
           @Override
-          public void faultStarted(long timeNanos, String fault, String what) {
-            begun.add(timeNanos + " " + fault + ": " + what);
+          public void faultStarted(long timeNanos, String fault, String description) {
+            starts.add(timeNanos + " " + fault + ": " + description);
           }
         });
-    return begun;
+    return starts;
   }
 }

@@ -17,16 +17,19 @@ class SwarmTest {
   private final Swarm swarm = new Swarm(simulation, FAULTS);
 
   @Test
-  void aSeedAlwaysDrawsTheSame() {
+  void sameSeedSelectsTheSameSettings() {
     assertThat(swarm.of(7).options()).isEqualTo(swarm.of(7).options());
   }
 
   @Test
-  void settingsDiffer() {
+  void seedsVaryTheClusterSizeLatencyRateAndFaults() {
     List<OfficialTest> tests =
         LongStream.range(0, 100).mapToObj(seed -> swarm.of(seed).test()).toList();
     assertThat(tests).extracting(OfficialTest::nodeCount).contains(2, 9);
-    assertThat(tests).extracting(OfficialTest::latency).contains(0).anyMatch(each -> each > 100);
+    assertThat(tests)
+        .extracting(OfficialTest::latency)
+        .contains(0)
+        .anyMatch(millis -> millis > 100);
     assertThat(tests).extracting(OfficialTest::rate).anyMatch(rate -> rate > 100);
     for (String fault : FAULTS) {
       assertThat(tests).anyMatch(test -> test.nemesis().contains(fault));
@@ -35,9 +38,10 @@ class SwarmTest {
   }
 
   @Test
-  void aTestOfOneNodeStaysOne() {
-    Swarm alone = new Swarm(Runs.simulation("broadcast", 1, 30, FloodingNode::new), FAULTS);
-    assertThat(LongStream.range(0, 20).mapToObj(seed -> alone.of(seed).test()))
+  void singleNodeTestIsNeverGivenMoreNodes() {
+    Swarm singleNodeSwarm =
+        new Swarm(Runs.simulation("broadcast", 1, 30, FloodingNode::new), FAULTS);
+    assertThat(LongStream.range(0, 20).mapToObj(seed -> singleNodeSwarm.of(seed).test()))
         .allMatch(test -> test.nodeCount() == 1);
   }
 }

@@ -13,99 +13,103 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
+/** Tests that the simulated key-value stores and timestamp oracle behave like Maelstrom's. */
 class ServicesTest {
-  private final Service linear = Service.linearizable();
-  private final Service sequential = new SequentialKv(new SplittableRandom(1), true);
+  private static final int MISSING = -1;
+
+  private final Service linKv = Service.linearizableKv();
+  private final Service seqKv = new SequentialKv(new SplittableRandom(1), true);
 
   @Test
-  void aKeyThatWasNeverWrittenDoesNotExist() {
-    assertError(ErrorCode.KEY_DOES_NOT_EXIST, linear, "{'type':'read','key':'x'}");
-    assertError(ErrorCode.KEY_DOES_NOT_EXIST, linear, "{'type':'cas','key':'x','from':1,'to':2}");
+  void readAndCasOfAnUnwrittenKeyFailWithKeyDoesNotExist() {
+    assertError(ErrorCode.KEY_DOES_NOT_EXIST, linKv, "{'type':'read','key':'x'}");
+    assertError(ErrorCode.KEY_DOES_NOT_EXIST, linKv, "{'type':'cas','key':'x','from':1,'to':2}");
   }
 
   @Test
-  void aWriteIsRead() {
-    handle(linear, "n0", "{'type':'write','key':'x','value':[1,2]}");
-    assertThat(read(linear, "n1")).isEqualTo("[1,2]");
+  void linKvReturnsOneNodesWriteToAnotherNode() {
+    handle(linKv, "n0", "{'type':'write','key':'x','value':[1,2]}");
+    assertThat(read(linKv, "n1")).isEqualTo("[1,2]");
   }
 
   @Test
-  void aCasReplacesOnlyWhatItExpects() {
-    handle(linear, "n0", "{'type':'write','key':'x','value':1}");
-    assertError(ErrorCode.PRECONDITION_FAILED, linear, "{'type':'cas','key':'x','from':2,'to':3}");
-    handle(linear, "n0", "{'type':'cas','key':'x','from':1,'to':3}");
-    assertThat(read(linear, "n0")).isEqualTo("3");
+  void casSucceedsOnlyIfTheCurrentValueMatches() {
+    handle(linKv, "n0", "{'type':'write','key':'x','value':1}");
+    assertError(ErrorCode.PRECONDITION_FAILED, linKv, "{'type':'cas','key':'x','from':2,'to':3}");
+    handle(linKv, "n0", "{'type':'cas','key':'x','from':1,'to':3}");
+    assertThat(read(linKv, "n0")).isEqualTo("3");
   }
 
   @Test
-  void aCasMayCreate() {
-    handle(linear, "n0", "{'type':'cas','key':'x','from':null,'to':3,'create_if_not_exists':true}");
-    assertThat(read(linear, "n0")).isEqualTo("3");
+  void casWithCreateIfNotExistsCreatesAMissingKey() {
+    handle(linKv, "n0", "{'type':'cas','key':'x','from':null,'to':3,'create_if_not_exists':true}");
+    assertThat(read(linKv, "n0")).isEqualTo("3");
   }
 
   @Test
-  void aStrangerOfSeqKvMayReadThePastAndANewWriterReadsItsOwnWrite() {
+  void seqKvWriterReadsItsOwnWritesWhileNewClientsMayReadStaleValues() {
     for (int value = 0; value < 20; value++) {
-      write(sequential, "n0", value);
-      assertThat(read(sequential, "n0")).isEqualTo(String.valueOf(value));
+      write(seqKv, "n0", value);
+      assertThat(read(seqKv, "n0")).isEqualTo(String.valueOf(value));
     }
-    assertThat(seenByManyStrangers(20)).hasSizeGreaterThan(5);
+    assertThat(valuesReadByNewClients(20)).hasSizeGreaterThan(5);
   }
 
   @Test
-  void aReaderOfSeqKvDoesNotGoBackWhileItLagsByLessThanTheRing() {
+  void seqKvReadsAreMonotonicForAClientThatLagsByFewerThan32Versions() {
     for (int value = 0; value < 20; value++) {
-      write(sequential, "n0", value);
+      write(seqKv, "n0", value);
     }
-    int last = -1;
+    int last = MISSING;
     for (int i = 0; i < 50; i++) {
-      int seen = readIfThere(sequential, "n1");
+      int seen = readOrMissing(seqKv, "n1");
       assertThat(seen).isGreaterThanOrEqualTo(last);
       last = seen;
     }
   }
 
   @Test
-  void whoeverWritesSomethingNewToSeqKvIsUpToDate() {
+  void seqKvClientReadsTheLatestStateAfterWritingANewValue() {
     for (int value = 0; value < 20; value++) {
-      write(sequential, "n0", value);
+      write(seqKv, "n0", value);
     }
-    handle(sequential, "n1", "{'type':'write','key':'y','value':1}");
-    assertThat(read(sequential, "n1")).isEqualTo("19");
+    handle(seqKv, "n1", "{'type':'write','key':'y','value':1}");
+    assertThat(read(seqKv, "n1")).isEqualTo("19");
   }
 
   @Test
-  void whoeverWritesWhatIsThereMayStayInThePast() {
-    write(sequential, "n0", 0);
+  void seqKvClientMayStayStaleAfterAWriteThatChangesNothing() {
+    write(seqKv, "n0", 0);
     for (int value = 1; value < 20; value++) {
-      write(sequential, "n0", value);
+      write(seqKv, "n0", value);
     }
     Set<Integer> seen = new HashSet<>();
-    for (int stranger = 0; stranger < 100; stranger++) {
-      String id = "s" + stranger;
-      handle(sequential, id, "{'type':'write','key':'x','value':7}");
-      seen.add(readIfThere(sequential, id));
-      // Undo what those did who were not in the state in which 7 was there already.
-      write(sequential, "n0", 19 + stranger);
+    for (int client = 0; client < 100; client++) {
+      String id = "s" + client;
+      handle(seqKv, id, "{'type':'write','key':'x','value':7}");
+      seen.add(readOrMissing(seqKv, id));
+      // Unless the client saw the version in which x was already 7, its write took effect.
+      // Overwrite it, so that the next client does not find 7 in the newest version.
+      write(seqKv, "n0", 19 + client);
     }
     assertThat(seen).hasSizeGreaterThan(1);
   }
 
   @Test
-  void whoLagsByMoreThanTheRingGoesBackInTimeOnlyIfItWrapsAround() {
-    assertThat(goesBack(true)).isTrue();
-    assertThat(goesBack(false)).isFalse();
+  void seqKvReadsOfAFarLaggingClientGoBackInTimeOnlyWithWrapAround() {
+    assertThat(anyReadGoesBackInTime(true)).isTrue();
+    assertThat(anyReadGoesBackInTime(false)).isFalse();
   }
 
-  private static boolean goesBack(boolean wrapsAround) {
+  private static boolean anyReadGoesBackInTime(boolean wrapsAround) {
     for (int seed = 0; seed < 20; seed++) {
       Service service = new SequentialKv(new SplittableRandom(seed), wrapsAround);
       for (int value = 0; value < 200; value++) {
         write(service, "n0", value);
       }
-      int last = -1;
+      int last = MISSING;
       for (int i = 0; i < 10; i++) {
-        int seen = readIfThere(service, "n1");
+        int seen = readOrMissing(service, "n1");
         if (seen < last) {
           return true;
         }
@@ -116,30 +120,30 @@ class ServicesTest {
   }
 
   @Test
-  void lwwKvsReplicasNeverMeet() {
-    Service service = Service.lastWriteWins(new SplittableRandom(1));
+  void lwwKvReplicasNeverConverge() {
+    Service service = Service.lastWriteWinsKv(new SplittableRandom(1));
     write(service, "n0", 1);
     for (int i = 0; i < 1000; i++) {
-      readIfThere(service, "n0");
+      readOrMissing(service, "n0");
     }
     Set<Integer> seen = new HashSet<>();
     for (int i = 0; i < 50; i++) {
-      seen.add(readIfThere(service, "n1"));
+      seen.add(readOrMissing(service, "n1"));
     }
-    assertThat(seen).containsExactlyInAnyOrder(-1, 1);
+    assertThat(seen).containsExactlyInAnyOrder(MISSING, 1);
   }
 
   @Test
-  void theOracleCounts() {
-    Service oracle = Service.timestamps();
+  void timestampOracleReturnsConsecutiveNumbersAcrossNodes() {
+    Service oracle = Service.timestampOracle();
     assertThat(handle(oracle, "n0", "{'type':'ts'}")).isEqualTo("{\"ts\":0}");
     assertThat(handle(oracle, "n1", "{'type':'ts'}")).isEqualTo("{\"ts\":1}");
   }
 
-  private Set<Integer> seenByManyStrangers(int strangers) {
+  private Set<Integer> valuesReadByNewClients(int clientCount) {
     Set<Integer> seen = new HashSet<>();
-    for (int i = 0; i < strangers; i++) {
-      seen.add(readIfThere(sequential, "s" + i));
+    for (int i = 0; i < clientCount; i++) {
+      seen.add(readOrMissing(seqKv, "s" + i));
     }
     return seen;
   }
@@ -148,12 +152,14 @@ class ServicesTest {
     handle(service, src, "{'type':'write','key':'x','value':" + value + "}");
   }
 
-  /** The value of x; -1 if it is not there. */
-  private static int readIfThere(Service service, String src) {
+  /**
+   * Reads the key x on behalf of a sender, and returns {@link #MISSING} if the key does not exist.
+   */
+  private static int readOrMissing(Service service, String src) {
     try {
       return Integer.parseInt(read(service, src));
     } catch (RpcException missing) {
-      return -1;
+      return MISSING;
     }
   }
 

@@ -1,0 +1,92 @@
+package dev.glomers.simulation;
+
+import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.Latency;
+import dev.glomers.simulation.workload.Operation;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Statistics on which operations of a finished run succeeded, and how long they took.
+ *
+ * <p>The figures that are compared with Maelstrom's leave out probes, which are the extra
+ * operations that only our clients send at the end of a run.
+ */
+final class OperationStats {
+  private final List<Operation> failures = new ArrayList<>();
+
+  /** The latency of each successful operation other than a probe. */
+  private final List<Long> latenciesNanos = new ArrayList<>();
+
+  /** The request types of the successful operations other than probes. */
+  private final Set<Class<?>> successfulTypes = new HashSet<>();
+
+  private int operationCount;
+  private boolean anyFinalSucceeded;
+
+  OperationStats(History history) {
+    history.operations().forEach(this::add);
+  }
+
+  private void add(Operation operation) {
+    if (operation.isOfMaelstrom()) {
+      operationCount++;
+    }
+    if (!operation.isOk()) {
+      failures.add(operation);
+      return;
+    }
+    anyFinalSucceeded |= operation.isFinal();
+    if (operation.isOfMaelstrom()) {
+      successfulTypes.add(operation.request().getClass());
+      latenciesNanos.add(operation.completedAtNanos() - operation.invokedAtNanos());
+    }
+  }
+
+  /** Returns the operations that failed or never completed, including probes, by invocation. */
+  List<Operation> failures() {
+    return Collections.unmodifiableList(failures);
+  }
+
+  /**
+   * Finds the types of operation that were attempted but never succeeded, and maps each type's name
+   * to its failures. Probes and deliberate client crashes are ignored. The types are in the order
+   * of their first invocation.
+   */
+  Map<String, List<Operation>> failuresOfTypesThatNeverSucceeded() {
+    Map<String, List<Operation>> byType = new LinkedHashMap<>();
+    for (Operation failure : failures) {
+      boolean typeSucceeded = successfulTypes.contains(failure.request().getClass());
+      if (!typeSucceeded && failure.isOfMaelstrom() && !failure.isCrash()) {
+        byType.computeIfAbsent(failure.name(), unused -> new ArrayList<>()).add(failure);
+      }
+    }
+    return byType;
+  }
+
+  /** Returns whether any final operation or probe succeeded after the faults had ended. */
+  boolean anyFinalSucceeded() {
+    return anyFinalSucceeded;
+  }
+
+  /** Returns the number of operations, not counting probes. */
+  int operationCount() {
+    return operationCount;
+  }
+
+  /** Returns the fraction of the operations that succeeded, not counting probes; 1 if none ran. */
+  double availability() {
+    return operationCount == 0 ? 1 : (double) latenciesNanos.size() / operationCount;
+  }
+
+  /** Returns the latency quantiles of the successful operations, not counting probes. */
+  Optional<Latency> latency() {
+    return Latency.of(latenciesNanos.stream().mapToLong(Long::longValue).toArray());
+  }
+}

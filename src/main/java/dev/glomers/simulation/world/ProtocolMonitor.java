@@ -1,0 +1,102 @@
+package dev.glomers.simulation.world;
+
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.network.Clock;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Findings;
+import java.util.HashSet;
+import java.util.Set;
+
+/**
+ * Collects the nodes' violations of Maelstrom's protocol, and tracks which nodes are silenced.
+ *
+ * <p>Some violations, such as a message to an unknown destination, stop the thread with which
+ * Maelstrom reads the node's output. The node keeps running, but none of its later messages is
+ * delivered until it restarts. We call such a node <i>silenced</i>.
+ */
+public final class ProtocolMonitor {
+  private final Clock clock;
+  private final Trace trace;
+  private final int nodeCount;
+
+  /**
+   * The violations so far. Maelstrom also rejects a malformed reply, but for the other kinds of
+   * violation it at most logs a warning.
+   */
+  private final Findings findings = new Findings(Set.of("malformed-reply"));
+
+  private final Set<String> silencedNodes = new HashSet<>();
+  private boolean workloadStarted;
+
+  /** Ends a run in which all nodes are silenced, because every further operation would time out. */
+  public static final class AllNodesSilencedException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  ProtocolMonitor(Clock clock, Trace trace, int nodeCount) {
+    this.clock = clock;
+    this.trace = trace;
+    this.nodeCount = nodeCount;
+  }
+
+  /** Records a violation as an anomaly, without silencing the node or ending the run. */
+  public void report(ProtocolViolation violation) {
+    findings.add(violation.kind(), violation);
+  }
+
+  public Findings findings() {
+    return findings;
+  }
+
+  /**
+   * Notes that the clients have started their operations. From then on, the run continues even if a
+   * node is silenced before it has answered {@code init}.
+   */
+  public void onWorkloadStarted() {
+    workloadStarted = true;
+  }
+
+  /** Notes that a node has started a new process, whose output Maelstrom would read again. */
+  void onNodeStarted(String node) {
+    silencedNodes.remove(node);
+  }
+
+  /**
+   * Records a violation and silences the offending node, unless that node is already silenced. Ends
+   * the run if the node's silence prevents the cluster from starting, or if all nodes are silenced.
+   *
+   * @param initialized whether the node has answered {@code init}
+   */
+  void silence(ProtocolViolation violation, boolean initialized) {
+    String node = violation.node();
+    if (!silencedNodes.add(node)) {
+      return;
+    }
+    ProtocolViolation silenced = new ProtocolViolation.Silenced(clock.nowNanos(), violation);
+    trace.logged(clock.nowNanos(), node, silenced.description());
+    report(silenced);
+    if (!workloadStarted && !initialized) {
+      endRun(new Violation(new ProtocolViolation.SilencedBeforeInit(node)));
+    } else if (workloadStarted && silencedNodes.size() == nodeCount) {
+      endRun(new AllNodesSilencedException());
+    }
+  }
+
+  boolean isSilenced(String node) {
+    return silencedNodes.contains(node);
+  }
+
+  /** Returns whether at least one node is currently silenced. */
+  public boolean isAnyNodeSilenced() {
+    return !silencedNodes.isEmpty();
+  }
+
+  /** Throws from a separate event, because the node's code is on the stack and might catch it. */
+  private void endRun(RuntimeException reason) {
+    clock.after(
+        0,
+        () -> {
+          throw reason;
+        });
+  }
+}
