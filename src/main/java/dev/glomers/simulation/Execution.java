@@ -104,7 +104,15 @@ final class Execution {
     clock.post(() -> interventions.apply(intervention));
   }
 
+  /** Executes the run, and returns its result with the history and the plan. */
   Run run() {
+    Run result = runWithoutHistory();
+    return result.withHistory(
+        clients.history(), new Plan(nemesis.occurrences(), clients.issuedOperations()));
+  }
+
+  /** Executes the run, and returns its result without the history and the plan. */
+  Run runWithoutHistory() {
     try {
       return runToCompletion();
     } catch (Violation violation) {
@@ -259,8 +267,8 @@ final class Execution {
         new TreeMap<>(world.faults().effectCounts()),
         coverage.report(),
         world.logLines(),
-        Optional.of(clients.history()),
-        Optional.of(new Plan(nemesis.occurrences(), clients.issuedOperations())),
+        /* history= */ Optional.empty(),
+        /* plan= */ Optional.empty(),
         maelstrom);
   }
 

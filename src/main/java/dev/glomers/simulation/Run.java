@@ -171,6 +171,10 @@ public record Run(
     return copyWith(Stream.concat(Stream.of(anomaly), anomalies.stream()).toList(), history, plan);
   }
 
+  Run withHistory(History history, Plan plan) {
+    return copyWith(anomalies, Optional.of(history), Optional.of(plan));
+  }
+
   private Run copyWith(List<Anomaly> anomalies, Optional<History> history, Optional<Plan> plan) {
     return new Run(
         seed,

@@ -187,13 +187,7 @@ public final class Simulation {
 
   /** Runs the test with one seed, and reports every event to a trace as it happens. */
   public Run run(long seed, Trace trace) {
-    CoverageTracker coverage = new CoverageTracker(recordsCoverage);
-    Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
-    // Events with equal times run in the order of scheduling, so the stop has to come first.
-    stopTimeNanos.ifPresent(execution::stopAfter);
-    interventions.forEach(execution::schedule);
-    director.accept(execution::interveneNow);
-    return execution.run();
+    return prepare(seed, trace).run();
   }
 
   /**
@@ -202,16 +196,23 @@ public final class Simulation {
    * @deprecated Use {@link #run(long, Trace)}.
    */
   @Deprecated
-  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
   public Run run(long seed, dev.glomers.simulation.Trace trace) {
-    return run(seed, (Trace) trace);
+    return prepare(seed, trace).run();
   }
 
-  /**
-   * Runs the test with one seed, and returns the result {@linkplain Run#withoutHistory trimmed}.
-   */
+  /** Returns the same result as {@code run(seed).withoutHistory()}, without building the plan. */
   public Run runWithoutHistory(long seed) {
-    return run(seed).withoutHistory();
+    return prepare(seed, Trace.NONE).runWithoutHistory();
+  }
+
+  private Execution prepare(long seed, Trace trace) {
+    CoverageTracker coverage = new CoverageTracker(recordsCoverage);
+    Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
+    // Events with equal times run in the order of scheduling, so the stop has to come first.
+    stopTimeNanos.ifPresent(execution::stopAfter);
+    interventions.forEach(execution::schedule);
+    director.accept(execution::interveneNow);
+    return execution;
   }
 
   /** Adds the solution's extra consistency models to the test, unless the test names no model. */

@@ -60,14 +60,14 @@ class CommonChecksTest {
   @Test
   void timeoutIsAnAnomalyWhenTheNetworkIsFastEnoughForARoundTrip() {
     Run run = Simulation.of(test("lin-kv", 200, "uniform"), NEVER_REPLYING).run(1);
-    assertThat(Tests.kinds(run)).containsExactlyInAnyOrder("unanswered", "never-ok");
+    assertThat(Tests.anomalyKinds(run)).containsExactlyInAnyOrder("unanswered", "never-ok");
     assertNothingIsBlamedOnTheNetwork(run);
   }
 
   @Test
   void onlyTimeoutsThatOverlapSlowMessagesAreExcused() {
     Run run = Simulation.of(test("lin-kv", 85, "exponential"), NEVER_REPLYING).run(1);
-    assertThat(Tests.kinds(run)).contains("unanswered");
+    assertThat(Tests.anomalyKinds(run)).contains("unanswered");
     assertThat(run.skippedChecks())
         .anySatisfy(
             check ->
@@ -84,7 +84,7 @@ class CommonChecksTest {
   @Test
   void slowMessagesExcuseNoTimeoutInAWorkloadWithoutRoundTrips() {
     Run run = Simulation.of(test("echo", 499, "exponential"), NEVER_REPLYING).run(1);
-    assertThat(Tests.kinds(run)).contains("unanswered");
+    assertThat(Tests.anomalyKinds(run)).contains("unanswered");
     assertNothingIsBlamedOnTheNetwork(run);
   }
 

@@ -120,14 +120,14 @@ class FaultsTest {
   @ParameterizedTest
   @ValueSource(strings = {"partition", "one-way", "loss"})
   void faultsThatDropMessagesLoseBroadcastsIfNodesNeverRetransmit(String fault) {
-    assertThat(Tests.kinds(run(fault))).contains("lost");
+    assertThat(Tests.anomalyKinds(run(fault))).contains("lost");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"pause", "duplication", "reordering", "latency", "clock", "slow-services"})
   void faultsThatDropNoMessagesCauseNoAnomalyEvenWithoutRetransmission(String fault) {
-    assertThat(Tests.kinds(run(fault))).isEmpty();
+    assertThat(Tests.anomalyKinds(run(fault))).isEmpty();
   }
 
   @ParameterizedTest

@@ -57,7 +57,7 @@ class HealTest {
   void kafkaLogThatWaitsForUnhealedNodesIsReportedAsInvalid(String part, String kind) {
     assertThat(Tests.invalid(simulation(part, "partition", "pause"), SEEDS))
         .isNotEmpty()
-        .allSatisfy(run -> assertThat(Tests.kinds(run)).isSubsetOf(kind, "unseen"));
+        .allSatisfy(run -> assertThat(Tests.anomalyKinds(run)).isSubsetOf(kind, "unseen"));
   }
 
   @Test
@@ -88,14 +88,14 @@ class HealTest {
         Simulation.of(Tests.of("unique-ids", "pause"), NODES_DEPENDING_ON_N4)
             .healing(Heal.CORE)
             .run(1);
-    assertThat(Tests.kinds(run)).contains("unanswered");
+    assertThat(Tests.anomalyKinds(run)).contains("unanswered");
   }
 
   @Test
   void missingReplyIsNoAnomalyIfHighLatencyCanExplainIt() {
     OfficialTest highLatencyTest = Tests.of("unique-ids", "pause").but().latency(1000).build();
     Run run = Simulation.of(highLatencyTest, NODES_DEPENDING_ON_N4).healing(Heal.CORE).run(1);
-    assertThat(Tests.kinds(run)).doesNotContain("unanswered");
+    assertThat(Tests.anomalyKinds(run)).doesNotContain("unanswered");
     assertThat(run.skippedChecks()).contains(new SkippedCheck.HighLatency(1000));
   }
 

@@ -58,7 +58,8 @@ public final class ActiveFaults {
 
   /** Returns the current probability of a hazard, from 0 (inactive) to 1. */
   public double probability(Hazard hazard) {
-    return probabilities.getOrDefault(hazard, 0.0);
+    Double probability = probabilities.get(hazard);
+    return probability == null ? 0 : probability;
   }
 
   public void setProbability(Hazard hazard, double probability) {
@@ -67,7 +68,8 @@ public final class ActiveFaults {
 
   /** Returns the current upper bound of an extra delay, or 0 if the delay is inactive. */
   public long maxDelayNanos(Delay delay) {
-    return maxDelaysNanos.getOrDefault(delay, 0L);
+    Long maxNanos = maxDelaysNanos.get(delay);
+    return maxNanos == null ? 0 : maxNanos;
   }
 
   public void setMaxDelayNanos(Delay delay, long maxNanos) {

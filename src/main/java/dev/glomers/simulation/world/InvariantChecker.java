@@ -39,8 +39,8 @@ public final class InvariantChecker {
   /** The current incarnation of each node, or the upcoming one if the node is down, by node ID. */
   private final Map<String, Incarnation> incarnations = new HashMap<>();
 
-  /** The replicated sequences that nodes have reported, by name. */
-  private final Map<Object, Sequence> sequences = new HashMap<>();
+  /** The replicated sequences by name, each as the longest prefix that a live node has reported. */
+  private final Map<Object, List<Object>> sequences = new HashMap<>();
 
   /** The values that nodes have declared final, by name. They outlast any kill. */
   private final Map<Object, Object> finalValues = new HashMap<>();
@@ -52,27 +52,34 @@ public final class InvariantChecker {
    *
    * @param isFirst whether the node has never been killed
    * @param monotonicNumbers the last reported value of each number that must not decrease, by name
+   * @param prefixes the part of each replicated sequence that this incarnation holds, by name
    */
-  private record Incarnation(String node, boolean isFirst, Map<String, Long> monotonicNumbers) {
+  private record Incarnation(
+      String node,
+      boolean isFirst,
+      Map<String, Long> monotonicNumbers,
+      Map<Object, Prefix> prefixes) {
     Incarnation(String node, boolean isFirst) {
-      this(node, isFirst, new HashMap<>());
+      this(node, isFirst, new HashMap<>(), new HashMap<>());
+    }
+
+    int prefixLength(Object sequenceName) {
+      Prefix prefix = prefixes.get(sequenceName);
+      return prefix == null ? 0 : prefix.length;
     }
   }
 
-  /** A replicated, append-only sequence, of which each live node must hold a prefix. */
-  private static final class Sequence {
-    /** The longest prefix that a live node has reported. */
-    final List<Object> items = new ArrayList<>();
+  /**
+   * The first {@code length} items of a replicated sequence, which one incarnation has reported.
+   */
+  private static final class Prefix {
+    /** The items of the whole sequence. The prefixes of all nodes share this list. */
+    final List<Object> sequence;
 
-    /** The length of each live node's prefix. Nodes without items have no entry. */
-    final Map<String, Integer> lengthByNode = new HashMap<>();
+    int length;
 
-    /** Forgets a killed node's prefix, and the items that no other node holds. */
-    void removeNode(String node) {
-      if (lengthByNode.remove(node) != null) {
-        int longest = lengthByNode.values().stream().mapToInt(Integer::intValue).max().orElse(0);
-        items.subList(longest, items.size()).clear();
-      }
+    Prefix(List<Object> sequence) {
+      this.sequence = sequence;
     }
   }
 
@@ -95,9 +102,18 @@ public final class InvariantChecker {
 
   /** Forgets everything that a killed node has reported, except for the values declared final. */
   void onNodeKilled(String node) {
+    Incarnation killed = incarnation(node);
     incarnations.put(node, new Incarnation(node, false));
-    sequences.values().forEach(sequence -> sequence.removeNode(node));
+    killed.prefixes.forEach((name, prefix) -> truncateToLongestLivePrefix(name, prefix.sequence));
     coverage.onNodeKilled(node);
+  }
+
+  private void truncateToLongestLivePrefix(Object name, List<Object> sequence) {
+    int longest = 0;
+    for (Incarnation incarnation : incarnations.values()) {
+      longest = Math.max(longest, incarnation.prefixLength(name));
+    }
+    sequence.subList(longest, sequence.size()).clear();
   }
 
   /**
@@ -171,9 +187,13 @@ public final class InvariantChecker {
 
     @Override
     public void has(Object sequenceName, Object item) {
-      Sequence sequence = sequences.computeIfAbsent(sequenceName, unused -> new Sequence());
-      int index = sequence.lengthByNode.merge(incarnation.node, 1, Integer::sum) - 1;
-      List<Object> items = sequence.items;
+      Prefix prefix = incarnation.prefixes.get(sequenceName);
+      if (prefix == null) {
+        prefix = new Prefix(sequences.computeIfAbsent(sequenceName, unused -> new ArrayList<>()));
+        incarnation.prefixes.put(sequenceName, prefix);
+      }
+      int index = prefix.length++;
+      List<Object> items = prefix.sequence;
       if (index == items.size()) {
         items.add(item);
       } else if (!Objects.equals(items.get(index), item)) {
@@ -191,10 +211,10 @@ public final class InvariantChecker {
 
     @Override
     public void knows(String peer, Object sequenceName, long assumedLength) {
-      Sequence sequence = sequences.get(sequenceName);
-      int length = sequence == null ? 0 : sequence.lengthByNode.getOrDefault(peer, 0);
+      Incarnation peerIncarnation = incarnation(peer);
+      int length = peerIncarnation.prefixLength(sequenceName);
       // If the peer was ever killed, the assumption may have been true of an earlier incarnation.
-      if (incarnation(peer).isFirst && length < assumedLength) {
+      if (peerIncarnation.isFirst && length < assumedLength) {
         throw violation(new PeerOverestimated(peer, sequenceName, assumedLength, length));
       }
     }

@@ -67,7 +67,7 @@ class InvariantCheckerTest {
   @Test
   void runEndsAtTheFirstBrokenInvariant() {
     Run run = run((node, invariants) -> invariants.holds("it is early", !node.isPastBugTime()));
-    assertThat(Tests.kinds(run)).containsExactly("invariant");
+    assertThat(Tests.anomalyKinds(run)).containsExactly("invariant");
     InvariantViolation violation = onlyViolation(run);
     assertThat(run.anomalies().get(0).beyondMaelstrom()).isTrue();
     assertThat(violation.invariant()).isEqualTo(new ConditionFalse("it is early"));
