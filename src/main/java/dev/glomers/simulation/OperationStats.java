@@ -4,13 +4,12 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Statistics on which operations of a finished run succeeded, and how long they took.
@@ -19,18 +18,19 @@ import java.util.Set;
  * operations that only our clients send at the end of a run.
  */
 final class OperationStats {
+  private final History history;
   private final List<Operation> failures = new ArrayList<>();
 
-  /** The latency of each successful operation other than a probe. */
-  private final List<Long> latenciesNanos = new ArrayList<>();
-
-  /** The request types of the successful operations other than probes. */
-  private final Set<Class<?>> successfulTypes = new HashSet<>();
+  /** The latencies of the successful operations, in the first {@link #successCount} elements. */
+  private final long[] latenciesNanos;
 
   private int operationCount;
+  private int successCount;
   private boolean anyFinalSucceeded;
 
   OperationStats(History history) {
+    this.history = history;
+    latenciesNanos = new long[history.operations().size()];
     history.operations().forEach(this::add);
   }
 
@@ -44,8 +44,7 @@ final class OperationStats {
     }
     anyFinalSucceeded |= operation.isFinal();
     if (operation.isOfMaelstrom()) {
-      successfulTypes.add(operation.request().getClass());
-      latenciesNanos.add(operation.completedAtNanos() - operation.invokedAtNanos());
+      latenciesNanos[successCount++] = operation.completedAtNanos() - operation.invokedAtNanos();
     }
   }
 
@@ -62,12 +61,16 @@ final class OperationStats {
   Map<String, List<Operation>> failuresOfTypesThatNeverSucceeded() {
     Map<String, List<Operation>> byType = new LinkedHashMap<>();
     for (Operation failure : failures) {
-      boolean typeSucceeded = successfulTypes.contains(failure.request().getClass());
-      if (!typeSucceeded && failure.isOfMaelstrom() && !failure.isCrash()) {
+      if (failure.isOfMaelstrom() && !failure.isCrash()) {
         byType.computeIfAbsent(failure.name(), unused -> new ArrayList<>()).add(failure);
       }
     }
+    byType.values().removeIf(ofType -> everSucceeded(ofType.get(0).request().getClass()));
     return byType;
+  }
+
+  private boolean everSucceeded(Class<? extends Record> type) {
+    return history.of(type).anyMatch(operation -> operation.isOk() && operation.isOfMaelstrom());
   }
 
   /** Returns whether any final operation or probe succeeded after the faults had ended. */
@@ -82,11 +85,11 @@ final class OperationStats {
 
   /** Returns the fraction of the operations that succeeded, not counting probes; 1 if none ran. */
   double availability() {
-    return operationCount == 0 ? 1 : (double) latenciesNanos.size() / operationCount;
+    return operationCount == 0 ? 1 : (double) successCount / operationCount;
   }
 
   /** Returns the latency quantiles of the successful operations, not counting probes. */
   Optional<Latency> latency() {
-    return Latency.of(latenciesNanos.stream().mapToLong(Long::longValue).toArray());
+    return Latency.of(Arrays.copyOf(latenciesNanos, successCount));
   }
 }

@@ -244,9 +244,10 @@ public final class Network {
     }
 
     void add(Packet packet) {
-      queued.add(packet);
       if (currentDelivery == null) {
-        takeNextPacket();
+        take(packet);
+      } else {
+        queued.add(packet);
       }
     }
 
@@ -264,17 +265,21 @@ public final class Network {
       }
     }
 
-    /** Schedules the delivery of the earliest packet, dropping those that a partition blocks. */
+    /** Takes queued packets, earliest first, until one of them is not blocked by a partition. */
     private void takeNextPacket() {
       currentDelivery = null;
       while (currentDelivery == null && !queued.isEmpty()) {
-        Packet packet = queued.remove();
-        String partition = packet.involvesClient() ? null : faults.blockingPartition(packet);
-        if (partition == null) {
-          currentDelivery = scheduleDelivery(packet);
-        } else {
-          drop(packet, partition);
-        }
+        take(queued.remove());
+      }
+    }
+
+    /** Schedules the delivery of a packet, or drops the packet if a partition blocks it. */
+    private void take(Packet packet) {
+      String partition = packet.involvesClient() ? null : faults.blockingPartition(packet);
+      if (partition == null) {
+        currentDelivery = scheduleDelivery(packet);
+      } else {
+        drop(packet, partition);
       }
     }
 
