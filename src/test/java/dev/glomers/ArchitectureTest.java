@@ -90,9 +90,9 @@ class ArchitectureTest {
       challenge.txn: challenge gossip protocol runtime
       challenge: consensus gossip protocol runtime
       consensus: protocol runtime
-      gossip: gossip.backup gossip.exchange gossip.logs gossip.peers protocol runtime
-      gossip.backup: gossip.logs protocol runtime
-      gossip.exchange: gossip.logs gossip.peers runtime
+      gossip: gossip.persistence gossip.scheduling gossip.logs gossip.peers protocol runtime
+      gossip.persistence: gossip.logs protocol runtime
+      gossip.scheduling: gossip.logs gossip.peers runtime
       gossip.peers: gossip.logs runtime
       gossip.logs: protocol runtime
       simulation.search: part simulation simulation.cause simulation.fault simulation.network

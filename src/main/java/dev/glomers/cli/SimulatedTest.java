@@ -9,7 +9,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.cause.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
-import dev.glomers.simulation.search.Reconciliation;
+import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sweep the results of the seeds that have run so far
  * @param simulationOfSeed maps a seed to its simulation. Only swarm testing varies the simulation.
- * @param checksDeterminism whether to run each seed twice more, and report any difference
+ * @param checksDeterminism whether to run each seed twice more, and report any divergence
  */
 record SimulatedTest(
     Sweep sweep, LongFunction<Simulation> simulationOfSeed, boolean checksDeterminism) {
@@ -47,8 +47,8 @@ record SimulatedTest(
     if (!checksDeterminism) {
       return run;
     }
-    return Reconciliation.check(simulation, seed)
-        .map(difference -> run.with(new Anomaly("indeterminate", difference, true)))
+    return DeterminismCheck.findDivergence(simulation, seed)
+        .map(divergence -> run.with(new Anomaly("indeterminate", divergence, true)))
         .orElse(run);
   }
 

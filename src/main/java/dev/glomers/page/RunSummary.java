@@ -48,23 +48,13 @@ record RunSummary(Part part, boolean official, Run run) {
     fields.put("sentences", remarks());
     fields.put("causes", Causes.of(run, transcript, applicableLimits()));
     fields.put(
-        "anomalies",
-        run.anomalies().stream().limit(MAX_ANOMALIES).map(RunSummary::anomalyFields).toList());
+        "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
     operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
     fields.put("figures", figureRows());
     fields.put("operations", run.operations());
     fields.put("messages", run.serverMessages());
     fields.put("counted", run.counted());
     fields.put("effects", new FaultEffects().add(run.effects()).toString());
-    return fields;
-  }
-
-  /** Returns an anomaly as the scripts read it: with its description instead of its evidence. */
-  private static Map<String, Object> anomalyFields(Anomaly anomaly) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("kind", anomaly.kind());
-    fields.put("words", anomaly.words());
-    fields.put("beyond_maelstrom", anomaly.beyondMaelstrom());
     return fields;
   }
 

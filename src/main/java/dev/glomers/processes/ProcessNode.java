@@ -178,7 +178,7 @@ final class ProcessNode extends ServerNode implements ChildProcess.Listener {
     if (!line.trailingText().isEmpty()) {
       ProtocolViolation ignored =
           new ProtocolViolation.TextAfterMessage(id(), StdoutLine.abbreviate(line.trailingText()));
-      world.remarks.add(ignored.kind(), ignored);
+      world.protocolMonitor().report(ignored);
     }
     String message =
         "{\"src\":%s,\"dest\":%s,\"body\":%s}\n"

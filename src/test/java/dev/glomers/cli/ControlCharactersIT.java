@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.cli.Shell.Result;
 import dev.glomers.processes.EchoProgram;
+import dev.glomers.processes.EchoProgram.Behavior;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class ControlCharactersIT {
     String test = "test -w echo --node-count 1 --time-limit 1 --shrink 0s --log-stderr --bin";
     List<String> arguments = new ArrayList<>(List.of(test.split(" ")));
     arguments.addAll(List.of(EchoProgram.program().toString(), "--"));
-    arguments.addAll(EchoProgram.arguments("clears the screen"));
+    arguments.addAll(EchoProgram.arguments(Behavior.WRITES_ESCAPE_SEQUENCES));
     Result result = glomers(Map.of(), "", arguments);
     assertThat(result.out()).contains("error " + CLEAR).doesNotContain(ESC);
     assertThat(result.err()).contains("log " + CLEAR).doesNotContain(ESC);

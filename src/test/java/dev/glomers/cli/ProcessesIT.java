@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.processes.EchoProgram;
+import dev.glomers.processes.EchoProgram.Behavior;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the packaged {@code glomers test} on real echo node processes, correct and faulty. */
 class ProcessesIT {
   /** Starts {@code glomers test} on an {@link EchoProgram} with the given behavior. */
-  private static Process start(String behavior, String... options) throws IOException {
+  private static Process start(Behavior behavior, String... options) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Shell.GLOMERS);
     command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--rate", "20"));
@@ -31,14 +32,14 @@ class ProcessesIT {
 
   @Test
   void correctNodeIsValid() throws Exception {
-    Process process = start("behaves", "--time-limit", "1", "--json");
+    Process process = start(Behavior.CORRECT, "--time-limit", "1", "--json");
     assertThat(output(process)).contains("\"test\":\"echo\"", "\"valid\":true");
     assertThat(process.waitFor()).isZero();
   }
 
   @Test
   void nodeThatCrashesIsInvalidAndItsStderrIsShown() throws Exception {
-    Process process = start("dies", "--time-limit", "1", "--seed", "5");
+    Process process = start(Behavior.EXITS, "--time-limit", "1", "--seed", "5");
     assertThat(output(process))
         .contains("n0 exited by itself with exit status 3", "out of \\u001b[31mmemory")
         .contains("to reproduce: glomers test -w echo", "--seed 5 -- ");
@@ -47,14 +48,14 @@ class ProcessesIT {
 
   @Test
   void nodeThatRejectsInitGivesStatus2() throws Exception {
-    Process process = start("refuses");
+    Process process = start(Behavior.REFUSES_INIT);
     assertThat(output(process)).contains("n0 did not accept init: not me");
     assertThat(process.waitFor()).isEqualTo(2);
   }
 
   @Test
   void terminatingTheTesterAlsoKillsTheNodesAndTheirChildren() throws Exception {
-    Process process = start("stubborn", "--log-stderr");
+    Process process = start(Behavior.RESISTS_TERMINATION, "--log-stderr");
     List<ProcessHandle> descendants = List.of();
     // Wait until both the node and the child process that it spawns are running.
     while (descendants.size() < 2) {

@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.processes.EchoProgram;
+import dev.glomers.processes.EchoProgram.Behavior;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;
 import java.nio.file.Path;
@@ -26,7 +27,7 @@ class TestCommandTest {
     arguments.addAll(List.of("--bin", EchoProgram.program().toString()));
     arguments.addAll(Stream.of(options.split(" ")).filter(option -> !option.isEmpty()).toList());
     arguments.add("--");
-    arguments.addAll(EchoProgram.arguments("behaves"));
+    arguments.addAll(EchoProgram.arguments(Behavior.CORRECT));
     return launcher.launch(arguments.toArray(String[]::new));
   }
 

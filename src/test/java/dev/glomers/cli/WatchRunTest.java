@@ -92,7 +92,7 @@ class WatchRunTest extends WatchServerFixture {
     List<JsonNode> run = before((end - 1) / 1e9, all);
     JsonNode initialState = first(run, "holds", "n0").get(3);
     assertThat(initialState.get("values").asInt()).isZero();
-    assertThat(initialState.get("role").asText()).isEqualTo("one of a mesh");
+    assertThat(initialState.get("role").asText()).isEqualTo("mesh node");
     long broadcasts =
         eventsOfType(run, "invoked")
             .filter(event -> event.get(4).asText().startsWith("broadcast"))

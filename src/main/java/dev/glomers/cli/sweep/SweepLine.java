@@ -64,7 +64,7 @@ public record SweepLine(
     Map<String, Number> figures,
     Map<String, Long> faults,
     @JsonProperty("situations") SortedMap<String, Boolean> coveragePoints,
-    List<StoredAnomaly> anomalies,
+    List<Anomaly> anomalies,
     boolean maelstromPredictable,
     List<String> maelstromObjections,
     @JsonProperty("unchecked") List<String> skippedChecks,
@@ -110,7 +110,7 @@ public record SweepLine(
         run.figures(),
         run.effects(),
         run.situations(),
-        run.anomalies().stream().map(StoredAnomaly::of).toList(),
+        run.anomalies(),
         run.maelstrom().predictable(),
         run.maelstrom().objections(),
         run.unchecked(),
@@ -141,7 +141,7 @@ public record SweepLine(
   public Run toRun() {
     return new Run(
         seed,
-        anomalies.stream().map(StoredAnomaly::toAnomaly).toList(),
+        anomalies,
         skippedChecks.stream().map(SkippedCheck::ofDescription).toList(),
         figures,
         Optional.ofNullable(latencyNs),
@@ -155,19 +155,6 @@ public record SweepLine(
         Optional.empty(),
         Optional.empty(),
         new MaelstromVerdict(maelstromPredictable, maelstromObjections));
-  }
-
-  /** An anomaly as a sweep line stores it: with its description instead of its evidence. */
-  @RegisterForReflection
-  public record StoredAnomaly(
-      String kind, @JsonProperty("words") String description, boolean beyondMaelstrom) {
-    static StoredAnomaly of(Anomaly anomaly) {
-      return new StoredAnomaly(anomaly.kind(), anomaly.words(), anomaly.beyondMaelstrom());
-    }
-
-    Anomaly toAnomaly() {
-      return new Anomaly(kind, description, beyondMaelstrom);
-    }
   }
 
   /** Returns this result as one line of JSON. */

@@ -1,9 +1,7 @@
 package dev.glomers.simulation.workload;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import com.fasterxml.jackson.annotation.JsonIgnore;
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Objects;
 
 /**
@@ -19,14 +17,9 @@ import java.util.Objects;
  * @param beyondMaelstrom whether Maelstrom's checkers would miss this anomaly. Maelstrom may still
  *     reject the run for another reason; see {@link MaelstromVerdict}.
  */
-@JsonPropertyOrder({"kind", "words", "beyondMaelstrom"})
-public record Anomaly(String kind, @JsonIgnore Evidence evidence, boolean beyondMaelstrom) {
+public record Anomaly(String kind, Evidence evidence, boolean beyondMaelstrom) {
   /** Creates an anomaly whose only evidence is a description, as in an anomaly read from JSON. */
-  @JsonCreator
-  public Anomaly(
-      @JsonProperty("kind") String kind,
-      @JsonProperty("words") String words,
-      @JsonProperty("beyondMaelstrom") boolean beyondMaelstrom) {
+  public Anomaly(String kind, String words, boolean beyondMaelstrom) {
     this(kind, new Evidence.Text(words), beyondMaelstrom);
   }
 
@@ -36,9 +29,21 @@ public record Anomaly(String kind, @JsonIgnore Evidence evidence, boolean beyond
   }
 
   /** Returns a description for people. It may have several lines, and may change in a release. */
-  @JsonProperty
   public String words() {
     return evidence.description();
+  }
+
+  /** The JSON form of an anomaly, in sweep lines and for the visualizer. It omits the evidence. */
+  public record Stored(String kind, String words, boolean beyondMaelstrom) {}
+
+  @JsonValue
+  public Stored toStored() {
+    return new Stored(kind, words(), beyondMaelstrom);
+  }
+
+  @JsonCreator
+  public static Anomaly fromStored(Stored stored) {
+    return new Anomaly(stored.kind(), stored.words(), stored.beyondMaelstrom());
   }
 
   @Override

@@ -8,7 +8,6 @@ import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Findings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,12 +27,6 @@ public final class World {
    * of {@link ServerNode} schedule their timers through it.
    */
   public final Clock clock;
-
-  // TRANSITIONAL: nodeIds()
-  public final List<String> ids;
-
-  // TRANSITIONAL: protocolMonitor().report(violation)
-  public final Findings remarks;
 
   private final List<String> nodeIds;
   private final RandomStreams random;
@@ -65,8 +58,6 @@ public final class World {
     network = new Network(clock, latency, faults, random, trace);
     protocolMonitor = new ProtocolMonitor(clock, trace, nodeCount);
     invariantChecker = new InvariantChecker(clock, coverage, this::checkOwnInvariants);
-    ids = nodeIds;
-    remarks = protocolMonitor.findings();
   }
 
   /** States the invariants of the simulator itself, which guard against bugs in the simulator. */

@@ -8,6 +8,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.cause.Cause;
 import dev.glomers.simulation.cause.Causes;
 import dev.glomers.simulation.cause.Novice;
+import dev.glomers.simulation.cause.Novice.Bug;
 import dev.glomers.simulation.cause.Transcript;
 import java.time.Duration;
 import java.util.List;
@@ -28,8 +29,8 @@ class ProcessShrinkerTest {
    * @param originalBug the bug of the nodes in the original failed run
    * @param bugWhileShrinking the bug of the nodes in all runs of the shrinker
    */
-  private static List<ProcessShrinker.Reproduction> shrink(
-      String originalBug, String bugWhileShrinking) throws Exception {
+  private static List<ProcessShrinker.Reproduction> shrink(Bug originalBug, Bug bugWhileShrinking)
+      throws Exception {
     Transcript transcript = new Transcript();
     Cause cause =
         Causes.of(Novice.run(originalBug, TEST, 1, transcript), transcript, Figures.NONE).get(0);
@@ -39,7 +40,7 @@ class ProcessShrinkerTest {
 
   @Test
   void missingRetriesShrinkToTwoNodesOnePartitionAndOneBroadcast() throws Exception {
-    List<ProcessShrinker.Reproduction> runs = shrink("tells once", "tells once");
+    List<ProcessShrinker.Reproduction> runs = shrink(Bug.GOSSIPS_ONCE, Bug.GOSSIPS_ONCE);
     assertThat(runs).hasSize(ProcessShrinker.CONFIRMATION_RUNS);
     OfficialTest shrunk = runs.get(0).test();
     assertThat(shrunk.nodeCount()).isEqualTo(2);
@@ -49,11 +50,11 @@ class ProcessShrinkerTest {
 
   @Test
   void valueLostThroughADifferentBugDoesNotCountAsAReproduction() throws Exception {
-    assertThat(shrink("tells once", "tells nobody")).isEmpty();
+    assertThat(shrink(Bug.GOSSIPS_ONCE, Bug.NEVER_GOSSIPS)).isEmpty();
   }
 
   @Test
   void slowNodeThatFailsOnlyWithShortenedRecoveryIsNotReported() throws Exception {
-    assertThat(shrink("tells nobody", "tells late")).isEmpty();
+    assertThat(shrink(Bug.NEVER_GOSSIPS, Bug.GOSSIPS_LATE)).isEmpty();
   }
 }
