@@ -2,198 +2,243 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.simulation.workload.kafka.Digest.Reach;
+import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
-import dev.glomers.simulation.workload.kafka.Log.Place;
-import dev.glomers.simulation.workload.kafka.Log.Sent;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Checks logs. The anomalies have Jepsen's names:
+ * Checks that the nodes behave like one append-only log for each key.
+ *
+ * <p>These anomalies are those of Jepsen's Kafka checker, which Maelstrom uses:
  *
  * <ul>
- *   <li>{@code inconsistent-offsets}: two messages at one offset; {@code duplicate}: one message at
- *       two;
- *   <li>{@code nonmonotonic-poll}, {@code poll-skip}: a poll goes back behind, or skips a message
- *       after, the end of the client's last poll; {@code int-...}: the same within one poll;
- *   <li>{@code nonmonotonic-send}: a client's message has a lower offset than an earlier one;
- *   <li>{@code lost-write}: no poll showed an acknowledged message, but one showed a later message;
- *       {@code unseen}: no poll showed it until the end;
- *   <li>{@code G1a}: a poll shows a message whose send failed; {@code G1c-realtime}: a poll shows a
- *       message and ended before its send began; {@code never-sent}: nobody sent it, over which
- *       Jepsen's checker fails.
+ *   <li>{@code inconsistent-offsets}: replies place two messages at the same offset.
+ *   <li>{@code duplicate}: replies place one message at two offsets.
+ *   <li>{@code nonmonotonic-poll}: a poll begins at or before the offset at which the same client's
+ *       previous poll ended. {@code int-nonmonotonic-poll}: offsets within one poll do not ascend.
+ *   <li>{@code poll-skip}: the log has a message between the end of a client's previous poll and
+ *       the start of its next poll. {@code int-poll-skip}: the log has a message between two
+ *       successive entries of one poll.
+ *   <li>{@code nonmonotonic-send}: a message gets a lower offset than the same client's previous
+ *       message to that key.
+ *   <li>{@code lost-write}: no poll returned an acknowledged message, although a poll returned a
+ *       message at the same or a higher offset.
+ *   <li>{@code unseen}: no poll returned an acknowledged message at the end of a log, although the
+ *       faults ended for all nodes.
+ *   <li>{@code G1a} (aborted read): a poll returned a message whose send was refused.
+ *   <li>{@code G1c-realtime}: a poll returned a message, and ended before that message was sent.
+ *   <li>{@code never-sent}: a poll returned a message that no client sent. Jepsen has no name for
+ *       this; its checker fails on such a history.
  * </ul>
  *
- * <p>In Jepsen's history a poll whose commit failed has shown no message to anybody, and a client
- * begins anew with each key that it assigns again. Here the reply to such a poll must be right too,
- * a first poll must begin at the offset that it asks for, and a client's sends must ascend
- * throughout. An anomaly is marked if it takes that to find it.
+ * <p>This checker applies those definitions more strictly than Jepsen in three ways, and marks an
+ * anomaly as beyond Maelstrom if only the stricter rule finds it. The reply to a poll must be
+ * correct even if the commit after the poll fails. A client's first poll of a key must begin at the
+ * requested offset. A client's sends must ascend even across changes of its assigned keys.
  *
- * <p>Jepsen requires only that some client has seen each message. Here each thread's final polls,
- * which start from the beginning, must reach the end ({@code unreached}). Jepsen does not check
- * committed offsets: {@code commit-beyond}, {@code commit-went-back}, {@code lost-commit} (see
- * {@link CommittedOffsets}), and {@code commit-skip}: a consumer that starts after a committed
- * offset misses a message that no poll had shown.
+ * <p>Jepsen does not look for the following anomalies at all:
+ *
+ * <ul>
+ *   <li>{@code unreached}: the final polls of a client thread, which start from offset 0, did not
+ *       reach the last message that was known before them. Jepsen requires only that some client
+ *       receives each message.
+ *   <li>{@code commit-beyond}: a node lists a committed offset that is higher than 0 and higher
+ *       than any offset that a client has tried to commit.
+ *   <li>{@code commit-went-back}: a node lists a lower committed offset than the same node had
+ *       listed or acknowledged before.
+ *   <li>{@code lost-commit}: after the faults have ended, a node lists a lower committed offset
+ *       than some node had acknowledged.
+ *   <li>{@code commit-skip}: a node lists a committed offset at or above a message that no poll had
+ *       returned yet, so a consumer that resumed after that offset would miss the message.
+ * </ul>
  */
 final class KafkaChecker implements Checker {
-  /** Jepsen's checker looks for all others. */
-  private static final Set<String> OURS =
+  private static final Set<String> KINDS_BEYOND_MAELSTROM =
       Set.of("unreached", "commit-beyond", "commit-went-back", "lost-commit", "commit-skip");
 
-  /** Jepsen allocates a vector for each key, as long as its largest offset. This many slots fit. */
+  /**
+   * The sum of all keys' highest offsets up to which Jepsen's checker is known to fit in memory.
+   * That checker allocates a vector for each key with one slot for every offset.
+   */
   private static final double MAX_JEPSEN_SLOTS = 1e7;
 
-  private final List<Polled> polls;
-  private final CommittedOffsets committed;
-  private final boolean slow;
-  private final Findings findings = new Findings(kind -> !OURS.contains(kind), kind -> false);
+  private final List<PollReply> pollReplies;
+  private final CommitTracker commits;
+  private final boolean slowNetwork;
+  private final Findings findings =
+      new Findings(kind -> !KINDS_BEYOND_MAELSTROM.contains(kind), kind -> false);
 
-  /** In a slow test the latency alone may keep the final polls from the end. */
-  KafkaChecker(List<Polled> polls, CommittedOffsets committed, boolean slow) {
-    this.slow = slow;
-    this.polls = polls;
-    this.committed = committed;
+  /**
+   * Creates a checker for one run.
+   *
+   * @param pollReplies every poll reply that had messages, in the order of arrival, including the
+   *     replies whose commit failed
+   * @param slowNetwork whether latency alone may keep the final polls from reaching the end of the
+   *     logs, in which case {@code unreached} is not checked
+   */
+  KafkaChecker(List<PollReply> pollReplies, CommitTracker commits, boolean slowNetwork) {
+    this.pollReplies = pollReplies;
+    this.commits = commits;
+    this.slowNetwork = slowNetwork;
   }
 
   @Override
-  public Findings check(History history, EndState endState) {
-    Evidence evidence = Evidence.of(history, polls);
-    for (int key = 0; key < evidence.logs().size(); key++) {
-      checkPlaces(key, evidence);
+  public Findings check(History rawHistory, EndState endState) {
+    KafkaHistory history = new KafkaHistory(rawHistory, pollReplies);
+    for (KeyLog log : history.logs()) {
+      checkOneMessagePerOffset(log, history.maelstromLog(log.key()));
+      checkOneOffsetPerMessage(log, history.maelstromLog(log.key()));
     }
-    ClientCheck clients = new ClientCheck(evidence, findings);
-    clients.checkPolls();
-    clients.checkSends();
-    for (int key = 0; key < evidence.logs().size(); key++) {
-      checkLosses(key, evidence, endState.isWhole());
-    }
-    if (slow) {
+    new PollCheck(history, findings).run();
+    new SendCheck(history, findings).run();
+    checkAcknowledgedMessagesWerePolled(history, endState);
+    if (slowNetwork) {
       findings.skip(SkippedCheck.Simple.POLLS_MAY_BE_SLOW);
     } else {
-      checkEnds(evidence, endState);
+      checkFinalPollsReachTheEnd(history, endState);
     }
-    committed.check(evidence, endState, findings);
-    // Jepsen's checker may throw an exception if it has no polled message, or huge offsets.
-    double slots = evidence.logs().stream().mapToDouble(Log::last).sum();
-    if (polls.isEmpty() || slots > MAX_JEPSEN_SLOTS) {
-      findings.predict(MaelstromVerdict.UNKNOWN);
-    }
-    findings.figure("worst-lag-ms", RealtimeLag.worstNanos(evidence.digest()) / 1_000_000);
-    findings.figure("keys", evidence.logs().size());
-    findings.figure(
-        "sends", evidence.digest().appends.stream().filter(send -> send.told() != null).count());
-    findings.figure(
-        "largest-offset", evidence.logs().stream().mapToLong(Log::last).max().orElse(-1));
+    new CommitCheck(history, findings).run(commits.acknowledgedBeforeFinalPhase(endState.core()));
+    predictMaelstromVerdict(history);
+    addFigures(history);
     return findings;
   }
 
-  private void checkPlaces(int key, Evidence evidence) {
-    Log log = evidence.logs().get(key);
-    Log official = evidence.official().get(key);
-    for (Place place : log.conflicts) {
-      String words = "key %d holds two messages at one offset: %s";
-      log.sendOf(log.at(place.offset()))
-          .flatMap(
-              one ->
-                  log.sendOf(place)
-                      .map(
-                          other ->
-                              new Clue("inconsistent-offsets", one, other, key, place.offset())))
-          .ifPresent(findings::note);
-      findings.add(
-          "inconsistent-offsets",
-          official.conflicts.stream().noneMatch(each -> each.offset() == place.offset()),
-          () -> words.formatted(key, evidence.describe(key, log.at(place.offset()), place)));
-    }
-    for (Place place : log.duplicates) {
-      String words = "key %d holds one message at two offsets: %s";
-      Place before = log.placeOf(place.message()).orElseThrow();
-      findings.add(
-          "duplicate",
-          official.duplicates.stream().noneMatch(each -> each.message() == place.message()),
-          () -> words.formatted(key, evidence.describe(key, before, place)));
+  private void checkOneMessagePerOffset(KeyLog log, KeyLog maelstromLog) {
+    for (Observation second : log.conflicts()) {
+      long offset = second.offset();
+      Observation first = log.observationAt(offset);
+      if (first instanceof Observation.Acknowledged firstAck
+          && second instanceof Observation.Acknowledged secondAck) {
+        findings.note(
+            new Clue("inconsistent-offsets", firstAck.send(), secondAck.send(), log.key(), offset));
+      }
+      boolean maelstromMisses =
+          maelstromLog.conflicts().stream().noneMatch(conflict -> conflict.offset() == offset);
+      Evidence evidence = new KafkaEvidence.InconsistentOffsets(log.key(), first, second);
+      findings.add("inconsistent-offsets", maelstromMisses, evidence);
     }
   }
 
-  private void checkLosses(int key, Evidence evidence, boolean whole) {
-    Log log = evidence.official().get(key);
-    if (log.messages.stream().allMatch(Sent::isShown)) {
-      return;
+  private void checkOneOffsetPerMessage(KeyLog log, KeyLog maelstromLog) {
+    for (Observation second : log.duplicates()) {
+      int message = second.message();
+      Operation send = log.sendOf(message).orElseThrow();
+      Observation first = log.observationOf(message).orElseThrow();
+      boolean maelstromMisses =
+          maelstromLog.duplicates().stream().noneMatch(duplicate -> duplicate.message() == message);
+      Evidence evidence = new KafkaEvidence.Duplicate(log.key(), send, first, second);
+      findings.add("duplicate", maelstromMisses, evidence);
     }
-    OptionalLong end =
-        log.messages.stream()
-            .filter(Sent::isShown)
-            .flatMap(sent -> sent.place().stream())
-            .mapToLong(Place::offset)
-            .max();
-    for (Sent sent : log.messages) {
-      Operation send = sent.append.operation();
-      if (send.isOk() && send.isOfMaelstrom() && !sent.isShown()) {
-        if (end.isPresent() && sent.place().orElseThrow().offset() <= end.getAsLong()) {
-          note("lost-write", send, evidence.lastPoll(any -> true));
+  }
+
+  /**
+   * Finds {@code lost-write} and {@code unseen}. As in Jepsen, a poll whose commit failed does not
+   * count as having delivered its messages.
+   */
+  private void checkAcknowledgedMessagesWerePolled(KafkaHistory history, EndState endState) {
+    Optional<Operation> lastPoll = history.lastPoll();
+    for (int key = 0; key < history.logs().size(); key++) {
+      KeyLog log = history.maelstromLog(key);
+      long highestPolledOffset = log.highestPolledOffset();
+      for (int message : log.sentMessages()) {
+        Operation send = log.sendOf(message).orElseThrow();
+        if (!send.isOk() || !send.isOfMaelstrom() || log.wasPolled(message)) {
+          continue;
+        }
+        LogEntry entry = log.observationOf(message).orElseThrow().entry();
+        if (entry.offset() <= highestPolledOffset) {
+          noteClue("lost-write", send, lastPoll);
           findings.add(
-              "lost-write",
-              () ->
-                  "%s; no poll showed it, but one came as far as %s"
-                      .formatted(send, evidence.describe(key, log.at(end.getAsLong()))));
-        } else if (whole) {
-          note("unseen", send, evidence.lastPoll(any -> true));
-          findings.add("unseen", () -> send + "; no poll ever showed it");
+              "lost-write", new KafkaEvidence.LostWrite(key, entry, send, highestPolledOffset));
+        } else if (endState.isWhole()) {
+          noteClue("unseen", send, lastPoll);
+          findings.add("unseen", new KafkaEvidence.Unseen(key, entry, send));
         }
       }
     }
   }
 
-  private void note(String kind, Operation write, Optional<Operation> poll) {
-    if (write.request() instanceof Send send && poll.isPresent()) {
-      findings.note(new Clue(kind, write, poll.get(), send.key(), send.msg()));
+  /** Finds {@code unreached}. Only the nodes for which the faults ended define a log's end. */
+  private void checkFinalPollsReachTheEnd(KafkaHistory history, EndState endState) {
+    Map<Integer, KnownOffset> endByKey = new TreeMap<>();
+    for (KnownOffset known : history.knownOffsets()) {
+      if (!known.operation().isFinal() && endState.atCore(known.operation())) {
+        endByKey.merge(
+            known.key(), known, (end, next) -> next.offset() > end.offset() ? next : end);
+      }
+    }
+    highestFinalOffsetsByThread(history)
+        .forEach(
+            (thread, reachedByKey) -> {
+              for (KnownOffset end : endByKey.values()) {
+                Long reached = reachedByKey.get(end.key());
+                if (reached == null || reached < end.offset()) {
+                  noteClue("unreached", end.operation(), history.lastPollOf(thread));
+                  findings.add("unreached", new KafkaEvidence.Unreached(thread, reached, end));
+                }
+              }
+            });
+  }
+
+  /**
+   * Returns, for each client thread that has final operations in Maelstrom's history, the highest
+   * offset of each key that those operations returned.
+   */
+  private static Map<Integer, Map<Integer, Long>> highestFinalOffsetsByThread(
+      KafkaHistory history) {
+    Map<Integer, Map<Integer, Long>> offsetsByThread = new TreeMap<>();
+    for (Operation operation : history.operations()) {
+      if (operation.isFinal() && operation.isOfMaelstrom()) {
+        offsetsByThread.putIfAbsent(operation.thread(), new HashMap<>());
+      }
+    }
+    for (KnownOffset known : history.knownOffsets()) {
+      Operation operation = known.operation();
+      if (operation.isFinal() && operation.isOfMaelstrom()) {
+        Objects.requireNonNull(offsetsByThread.get(operation.thread()))
+            .merge(known.key(), known.offset(), Math::max);
+      }
+    }
+    return offsetsByThread;
+  }
+
+  /**
+   * Gives the diagnosis a send and a poll that lacks the sent message to start from. Does nothing
+   * if there is no such poll, or if {@code source} is not a send.
+   */
+  private void noteClue(String kind, Operation source, Optional<Operation> poll) {
+    if (source.request() instanceof Send send && poll.isPresent()) {
+      findings.note(new Clue(kind, source, poll.get(), send.key(), send.msg()));
     }
   }
 
-  /** Each thread's final polls must show all messages that were known before the final polls. */
-  private void checkEnds(Evidence evidence, EndState endState) {
-    @Nullable Reach[] known = new Reach[evidence.logs().size()];
-    Map<Integer, Map<Integer, Long>> reached = new TreeMap<>();
-    evidence.digest().finals.forEach(each -> reached.put(each.thread(), new HashMap<>()));
-    for (Reach reach : evidence.digest().reaches) {
-      Reach before = known[reach.key()];
-      if (reach.isFinal() && reach.operation().isOfMaelstrom()) {
-        Objects.requireNonNull(reached.get(reach.operation().thread()))
-            .merge(reach.key(), reach.offset(), Math::max);
-      } else if (!reach.isFinal()
-          && (before == null || before.offset() < reach.offset())
-          && endState.core().contains(reach.node())) {
-        known[reach.key()] = reach;
-      }
+  /** Jepsen's checker may throw an exception if no poll had messages, or if offsets are huge. */
+  private void predictMaelstromVerdict(KafkaHistory history) {
+    double slots = history.logs().stream().mapToDouble(KeyLog::highestOffset).sum();
+    if (pollReplies.isEmpty() || slots > MAX_JEPSEN_SLOTS) {
+      findings.predict(MaelstromVerdict.UNKNOWN);
     }
-    String words = "the final polls of thread %d showed key %d up to offset %d; but %s";
-    reached.forEach(
-        (thread, ends) -> {
-          for (Reach last : known) {
-            if (last != null && ends.getOrDefault(last.key(), -1L) < last.offset()) {
-              long end = ends.getOrDefault(last.key(), -1L);
-              note(
-                  "unreached",
-                  last.operation(),
-                  evidence.lastPoll(poll -> poll.thread() == thread));
-              findings.add(
-                  "unreached", () -> words.formatted(thread, last.key(), end, last.operation()));
-            }
-          }
-        });
+  }
+
+  private void addFigures(KafkaHistory history) {
+    findings.figure("worst-lag-ms", RealtimeLag.worstNanos(history) / 1_000_000);
+    findings.figure("keys", history.logs().size());
+    findings.figure("sends", history.acknowledgedSendCount());
+    findings.figure(
+        "largest-offset",
+        history.logs().stream().mapToLong(KeyLog::highestOffset).max().orElse(-1));
   }
 }

@@ -1,22 +1,16 @@
 package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.protocol.Json;
-import dev.glomers.protocol.JsonReader;
-import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
-import dev.glomers.simulation.workload.Schema;
-import dev.glomers.simulation.workload.kafka.CommittedOffsets.Answer;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
-import dev.glomers.simulation.workload.kafka.Log.Place;
-import java.io.IOException;
-import java.util.ArrayList;
+import dev.glomers.simulation.workload.kafka.OffsetListing.Bounds;
+import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,28 +19,29 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maelstrom's consumer and producer in one. For each assigned key it remembers the offset to poll
- * next; it commits at once what it has polled.
+ * A client that is both producer and consumer, like Maelstrom's. It polls the keys that are
+ * assigned to it, and immediately commits the offsets of the messages that it receives.
  *
- * <p>When it assigns keys, it asks for their committed offsets but then starts from 0, as
- * Maelstrom's client does. {@link CommittedOffsets} checks the answer.
+ * <p>When keys are assigned, the client requests their committed offsets, but then polls each newly
+ * assigned key from offset 0, as Maelstrom's client does. Only {@link CommitCheck} uses the reply.
  */
 final class KafkaClient implements Client {
   private final Connection connection;
   private final KafkaWorkload workload;
-  private Map<Integer, Long> positions = new LinkedHashMap<>();
+  private final CommitTracker commits;
 
-  /** The request for these positions; null if they have changed, which few polls do. */
-  private @Nullable PollBody poll;
+  /** The offset from which to poll each assigned key next. */
+  private Map<Integer, Long> nextOffsets = new LinkedHashMap<>();
 
-  KafkaClient(Connection connection, KafkaWorkload workload) {
+  KafkaClient(Connection connection, KafkaWorkload workload, CommitTracker commits) {
     this.connection = connection;
     this.workload = workload;
+    this.commits = commits;
   }
 
   record SendBody(String key, int msg) {}
 
-  record PollBody(Json offsets) {}
+  record PollBody(Map<Integer, Long> offsets) {}
 
   record CommitOffsets(Map<Integer, Long> offsets) {}
 
@@ -63,178 +58,92 @@ final class KafkaClient implements Client {
     } else if (operation instanceof Assign assign) {
       return assign(assign);
     } else if (operation instanceof ListCommitted list) {
-      return listCommitted(list.keys());
+      return listCommittedOffsets(list.keys());
     }
-    // A crash is indefinite, so that a new client replaces this one.
-    return CompletableFuture.failedFuture(new RpcException(ErrorCode.CRASH, "by intent"));
+    // The operation is a Crash. An indefinite error makes a new client replace this client.
+    return CompletableFuture.failedFuture(
+        new RpcException(ErrorCode.CRASH, "the client crashed on purpose"));
   }
 
   private CompletionStage<SendOk> send(Send send) {
+    SendBody body = new SendBody(String.valueOf(send.key()), send.msg());
     return connection
-        .call(new SendBody(String.valueOf(send.key()), send.msg()), "send_ok", KafkaClient::sendOk)
+        .call(body, "send_ok", KafkaReplies::parseSendOk)
         .thenApply(
             ok -> {
-              workload.sent(send, ok);
+              workload.recordAcknowledgedSend(send, ok);
               return ok;
             });
   }
 
-  static SendOk sendOk(Message reply) {
-    return Schema.read(reply, "offset", in -> new SendOk(offset(in)));
-  }
-
-  private static long offset(JsonReader in) throws IOException {
-    long offset = in.int64();
-    if (offset < 0) {
-      throw new IllegalArgumentException("a message at the offset " + offset);
-    }
-    return offset;
-  }
-
-  private CompletionStage<Polled> poll() {
-    poll = poll == null ? new PollBody(Json.of(positions)) : poll;
+  private CompletionStage<PollReply> poll() {
     return connection
-        .call(poll, "poll_ok", reply -> pollOk(reply, positions, workload::noteUnknownKey))
+        .call(
+            new PollBody(nextOffsets),
+            "poll_ok",
+            message -> KafkaReplies.parsePollOk(message, nextOffsets, workload::recordUnknownKey))
         .thenCompose(
-            all -> {
-              int number = workload.polls.size();
-              List<Polled.Entries> logs =
-                  all.isEmpty()
-                      ? all
-                      : all.stream().filter(log -> !log.places().isEmpty()).toList();
-              Polled polled =
-                  new Polled(number, connection.process(), connection.node(), logs, all);
-              return logs.isEmpty() ? CompletableFuture.completedFuture(polled) : commit(polled);
+            batches -> {
+              PollReply reply = PollReply.of(workload.pollReplyCount(), connection.node(), batches);
+              if (reply.batches().isEmpty()) {
+                return CompletableFuture.completedFuture(reply);
+              }
+              workload.recordPollReply(reply);
+              return advanceAndCommit(reply);
             });
   }
 
-  /**
-   * The polled messages of each key, including keys without any, from the offsets asked for.
-   *
-   * @param onUnknownKey runs for each key of the reply that is skipped
-   */
-  static List<Polled.Entries> pollOk(
-      Message reply, Map<Integer, Long> asked, Runnable onUnknownKey) {
-    return Schema.read(
-        reply,
-        "msgs",
-        in -> {
-          List<Polled.Entries> logs = new ArrayList<>();
-          in.fields(
-              name -> {
-                Integer key = key(name);
-                // Keys ascend, so no client has sent to a higher one that nobody could ask for.
-                if (key != null
-                    && (asked.containsKey(key)
-                        || asked.keySet().stream().anyMatch(last -> key <= last))) {
-                  List<Place> places = places(in);
-                  long first = places.isEmpty() ? 0 : places.get(0).offset();
-                  logs.add(new Polled.Entries(key, asked.getOrDefault(key, first), places));
-                } else {
-                  onUnknownKey.run();
-                }
-              });
-          return List.copyOf(logs);
-        });
-  }
-
-  private static List<Place> places(JsonReader in) throws IOException {
-    List<Place> places = new ArrayList<>();
-    Schema.list(
-        in,
-        i -> {
-          in.startArray();
-          in.nextElement();
-          long offset = offset(in);
-          in.nextElement();
-          places.add(new Place(in.int32(), offset));
-          if (in.nextElement()) {
-            throw new IllegalArgumentException("more than an offset and a message");
-          }
-        });
-    return places;
-  }
-
-  /** The key that a name means; null for a name that no client uses. */
-  private static @Nullable Integer key(String name) {
-    try {
-      return Integer.parseUnsignedInt(name);
-    } catch (NumberFormatException e) {
-      return null;
-    }
-  }
-
-  private CompletionStage<Polled> commit(Polled polled) {
-    workload.polls.add(polled);
+  /** Moves past the polled messages, and commits the highest polled offset of each key. */
+  private CompletionStage<PollReply> advanceAndCommit(PollReply reply) {
     Map<Integer, Long> offsets = new LinkedHashMap<>();
-    for (Polled.Entries log : polled.logs()) {
-      offsets.put(log.key(), log.last());
-      positions.merge(log.key(), log.last() + 1, Math::max);
+    for (Batch batch : reply.batches()) {
+      offsets.put(batch.key(), batch.highestOffset());
+      nextOffsets.merge(batch.key(), batch.highestOffset() + 1, Math::max);
     }
-
-    poll = null;
-    workload.committed.requested(offsets);
+    commits.recordCommitRequest(offsets);
     return connection
         .call(new CommitOffsets(offsets), CommitOffsetsOk.class)
         .thenApply(
             ok -> {
-              workload.committed.acknowledged(connection.node(), offsets);
-              workload.polled(polled);
-              return polled;
+              commits.recordAcknowledgment(connection.node(), offsets);
+              workload.recordCommittedPoll(connection.process(), reply);
+              return reply;
             });
   }
 
   private CompletionStage<? extends @Nullable Object> assign(Assign assign) {
-    poll = null;
     if (assign.seekToBeginning()) {
-      positions = positions(assign.keys(), Map.of());
+      nextOffsets = startingOffsets(assign.keys(), Map.of());
       return CompletableFuture.completedFuture(null);
     }
-    return listCommitted(assign.keys())
+    return listCommittedOffsets(assign.keys())
         .thenApply(
-            answer -> {
-              positions = positions(assign.keys(), positions);
-              return answer;
+            listing -> {
+              nextOffsets = startingOffsets(assign.keys(), nextOffsets);
+              return listing;
             });
   }
 
-  private static Map<Integer, Long> positions(List<Integer> keys, Map<Integer, Long> present) {
-    Map<Integer, Long> positions = new LinkedHashMap<>();
-    keys.forEach(key -> positions.put(key, present.getOrDefault(key, 0L)));
-    return positions;
+  /** Returns the offset from which to poll each key: its current offset if it has one, else 0. */
+  private static Map<Integer, Long> startingOffsets(
+      List<Integer> keys, Map<Integer, Long> currentOffsets) {
+    Map<Integer, Long> offsets = new LinkedHashMap<>();
+    keys.forEach(key -> offsets.put(key, currentOffsets.getOrDefault(key, 0L)));
+    return offsets;
   }
 
-  private CompletionStage<Answer> listCommitted(List<Integer> keys) {
-    Map<Integer, Long> least = workload.committed.asked(connection.node(), keys);
+  private CompletionStage<OffsetListing> listCommittedOffsets(List<Integer> keys) {
+    Map<Integer, Long> confirmedAtRequest = commits.confirmedOffsets(connection.node(), keys);
     return connection
         .call(
             new ListCommittedOffsets(keys.stream().map(String::valueOf).toList()),
             "list_committed_offsets_ok",
-            KafkaClient::listCommittedOffsetsOk)
+            KafkaReplies::parseListCommittedOffsetsOk)
         .thenApply(
             offsets -> {
-              Answer answer = new Answer(offsets, workload.polls.size());
-              workload.committed.answered(connection.node(), least, answer);
-              return answer;
+              commits.recordListing(connection.node(), offsets);
+              List<Bounds> bounds = commits.bounds(keys, confirmedAtRequest);
+              return new OffsetListing(offsets, bounds, workload.pollReplyCount());
             });
-  }
-
-  /** A node may tell of more keys than it was asked for, and write -1 for none. */
-  static Map<Integer, Long> listCommittedOffsetsOk(Message reply) {
-    return Schema.read(
-        reply,
-        "offsets",
-        in -> {
-          Map<Integer, Long> offsets = new LinkedHashMap<>();
-          in.fields(
-              name -> {
-                Integer key = key(name);
-                long offset = in.int64();
-                if (key != null && offset >= 0) {
-                  offsets.put(key, offset);
-                }
-              });
-          return offsets;
-        });
   }
 }

@@ -13,6 +13,7 @@ import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,41 +26,60 @@ import java.util.TreeMap;
 import us.bpsm.edn.Keyword;
 
 /**
- * Part 5: append-only logs. Clients send to keys that come and go, and poll keys that they assign
- * to themselves; at the end each polls all keys from the beginning. This is Jepsen's workload for
- * Kafka without transactions, as Maelstrom uses it, plus one operation: before the final polls
- * every thread asks for all committed offsets.
+ * The workload of challenge 5: one append-only log for each key.
+ *
+ * <p>Clients send messages to a changing set of keys, and poll the keys that they have assigned to
+ * themselves. At the end, every client thread polls all keys from the beginning. This is Jepsen's
+ * Kafka workload without transactions, as Maelstrom uses it, with one addition: before its final
+ * polls, every thread lists the committed offsets of all keys.
  */
 public final class KafkaWorkload implements Workload {
   private static final Keyword SEND = newKeyword("send");
   private static final Keyword POLL = newKeyword("poll");
+
+  /** On average, one in this many operations is an {@link Assign}. */
   private static final int OPERATIONS_PER_ASSIGN = 64;
-  private static final Duration CRASH_INTERVAL_OF_A_CLIENT = Duration.ofSeconds(30);
-  private static final Duration FINAL_LIMIT = Duration.ofSeconds(10);
+
+  /** On average, one in this many assignments includes all keys that have unpolled messages. */
+  private static final int ASSIGNS_PER_CATCH_UP = 3;
+
+  /** The mean time between two deliberate crashes of the same client thread. */
+  private static final Duration MEAN_CRASH_INTERVAL = Duration.ofSeconds(30);
+
+  /** The time after which a thread gives up its final polls. */
+  private static final Duration FINAL_POLLS_TIMEOUT = Duration.ofSeconds(10);
+
+  /** The length above which a list of keys is printed as a count. */
+  private static final int MAX_PRINTED_KEYS = 8;
 
   private final Setting setting;
-  private final KeyPool keys;
+  private final KeyPool keyPool;
+  private final CommitTracker commits = new CommitTracker();
 
-  /** The replies to all polls that showed messages, including those whose commit failed. */
-  final List<Polled> polls = new ArrayList<>();
+  /** Every poll reply that had messages, in the order of arrival, even if its commit failed. */
+  private final List<PollReply> pollReplies = new ArrayList<>();
 
-  final CommittedOffsets committed = new CommittedOffsets();
-  private final Map<Integer, Long> highest = new HashMap<>();
+  /** The highest offset of each key that a successful send or poll has revealed. */
+  private final Map<Integer, Long> highestOffsets = new HashMap<>();
 
-  /** The last offset that was sent to each key, if no poll has come as far. */
-  private final Map<Integer, Long> unseen = new TreeMap<>();
+  /** The highest acknowledged offset of each key whose polls have not reached that offset yet. */
+  private final Map<Integer, Long> unpolledOffsets = new TreeMap<>();
 
-  private final Map<Integer, FinalPolls> finalPolls = new HashMap<>();
-  private KeyPool.Access pending;
+  private final Map<Integer, FinalPolls> finalPollsByThread = new HashMap<>();
+
+  /** The next send or poll. It is drawn in advance because an assignment uses its key. */
+  private KeyPool.Access nextAccess;
+
   private long nextCrashNanos;
   private boolean skippedUnknownKey;
 
   public KafkaWorkload(Setting setting) {
     this.setting = setting;
-    this.keys = new KeyPool(setting);
-    this.pending = keys.next();
+    this.keyPool = new KeyPool(setting);
+    this.nextAccess = keyPool.next();
   }
 
+  /** The operation that appends the message {@code msg} to the log of a key. */
   record Send(int key, int msg) implements JepsenForm {
     @Override
     public Object invoked() {
@@ -73,9 +93,15 @@ public final class KafkaWorkload implements Workload {
     }
   }
 
-  record SendOk(long offset) {}
+  /** The result of a {@link Send}: the offset that the node gave to the message. */
+  record SendOk(long offset) {
+    @Override
+    public String toString() {
+      return "offset " + offset;
+    }
+  }
 
-  /** Polls the assigned keys, and commits what was polled. */
+  /** The operation that polls the client's assigned keys and commits the returned offsets. */
   record Poll() implements JepsenForm {
     @Override
     public Object invoked() {
@@ -84,20 +110,24 @@ public final class KafkaWorkload implements Workload {
 
     @Override
     public Object completed(Object result) {
-      return List.of(List.of(POLL, ((Polled) result).messages()));
+      return List.of(List.of(POLL, ((PollReply) result).toJepsenValue()));
     }
 
     @Override
-    public Map<String, ?> attributes(boolean last) {
-      return last ? Map.of("poll-ms", 1000) : Map.of();
+    public Map<String, ?> attributes(boolean isFinal) {
+      return isFinal ? Map.of("poll-ms", 1000) : Map.of();
     }
   }
 
-  /** Chooses the keys to poll from now on. */
+  /**
+   * The operation that replaces the set of keys that a client polls.
+   *
+   * @param seekToBeginning whether keys that were already assigned restart from offset 0 too
+   */
   record Assign(List<Integer> keys, boolean seekToBeginning) implements JepsenForm {
     @Override
     public String toString() {
-      return "Assign[keys=" + brief(keys) + ", seekToBeginning=" + seekToBeginning + "]";
+      return "Assign[keys=" + abbreviate(keys) + ", seekToBeginning=" + seekToBeginning + "]";
     }
 
     @Override
@@ -106,48 +136,49 @@ public final class KafkaWorkload implements Workload {
     }
 
     @Override
-    public Map<String, ?> attributes(boolean last) {
+    public Map<String, ?> attributes(boolean isFinal) {
       return seekToBeginning ? Map.of("seek-to-beginning?", true) : Map.of();
     }
   }
 
+  /** The operation that lists the committed offsets of keys. Maelstrom has no such operation. */
   record ListCommitted(List<Integer> keys) {
     @Override
     public String toString() {
-      return "ListCommitted[keys=" + brief(keys) + "]";
+      return "ListCommitted[keys=" + abbreviate(keys) + "]";
     }
   }
 
-  private static String brief(List<Integer> keys) {
-    return keys.size() <= 8 ? keys.toString() : keys.size() + " keys";
-  }
-
-  /** Continues as a new client. */
+  /** The operation that discards a client, so that its thread continues with a new client. */
   record Crash() implements JepsenForm {}
+
+  private static String abbreviate(List<Integer> keys) {
+    return keys.size() <= MAX_PRINTED_KEYS ? keys.toString() : keys.size() + " keys";
+  }
 
   @Override
   public Record next(int thread, long nowNanos) {
     if (nowNanos >= nextCrashNanos) {
-      long meanNanos = CRASH_INTERVAL_OF_A_CLIENT.toNanos() / setting.test().clients();
+      long meanNanos = MEAN_CRASH_INTERVAL.toNanos() / setting.test().clients();
       nextCrashNanos = nowNanos + setting.random().nextLong(2 * meanNanos);
       return new Crash();
     }
-    KeyPool.Access access = pending;
+    KeyPool.Access access = nextAccess;
     if (setting.random().nextInt(OPERATIONS_PER_ASSIGN) == 0) {
-      return assign(access.key());
+      return drawAssignment(access.key());
     }
-    pending = keys.next();
+    nextAccess = keyPool.next();
     return access.isWrite() ? new Send(access.key(), access.value()) : new Poll();
   }
 
-  /** Now and then also assigns keys with messages that were never polled. */
-  private Assign assign(int key) {
-    Set<Integer> assigned = new LinkedHashSet<>();
-    if (setting.random().nextInt(3) == 0) {
-      assigned.addAll(unseen.keySet());
+  /** Returns an assignment of a key and, at random, also of all keys with unpolled messages. */
+  private Assign drawAssignment(int key) {
+    Set<Integer> keys = new LinkedHashSet<>();
+    if (setting.random().nextInt(ASSIGNS_PER_CATCH_UP) == 0) {
+      keys.addAll(unpolledOffsets.keySet());
     }
-    assigned.add(key);
-    return new Assign(List.copyOf(assigned), false);
+    keys.add(key);
+    return new Assign(List.copyOf(keys), false);
   }
 
   @Override
@@ -161,53 +192,60 @@ public final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public Optional<Record> nextFinal(int thread, int done, long nowNanos) {
-    committed.settle();
-    return finalPolls
-        .computeIfAbsent(thread, each -> new FinalPolls(nowNanos, new TreeMap<>(highest)))
-        .next(done, nowNanos);
+  public Optional<Record> nextFinal(int thread, int step, long nowNanos) {
+    commits.beginFinalPhase();
+    return finalPollsByThread
+        .computeIfAbsent(thread, unused -> new FinalPolls(nowNanos, new TreeMap<>(highestOffsets)))
+        .operationAt(step, nowNanos);
   }
 
-  /** Comes before the final polls, because those make commits known to every node. */
+  /**
+   * Marks {@link ListCommitted} as a probe, an operation that Maelstrom's clients do not perform.
+   * Other probes follow the final operations. This probe must precede the final polls, because
+   * their commits reach every node and would mask a lost commit.
+   */
   @Override
   public boolean isProbe(Record operation) {
     return operation instanceof ListCommitted;
   }
 
   @Override
-  public Optional<Record> nextProbe(int thread, int done) {
-    return Optional.ofNullable(
-        switch (done) {
-          case 0 -> new Poll();
-          case 1 -> anySend();
-          default -> null;
-        });
+  public Optional<Record> nextProbe(int thread, int step) {
+    return switch (step) {
+      case 0 -> Optional.of(new Poll());
+      case 1 -> Optional.of(drawSend());
+      default -> Optional.empty();
+    };
   }
 
-  private Send anySend() {
+  private Send drawSend() {
     KeyPool.Access access;
     do {
-      access = keys.next();
+      access = keyPool.next();
     } while (!access.isWrite());
     return new Send(access.key(), access.value());
   }
 
   /**
-   * A thread's final operations: it asks for committed offsets, then polls all keys from the
-   * beginning, as a new client, until it has seen the last offset of each that was known before.
+   * The final operations of one thread. The thread lists the committed offsets, becomes a new
+   * client, and polls all keys from the beginning until it has reached the end of every log or
+   * {@link #FINAL_POLLS_TIMEOUT} has passed.
+   *
+   * @param remainingEnds for each key whose end the thread has not reached yet, the highest offset
+   *     that was known when the thread began its final operations
    */
-  private record FinalPolls(long begunNanos, Map<Integer, Long> missing) {
-    Optional<Record> next(int done, long nowNanos) {
-      // Until the first poll these are all keys.
-      List<Integer> keys = List.copyOf(missing.keySet());
-      if (done == 0) {
+  private record FinalPolls(long startNanos, Map<Integer, Long> remainingEnds) {
+    Optional<Record> operationAt(int step, long nowNanos) {
+      // Steps 0 and 2 precede the first poll, so all keys still remain then.
+      List<Integer> keys = List.copyOf(remainingEnds.keySet());
+      if (step == 0) {
         return Optional.of(new ListCommitted(keys));
       }
-      if (missing.isEmpty() || nowNanos - begunNanos >= FINAL_LIMIT.toNanos()) {
+      if (remainingEnds.isEmpty() || nowNanos - startNanos >= FINAL_POLLS_TIMEOUT.toNanos()) {
         return Optional.empty();
       }
       return Optional.of(
-          switch (done) {
+          switch (step) {
             case 1 -> new Crash();
             case 2 -> new Assign(keys, true);
             default -> new Poll();
@@ -217,45 +255,62 @@ public final class KafkaWorkload implements Workload {
 
   @Override
   public Client open(Connection connection) {
-    return new KafkaClient(connection, this);
+    return new KafkaClient(connection, this, commits);
   }
 
-  void sent(Send send, SendOk ok) {
-    highest.merge(send.key(), ok.offset(), Math::max);
-    unseen.merge(send.key(), ok.offset(), Math::max);
+  void recordAcknowledgedSend(Send send, SendOk ok) {
+    highestOffsets.merge(send.key(), ok.offset(), Math::max);
+    unpolledOffsets.merge(send.key(), ok.offset(), Math::max);
   }
 
-  /** Notes that our client skipped a key of a poll's reply, which Maelstrom's checker judges. */
-  void noteUnknownKey() {
-    skippedUnknownKey = true;
+  /** Keeps a poll reply that has messages for the checker, before its commit is attempted. */
+  void recordPollReply(PollReply reply) {
+    pollReplies.add(reply);
   }
 
-  /** A poll succeeded, including its commit. */
-  void polled(Polled polled) {
-    FinalPolls last = finalPolls.get(polled.process() % setting.test().clients());
-    for (Polled.Entries log : polled.logs()) {
-      highest.merge(log.key(), log.last(), Math::max);
-      see(log, unseen);
-      if (last != null) {
-        see(log, last.missing);
+  /** Returns the number of poll replies with messages that all clients have received so far. */
+  int pollReplyCount() {
+    return pollReplies.size();
+  }
+
+  /** Records the progress of a client process whose poll and commit have both succeeded. */
+  void recordCommittedPoll(int process, PollReply reply) {
+    int thread = process % setting.test().clients();
+    FinalPolls finalPolls = finalPollsByThread.get(thread);
+    for (Batch batch : reply.batches()) {
+      highestOffsets.merge(batch.key(), batch.highestOffset(), Math::max);
+      removeIfReached(unpolledOffsets, batch);
+      if (finalPolls != null) {
+        removeIfReached(finalPolls.remainingEnds(), batch);
       }
     }
   }
 
-  /** Forgets the key if its last offset was polled. */
-  private static void see(Polled.Entries log, Map<Integer, Long> ends) {
-    ends.computeIfPresent(log.key(), (key, end) -> log.last() >= end ? null : end);
+  /** Removes a batch's key from a map of target offsets if the batch reaches the key's target. */
+  private static void removeIfReached(Map<Integer, Long> targetOffsets, Batch batch) {
+    Long target = targetOffsets.get(batch.key());
+    if (target != null && batch.highestOffset() >= target) {
+      targetOffsets.remove(batch.key());
+    }
+  }
+
+  /**
+   * Records that a client ignored an unknown key in a poll reply. Maelstrom's checker would judge
+   * that key's messages, so Maelstrom's verdict on this run cannot be predicted.
+   */
+  void recordUnknownKey() {
+    skippedUnknownKey = true;
   }
 
   @Override
   public Outcome failed(Record operation, RpcException failure) {
-    boolean idempotent = operation instanceof Assign || operation instanceof ListCommitted;
-    return idempotent || failure.definite() ? Outcome.FAIL : Outcome.INFO;
+    boolean isReadOnly = operation instanceof Assign || operation instanceof ListCommitted;
+    return isReadOnly || failure.definite() ? Outcome.FAIL : Outcome.INFO;
   }
 
   @Override
   public Checker checker() {
-    Checker checker = new KafkaChecker(polls, committed, setting.test().isSlow());
+    Checker checker = new KafkaChecker(pollReplies, commits, setting.test().isSlow());
     return (history, endState) -> {
       Findings findings = checker.check(history, endState);
       if (skippedUnknownKey) {

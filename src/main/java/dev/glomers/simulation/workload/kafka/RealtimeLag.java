@@ -1,55 +1,68 @@
 package dev.glomers.simulation.workload.kafka;
 
-import dev.glomers.simulation.workload.IntMap;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.kafka.Digest.Reach;
+import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
+import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * How far polls are behind. The lag at the begin of a poll is the time since its client's last
- * shown message, including this poll's, is known not to be the last in the log. A lower bound, as
- * Jepsen's is.
+ * Measures how stale polls are.
+ *
+ * <p>The lag of a poll is the time for which, at the poll's invocation, some client has known of a
+ * message that the polling client has not received even with this poll. Only the keys that the
+ * polling client has assigned or polled count. Like Jepsen's measure of the same name, this is a
+ * lower bound: a message may exist before any client learns of it.
  */
 final class RealtimeLag {
-  /** By key, what first showed that its log had grown, in the order of times and offsets. */
-  private final IntMap<List<Reach>> grown = new IntMap<>();
+  /** Stands for the time of an event that never happens. */
+  private static final long NEVER = Long.MAX_VALUE;
 
-  /** The worst lag of all polls, in nanoseconds. */
-  static long worstNanos(Digest digest) {
-    List<Reach> reaches = new ArrayList<>(digest.reaches);
-    reaches.sort((a, b) -> Long.compare(a.knownAtNanos(), b.knownAtNanos()));
-    RealtimeLag lag = new RealtimeLag();
-    reaches.forEach(lag::learn);
-    return lag.measure(digest.consuming);
-  }
+  /**
+   * For each key, a map from an offset to the time at which a client first learned that the log
+   * extends to that offset. Times ascend with offsets.
+   */
+  private final Map<Integer, NavigableMap<Long, Long>> growthByKey = new HashMap<>();
 
-  private void learn(Reach reach) {
-    List<Reach> before = grown.computeIfAbsent(reach.key(), first -> new ArrayList<>());
-    if (before.isEmpty() || before.get(before.size() - 1).offset() < reach.offset()) {
-      before.add(reach);
+  private RealtimeLag(List<KnownOffset> knownOffsets) {
+    List<KnownOffset> byTime = new ArrayList<>(knownOffsets);
+    byTime.sort(Comparator.comparingLong(known -> known.operation().completedAtNanos()));
+    for (KnownOffset known : byTime) {
+      NavigableMap<Long, Long> growth =
+          growthByKey.computeIfAbsent(known.key(), unused -> new TreeMap<>());
+      if (growth.isEmpty() || growth.lastKey() < known.offset()) {
+        growth.put(known.offset(), known.operation().completedAtNanos());
+      }
     }
   }
 
-  private long measure(List<Operation> answered) {
+  /** Returns the largest lag of any successful poll, in nanoseconds. */
+  static long worstNanos(KafkaHistory history) {
+    return new RealtimeLag(history.knownOffsets()).worstNanos(history.operations());
+  }
+
+  private long worstNanos(List<Operation> operations) {
     long worstNanos = 0;
-    // By process and key, since when there is something that the client has not seen
-    IntMap<Map<Integer, Long>> ofProcesses = new IntMap<>();
-    for (Operation operation : answered) {
-      Map<Integer, Long> unseen =
-          ofProcesses.computeIfAbsent(operation.process(), process -> new HashMap<>());
-      if (operation.request() instanceof Assign assign) {
-        unseen.keySet().retainAll(assign.keys());
-        assign.keys().forEach(key -> unseen.putIfAbsent(key, sinceNanos(key, 0)));
-      } else {
-        for (Polled.Entries log : operation.result(Polled.class).logs()) {
-          unseen.merge(log.key(), sinceNanos(log.key(), log.last() + 1), Math::max);
+    // For each process and key, since when a message is known that the process has not received.
+    Map<Integer, Map<Integer, Long>> behindSinceByProcess = new HashMap<>();
+    for (Operation operation : operations) {
+      Map<Integer, Long> behindSince =
+          behindSinceByProcess.computeIfAbsent(operation.process(), unused -> new HashMap<>());
+      if (operation.isOk() && operation.request() instanceof Assign assign) {
+        behindSince.keySet().retainAll(assign.keys());
+        assign.keys().forEach(key -> behindSince.putIfAbsent(key, firstKnownNanos(key, 0)));
+      } else if (operation.result() instanceof PollReply reply) {
+        for (Batch batch : reply.batches()) {
+          long nextKnownNanos = firstKnownNanos(batch.key(), batch.highestOffset() + 1);
+          behindSince.merge(batch.key(), nextKnownNanos, Math::max);
         }
-        for (long sinceNanos : unseen.values()) {
+        for (long sinceNanos : behindSince.values()) {
           worstNanos = Math.max(worstNanos, operation.invokedAtNanos() - sinceNanos);
         }
       }
@@ -57,10 +70,10 @@ final class RealtimeLag {
     return worstNanos;
   }
 
-  /** Since when there is a message from that offset on; the end of time if there is none. */
-  private long sinceNanos(int key, long offset) {
-    List<Reach> reaches = Objects.requireNonNullElse(grown.get(key), List.of());
-    int first = Log.countUpTo(reaches, Reach::offset, offset - 1);
-    return first == reaches.size() ? Long.MAX_VALUE : reaches.get(first).knownAtNanos();
+  /** Returns when a client first learned of a message at or above an offset, or {@link #NEVER}. */
+  private long firstKnownNanos(int key, long offset) {
+    NavigableMap<Long, Long> growth = growthByKey.get(key);
+    Map.Entry<Long, Long> first = growth == null ? null : growth.ceilingEntry(offset);
+    return first == null ? NEVER : first.getValue();
   }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.simulation.workload.linkv;
 
+import static dev.glomers.simulation.workload.linkv.RegisterOperation.ABSENT;
+
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Checker;
@@ -10,149 +12,153 @@ import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.simulation.workload.linkv.LinKvEvidence.Version;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
-import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
+import dev.glomers.simulation.workload.linkv.LinKvWorkload.KeyRequest;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.ReadOk;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Write;
+import dev.glomers.simulation.workload.linkv.Linearizer.GaveUp;
+import dev.glomers.simulation.workload.linkv.Linearizer.NotLinearizable;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Each key must be a linearizable register. {@code nonlinearizable} is what Knossos finds too;
- * {@code nonlinearizable-refusal} means that an order exists only without the operations that were
- * refused because the key did not exist or had another value than a {@code cas} expected.
+ * Checks that each key behaves like a linearizable register: its operations must have a legal
+ * sequential order in which each operation takes effect between its invocation and its completion.
+ *
+ * <p>A <i>refusal</i> is a reply that says that the key has no value, or that a compare-and-set did
+ * not find its expected value. Knossos, the checker that Maelstrom uses, accepts a refusal at any
+ * time. This checker requires refusals to be true, and so distinguishes two anomalies:
+ *
+ * <ul>
+ *   <li>{@code nonlinearizable}: no legal order exists, even if the refusals are ignored.
+ *   <li>{@code nonlinearizable-refusal}: no legal order includes the refusals, and the search finds
+ *       no violation without them.
+ * </ul>
  */
 final class LinKvChecker implements Checker {
   private final Findings findings = new Findings(Set.of("nonlinearizable"));
 
   @Override
   public Findings check(History history, EndState endState) {
-    Map<Integer, RegisterHistory> registers = new TreeMap<>();
+    Map<Integer, List<RegisterOperation>> operationsByKey = new TreeMap<>();
     for (Operation operation : history.operations()) {
-      registers
-          .computeIfAbsent(key(operation.request()), key -> new RegisterHistory())
-          .add(operation);
+      int key = ((KeyRequest) operation.request()).key();
+      List<RegisterOperation> operations =
+          operationsByKey.computeIfAbsent(key, unused -> new ArrayList<>());
+      toRegisterOperation(operation).ifPresent(operations::add);
     }
-    registers.forEach(this::check);
-    findings.figure("keys", registers.size());
+    operationsByKey.forEach(this::checkKey);
+    findings.figure("keys", operationsByKey.size());
     findings.figure(
         "unknown-outcomes",
-        registers.values().stream()
-            .flatMap(each -> each.calls.stream())
-            .filter(RegisterCall::isOpen)
+        operationsByKey.values().stream()
+            .flatMap(List::stream)
+            .filter(RegisterOperation::isIndeterminate)
             .count());
     return findings;
   }
 
-  private static int key(Record request) {
-    if (request instanceof Read read) {
-      return read.key();
+  /** Returns empty for an operation that has neither changed nor revealed the register's value. */
+  private static Optional<RegisterOperation> toRegisterOperation(Operation operation) {
+    if (operation.request() instanceof Write write) {
+      return operation.isRefused()
+          ? Optional.empty()
+          : Optional.of(new RegisterOperation.Write(operation, Json.of(write.value())));
     }
-    return request instanceof Write write ? write.key() : ((Cas) request).key();
+    if (operation.failedWith(ErrorCode.KEY_DOES_NOT_EXIST)) {
+      return Optional.of(new RegisterOperation.Read(operation, ABSENT));
+    }
+    if (operation.request() instanceof Cas cas) {
+      Json from = Json.of(cas.from());
+      if (operation.failedWith(ErrorCode.PRECONDITION_FAILED)) {
+        return Optional.of(new RegisterOperation.FailedCas(operation, from));
+      }
+      return operation.isRefused()
+          ? Optional.empty()
+          : Optional.of(new RegisterOperation.Cas(operation, from, Json.of(cas.to())));
+    }
+    return operation.result() instanceof ReadOk ok
+        ? Optional.of(new RegisterOperation.Read(operation, ok.value()))
+        : Optional.empty();
   }
 
-  private void check(int key, RegisterHistory register) {
-    Linearizer.Result all = Linearizer.check(register.calls);
-    Linearizer.Result without =
-        all.misfit() == null
-            ? all
-            : Linearizer.check(register.calls.stream().filter(call -> !refuses(call)).toList());
-    if (without.undecided() != null) {
+  private void checkKey(int key, List<RegisterOperation> operations) {
+    Linearizer.Result result = Linearizer.check(operations);
+    if (result instanceof GaveUp gaveUp) {
       findings.predict(MaelstromVerdict.UNKNOWN);
-    }
-    Linearizer.Result result = without.misfit() == null ? all : without;
-    RegisterCall misfit = result.misfit();
-    if (result.undecided() != null) {
-      Linearizer.Limit limit = result.undecided();
-      findings.skip(new SkippedCheck.SearchTooLarge(key, limit.max(), limit.quantity()));
-    } else if (misfit != null) {
-      String kind = result == without ? "nonlinearizable" : "nonlinearizable-refusal";
-      result.before().stream()
-          .map(Linearization::by)
-          .filter(Objects::nonNull)
-          .map(RegisterCall::operation)
-          .forEach(
-              write -> {
-                if (write.request() instanceof Write its) {
-                  findings.note(new Clue(kind, write, misfit.operation(), key, its.value()));
-                } else if (write.request() instanceof Cas its) {
-                  findings.note(new Clue(kind, write, misfit.operation(), key, its.to()));
-                }
-              });
-      findings.add(kind, () -> register.explain(misfit, result.before()));
+      findings.skip(new SkippedCheck.SearchTooLarge(key, gaveUp.limit(), gaveUp.quantity()));
+    } else if (result instanceof NotLinearizable violation) {
+      Linearizer.Result withoutRefusals =
+          Linearizer.check(operations.stream().filter(operation -> !isRefusal(operation)).toList());
+      if (withoutRefusals instanceof NotLinearizable violationWithoutRefusals) {
+        report("nonlinearizable", key, violationWithoutRefusals, operations);
+      } else {
+        report("nonlinearizable-refusal", key, violation, operations);
+      }
+      if (withoutRefusals instanceof GaveUp) {
+        findings.predict(MaelstromVerdict.UNKNOWN);
+      }
     }
   }
 
-  /** Whether a node refused it or read no value. Knossos accepts both at any time. */
-  private static boolean refuses(RegisterCall call) {
-    Operation operation = call.operation();
-    return operation.isRefused() || (operation.isOk() && call.needs() == RegisterCall.ABSENT);
+  /** Returns whether an operation is a refusal. A successful read of null counts as one. */
+  private static boolean isRefusal(RegisterOperation operation) {
+    return operation instanceof RegisterOperation.FailedCas
+        || (operation instanceof RegisterOperation.Read read && read.value().equals(ABSENT));
   }
 
-  /** The operations on one key that may have happened, or that show what others did. */
-  private static final class RegisterHistory {
-    private final List<RegisterCall> calls = new ArrayList<>();
-
-    /** By number; the first is {@link RegisterCall#ABSENT}. */
-    private final List<Json> values = new ArrayList<>(List.of(Json.NULL));
-
-    void add(Operation operation) {
-      boolean refused = operation.isRefused();
-      if (operation.request() instanceof Write write) {
-        if (!refused) {
-          calls.add(RegisterCall.write(operation, number(Json.of(write.value()))));
-        }
-      } else if (operation.failedWith(ErrorCode.KEY_DOES_NOT_EXIST)) {
-        calls.add(RegisterCall.read(operation, RegisterCall.ABSENT));
-      } else if (operation.request() instanceof Cas cas) {
-        int from = number(Json.of(cas.from()));
-        if (!refused) {
-          calls.add(RegisterCall.cas(operation, from, number(Json.of(cas.to()))));
-        } else if (operation.failedWith(ErrorCode.PRECONDITION_FAILED)) {
-          calls.add(RegisterCall.mismatch(operation, from));
-        }
-      } else if (operation.isOk()) {
-        calls.add(RegisterCall.read(operation, number(operation.result(ReadOk.class).value())));
+  private void report(
+      String kind, int key, NotLinearizable violation, List<RegisterOperation> operations) {
+    Operation unexplained = violation.operation().operation();
+    Map<Json, Version> possibleValues = new LinkedHashMap<>();
+    for (Configuration configuration : violation.configurations()) {
+      Json value = configuration.value();
+      Operation writer = configuration.writer() == null ? null : configuration.writer().operation();
+      possibleValues.putIfAbsent(value, new Version(value, writer));
+      if (writer != null) {
+        findings.note(new Clue(kind, writer, unexplained, key, value.as(Integer.class)));
       }
     }
+    Version observed =
+        observedValue(violation.operation())
+            .map(value -> new Version(value, lastWriter(value, unexplained, operations)))
+            .orElse(null);
+    findings.add(
+        kind, new LinKvEvidence(key, unexplained, List.copyOf(possibleValues.values()), observed));
+  }
 
-    private int number(Json value) {
-      if (!values.contains(value)) {
-        values.add(value);
+  /** Returns the value that an operation found in the register, if its reply determines one. */
+  private static Optional<Json> observedValue(RegisterOperation operation) {
+    if (operation instanceof RegisterOperation.Read read && !isRefusal(read)) {
+      return Optional.of(read.value());
+    }
+    return operation instanceof RegisterOperation.Cas cas
+        ? Optional.of(cas.from())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the last operation that may have written a value and began before {@code reader}
+   * completed, or null if there is none.
+   */
+  private static @Nullable Operation lastWriter(
+      Json value, Operation reader, List<RegisterOperation> operations) {
+    Operation lastWriter = null;
+    for (RegisterOperation candidate : operations) {
+      boolean writesValue =
+          (candidate instanceof RegisterOperation.Write write && write.value().equals(value))
+              || (candidate instanceof RegisterOperation.Cas cas && cas.to().equals(value));
+      if (writesValue && candidate.operation().invocation() < reader.completion()) {
+        lastWriter = candidate.operation();
       }
-      return values.indexOf(value);
     }
-
-    private String name(int value) {
-      return value == RegisterCall.ABSENT ? "without a value" : values.get(value).toString();
-    }
-
-    private String explain(RegisterCall misfit, List<Linearization> before) {
-      Map<Integer, String> possible = new TreeMap<>();
-      for (Linearization each : before) {
-        String by = each.by() == null ? "" : " (by " + each.by().operation() + ")";
-        possible.putIfAbsent(each.value(), name(each.value()) + by);
-      }
-      return "%s; no order of the operations explains it. Before it the key could only be %s%s"
-          .formatted(misfit.operation(), String.join(", or ", possible.values()), origin(misfit));
-    }
-
-    /** What is known about the value that an operation found. */
-    private String origin(RegisterCall misfit) {
-      int needed = misfit.needs();
-      if (needed == RegisterCall.ANY || needed == RegisterCall.ABSENT || misfit.other()) {
-        return "";
-      }
-      return calls.stream()
-          .filter(call -> call.leaves() == needed)
-          .filter(call -> call.operation().invocation() < misfit.operation().completion())
-          .reduce((first, second) -> second)
-          .map(call -> "; " + name(needed) + " was last written by " + call.operation())
-          .orElse("; no operation had written " + name(needed));
-    }
+    return lastWriter;
   }
 }

@@ -17,59 +17,90 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.CompletionStage;
 
 /**
- * Reads, writes and compare-and-sets of registers. A group has two threads per node, and uses one
- * key until 20 processes have used it. Half of the first group's threads read; all others write or,
- * twice as often, compare-and-set. Unlike Maelstrom's workload it ends with reads of all keys and
- * one operation of each kind, by one client of each node.
+ * Maelstrom's {@code lin-kv} workload: reads, writes and compare-and-sets of registers.
+ *
+ * <p>The client threads form groups of two threads per node. Each group works on one key, and moves
+ * to a new key once more than 20 client processes have used the old key. Half of the threads of the
+ * first group only read. All other threads write or, twice as often, compare-and-set.
+ *
+ * <p>Unlike in Maelstrom, at the end one client of each node reads all keys, and then performs one
+ * operation of each type on a key of its own.
  *
  * @see <a
  *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/tests/linearizable_register.clj">Jepsen's
- *     linearizable-register</a>, in which only the first group has readers, as its {@code reserve}
- *     goes by the numbers of all threads
+ *     linearizable-register</a>, in which only the first group has readers, because its {@code
+ *     reserve} selects threads by their global numbers
  */
 public final class LinKvWorkload implements Workload {
-  private static final Duration LEAST_TIMEOUT = Duration.ofSeconds(1);
-  private static final int VALUES = 5;
-  private static final int PROCESSES_OF_A_KEY = 20;
+  private static final Duration MIN_TIMEOUT = Duration.ofSeconds(1);
 
-  private final Setting setting;
-  private final int nodes;
-  private final int groupSize;
+  /** The clients' timeout as a multiple of the network's latency. */
+  private static final long TIMEOUT_IN_LATENCIES = 10;
 
-  /** The current key of each group. */
-  private final int[] keys;
-
-  /** How many processes could have used the current key of each group. */
-  private final int[] processes;
-
-  private int created;
-
-  /** The keys that are known to have a value. */
-  private final TreeSet<Integer> existing = new TreeSet<>();
+  /** Clients write the values from 0 up to this number, exclusive. */
+  private static final int VALUE_COUNT = 5;
 
   /**
-   * @throws IllegalArgumentException if the threads do not form whole groups
+   * The number of client processes beyond which a group abandons its key. Every indeterminate
+   * outcome starts a new process, so this bounds the search for a linearization.
+   */
+  private static final int MAX_PROCESSES_PER_KEY = 20;
+
+  private final Setting setting;
+  private final int nodeCount;
+  private final int groupSize;
+  private final List<Group> groups = new ArrayList<>();
+
+  /** The keys on which a read or a write has succeeded, and which must therefore have a value. */
+  private final NavigableSet<Integer> existingKeys = new TreeSet<>();
+
+  /** The lowest key that no group has used yet. */
+  private int nextKey;
+
+  /** A group of client threads that work on the same key. */
+  private static final class Group {
+    private int key;
+
+    /** The number of client processes that could have used the current key. */
+    private int processCount;
+
+    Group(int key) {
+      this.key = key;
+    }
+  }
+
+  /**
+   * Creates the workload for one run.
+   *
+   * @throws IllegalArgumentException if the number of threads is not a multiple of the group size
    */
   public LinKvWorkload(Setting setting) {
     this.setting = setting;
-    this.nodes = setting.nodes().size();
-    this.groupSize = 2 * nodes;
-    if (setting.test().clients() % groupSize != 0) {
+    this.nodeCount = setting.nodes().size();
+    this.groupSize = 2 * nodeCount;
+    int threadCount = setting.test().clients();
+    if (threadCount % groupSize != 0) {
       throw new IllegalArgumentException(
-          "glomers.part.concurrency: lin-kv needs a multiple of 2n, here %d, not %d"
-              .formatted(groupSize, setting.test().clients()));
+          "glomers.part.concurrency: lin-kv needs a multiple of %d (twice the node count), not %d"
+              .formatted(groupSize, threadCount));
     }
-    keys = new int[setting.test().clients() / groupSize];
-    processes = new int[keys.length];
-    Arrays.setAll(keys, group -> created++);
+    for (int i = 0; i < threadCount / groupSize; i++) {
+      groups.add(new Group(nextKey++));
+    }
   }
 
-  record Read(int key) implements JepsenForm {
+  /** A request of this workload. Every request addresses exactly one key. */
+  sealed interface KeyRequest extends JepsenForm {
+    int key();
+  }
+
+  record Read(int key) implements KeyRequest {
     @Override
     public Object invoked() {
       return Arrays.asList(key, null);
@@ -88,7 +119,7 @@ public final class LinKvWorkload implements Workload {
     }
   }
 
-  record Write(int key, int value) implements JepsenForm {
+  record Write(int key, int value) implements KeyRequest {
     @Override
     public Object invoked() {
       return List.of(key, value);
@@ -97,7 +128,7 @@ public final class LinKvWorkload implements Workload {
 
   record WriteOk() {}
 
-  record Cas(int key, int from, int to) implements JepsenForm {
+  record Cas(int key, int from, int to) implements KeyRequest {
     @Override
     public Object invoked() {
       return List.of(key, List.of(from, to));
@@ -108,94 +139,102 @@ public final class LinKvWorkload implements Workload {
 
   @Override
   public Duration timeout() {
-    return Collections.max(
-        List.of(LEAST_TIMEOUT, Duration.ofMillis(10L * setting.test().latency())));
+    Duration byLatency = Duration.ofMillis(TIMEOUT_IN_LATENCIES * setting.test().latency());
+    return Collections.max(List.of(MIN_TIMEOUT, byLatency));
   }
 
-  /** A random group that has a free thread; in the first group half of the threads read. */
+  /**
+   * Chooses a random group that has a free thread, and returns the free threads of that group. In
+   * the first group, it also chooses at random between the readers and the writers.
+   */
   @Override
-  public BitSet candidates(BitSet free) {
-    List<BitSet> groups = new ArrayList<>();
-    for (int first = 0; first < setting.test().clients(); first += groupSize) {
-      add(groups, free, first, first + groupSize);
+  public BitSet candidates(BitSet freeThreads) {
+    int threadCount = setting.test().clients();
+    List<BitSet> freeByGroup = new ArrayList<>();
+    for (int first = 0; first < threadCount; first += groupSize) {
+      freeByGroup.add(inRange(freeThreads, first, first + groupSize));
     }
-    BitSet group = draw(groups);
-    List<BitSet> halves = new ArrayList<>();
-    add(halves, group, 0, nodes);
-    add(halves, group, nodes, setting.test().clients());
-    return draw(halves);
+    BitSet group = drawNonEmpty(freeByGroup);
+    BitSet readers = inRange(group, 0, nodeCount);
+    BitSet writers = inRange(group, nodeCount, threadCount);
+    return drawNonEmpty(List.of(readers, writers));
   }
 
-  private static void add(List<BitSet> groups, BitSet threads, int first, int end) {
-    BitSet group = new BitSet();
-    group.set(first, end);
-    group.and(threads);
-    if (!group.isEmpty()) {
-      groups.add(group);
-    }
+  /** Returns the given threads whose numbers are at least {@code from} and less than {@code to}. */
+  private static BitSet inRange(BitSet threads, int from, int to) {
+    BitSet selected = new BitSet();
+    selected.set(from, to);
+    selected.and(threads);
+    return selected;
   }
 
-  private BitSet draw(List<BitSet> groups) {
-    return groups.get(setting.random().nextInt(groups.size()));
+  private BitSet drawNonEmpty(List<BitSet> threadSets) {
+    List<BitSet> nonEmpty = new ArrayList<>(threadSets);
+    nonEmpty.removeIf(BitSet::isEmpty);
+    return nonEmpty.get(setting.random().nextInt(nonEmpty.size()));
   }
 
   @Override
   public Record next(int thread, long nowNanos) {
-    int group = thread / groupSize;
-    if (processes[group] > Math.max(PROCESSES_OF_A_KEY, groupSize)) {
-      keys[group] = created++;
-      processes[group] = groupSize;
+    Group group = groupOf(thread);
+    if (group.processCount > Math.max(MAX_PROCESSES_PER_KEY, groupSize)) {
+      group.key = nextKey++;
+      group.processCount = groupSize;
     }
-    int key = keys[group];
-    if (thread < nodes) {
-      return new Read(key);
+    if (thread < nodeCount) {
+      return new Read(group.key);
     }
     return setting.random().nextInt(3) == 0
-        ? new Write(key, value())
-        : new Cas(key, value(), value());
+        ? new Write(group.key, drawValue())
+        : new Cas(group.key, drawValue(), drawValue());
   }
 
-  private int value() {
-    return setting.random().nextInt(VALUES);
+  private Group groupOf(int thread) {
+    return groups.get(thread / groupSize);
+  }
+
+  private int drawValue() {
+    return setting.random().nextInt(VALUE_COUNT);
   }
 
   @Override
-  public Optional<Record> nextProbe(int thread, int done) {
-    if (thread >= nodes) {
+  public Optional<Record> nextProbe(int thread, int step) {
+    if (thread >= nodeCount) {
       return Optional.empty();
     }
-    // No other thread uses this key, so everything must succeed.
-    int own = created + thread;
     List<Record> probes = new ArrayList<>();
-    existing.headSet(created).forEach(key -> probes.add(new Read(key)));
-    probes.addAll(List.of(new Write(own, 0), new Cas(own, 0, 1), new Read(own)));
-    return done < probes.size() ? Optional.of(probes.get(done)) : Optional.empty();
+    existingKeys.headSet(nextKey).forEach(key -> probes.add(new Read(key)));
+    // No other thread uses this key, so all three operations must succeed.
+    int ownKey = nextKey + thread;
+    probes.addAll(List.of(new Write(ownKey, 0), new Cas(ownKey, 0, 1), new Read(ownKey)));
+    return step < probes.size() ? Optional.of(probes.get(step)) : Optional.empty();
   }
 
   @Override
   public Client open(Connection connection) {
-    processes[connection.process() % setting.test().clients() / groupSize]++;
+    int thread = connection.process() % setting.test().clients();
+    groupOf(thread).processCount++;
     return operation -> {
       if (operation instanceof Read read) {
-        return connection
-            .call(read, ReadOk.class)
-            .whenComplete((ok, failure) -> exists(read.key(), failure));
+        return recordKeyOnSuccess(read.key(), connection.call(read, ReadOk.class));
       }
-      return operation instanceof Write write
-          ? connection
-              .call(write, WriteOk.class)
-              .whenComplete((ok, failure) -> exists(write.key(), failure))
-          : connection.call(operation, CasOk.class);
+      if (operation instanceof Write write) {
+        return recordKeyOnSuccess(write.key(), connection.call(write, WriteOk.class));
+      }
+      return connection.call(operation, CasOk.class);
     };
   }
 
-  private void exists(int key, @Nullable Throwable failure) {
-    if (failure == null) {
-      existing.add(key);
-    }
+  private <R> CompletionStage<R> recordKeyOnSuccess(int key, CompletionStage<R> reply) {
+    return reply.whenComplete(
+        (ok, failure) -> {
+          if (failure == null) {
+            existingKeys.add(key);
+          }
+        });
   }
 
-  /** For a read it does not matter whether it happened. */
+  /** Records every failed read as a definite failure, because a read has no effect. */
   @Override
   public Outcome failed(Record operation, RpcException failure) {
     return operation instanceof Read || failure.definite() ? Outcome.FAIL : Outcome.INFO;

@@ -1,34 +1,48 @@
 package dev.glomers.simulation.workload.linkv;
 
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.protocol.Json;
+import dev.glomers.simulation.workload.linkv.RegisterOperation.Write;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.TreeMap;
 
 /**
- * Looks for an order of the operations on one register in which each takes effect between its
- * invocation and its completion. After each completion it keeps all possible configurations; once
- * there are none, there is no order.
+ * Decides whether the operations on one register are linearizable: whether they have a legal
+ * sequential order in which each operation takes effect between its invocation and its completion.
  *
- * <p>Few remain, since each operation takes effect as late as it can, just before a completion, and
+ * <p>The search walks through the invocations and completions in the order of the history, and
+ * maintains every {@link Configuration} that the register may be in. An operation is <i>pending</i>
+ * between its invocation and its completion. An <i>indeterminate</i> operation has an unknown
+ * outcome, so it may take effect at any later time or never. When a pending operation completes,
+ * the search extends each configuration, one operation at a time, until the completing operation
+ * has taken effect. If no configuration can get there, the history is not linearizable.
  *
- * <ul>
- *   <li>a read takes effect as soon as it can, because waiting cannot help;
- *   <li>a write that no operation sees, because it is overwritten at once or writes the present
- *       value, leaves no trace: it is enough to remember that it may have taken effect;
- *   <li>so an operation takes effect early only if the next one needs it;
- *   <li>of equal operations of unknown outcome the first takes effect, and a compare-and-set is
- *       preferred to a write that hides no other;
- *   <li>a configuration that has used fewer of those can do all that one with more can.
- * </ul>
+ * <p>These rules keep the number of configurations small without losing any valid order:
+ *
+ * <ol>
+ *   <li>An operation that changes the value takes effect as late as possible, just before some
+ *       completion.
+ *   <li>A read, or another operation that checks the value without changing it, takes effect as
+ *       soon as it is legal, because waiting cannot help.
+ *   <li>A write is <i>hidden</i> if it writes the current value or is overwritten immediately. No
+ *       operation can observe a hidden write, so the search does not try its possible positions. It
+ *       only remembers that the write may be treated as having taken effect.
+ *   <li>Because of rule 3, a write takes effect before it has to only if the next operation
+ *       observes its value.
+ *   <li>Among equivalent indeterminate operations, the earliest is used first. A compare-and-set is
+ *       used before a write of the same value, unless the write would hide another write.
+ *   <li>A configuration is dropped if another {@linkplain Configuration#subsumes subsumes} it, for
+ *       example by having used up fewer indeterminate operations.
+ * </ol>
+ *
+ * <p>{@code LinearizerTest} compares the verdicts with those of an exhaustive search.
  *
  * @see <a href="https://doi.org/10.1006/jpdc.1993.1015">Wing, Gong: Testing and Verifying
  *     Concurrent Objects</a>
@@ -36,241 +50,257 @@ import org.jspecify.annotations.Nullable;
  *     just-in-time linearization
  */
 final class Linearizer {
-  private static final int SLOTS = Long.SIZE;
+  // The search may take exponential time, so it gives up beyond these limits for one register.
+  private static final int MAX_PENDING = 64;
+  private static final int MAX_INDETERMINATE = 64;
+  private static final int MAX_EXTENDED_CONFIGURATIONS = 100_000;
 
-  /** The search gives up beyond this many configurations of a register. */
-  private static final int MOST = 100_000;
+  /** The pending operations by slot. A new operation takes the lowest free slot. */
+  private final NavigableMap<Integer, RegisterOperation> pending = new TreeMap<>();
 
-  private final @Nullable RegisterCall[] underWay = new RegisterCall[SLOTS];
-  private final @Nullable RegisterCall[] open = new RegisterCall[SLOTS];
-  private Candidates now = new Candidates();
-  private long writes;
-  private int opened;
-  private int seen;
+  /** The slots of the pending operations that are writes. */
+  private SlotSet pendingWrites = SlotSet.EMPTY;
 
-  /** Why the search gave up; null if it did not. */
-  private @Nullable Limit undecided;
+  /** The indeterminate operations invoked so far. Their slots are their indexes in this list. */
+  private final List<RegisterOperation> indeterminate = new ArrayList<>();
+
+  private List<Configuration> configurations = List.of(Configuration.INITIAL);
+  private int extendedCount;
+
+  /** The verdict of a search. */
+  sealed interface Result {}
+
+  record Linearizable() implements Result {}
 
   /**
-   * The result of the search.
+   * The history is not linearizable.
    *
-   * @param misfit the first operation that no order explains; null if there is none
-   * @param before the configurations before it
-   * @param undecided why the search gave up; null if it did not
+   * @param operation the first operation, by completion, that cannot take effect in any order
+   * @param configurations the possible configurations just before that operation completed
    */
-  record Result(
-      @Nullable RegisterCall misfit, List<Linearization> before, @Nullable Limit undecided) {}
+  record NotLinearizable(RegisterOperation operation, List<Configuration> configurations)
+      implements Result {}
 
-  /** A limit on the size of the search, such as 64 "operations at once". */
-  record Limit(int max, String quantity) {}
+  /** The search stopped because a quantity, such as "operations at once", exceeded its limit. */
+  record GaveUp(int limit, String quantity) implements Result {}
 
-  private record Moment(int position, RegisterCall call) {
-    boolean begins() {
-      return position == call.operation().invocation();
+  /** The invocation or the completion of an operation, at a position in the history. */
+  private record Event(int position, RegisterOperation operation) {
+    boolean isInvocation() {
+      return position == operation.operation().invocation();
     }
   }
 
-  static Result check(List<RegisterCall> calls) {
-    return new Linearizer().run(calls);
+  private Linearizer() {}
+
+  static Result check(List<RegisterOperation> operations) {
+    return new Linearizer().search(events(operations));
   }
 
-  private Result run(List<RegisterCall> calls) {
-    now.add(Linearization.INITIAL);
-    List<Moment> events =
-        calls.stream()
-            .flatMap(Linearizer::events)
-            .sorted(Comparator.comparingInt(Moment::position))
-            .toList();
-    for (Moment event : events) {
-      Candidates before = now;
-      if (event.begins()) {
-        begin(event.call());
+  private static List<Event> events(List<RegisterOperation> operations) {
+    List<Event> events = new ArrayList<>();
+    for (RegisterOperation operation : operations) {
+      events.add(new Event(operation.operation().invocation(), operation));
+      if (!operation.isIndeterminate()) {
+        events.add(new Event(operation.operation().completion(), operation));
+      }
+    }
+    events.sort(Comparator.comparingInt(Event::position));
+    return events;
+  }
+
+  private Result search(List<Event> events) {
+    Map<RegisterOperation, Integer> slots = new HashMap<>();
+    for (Event event : events) {
+      RegisterOperation operation = event.operation();
+      if (operation.isIndeterminate()) {
+        if (indeterminate.size() == MAX_INDETERMINATE) {
+          return new GaveUp(MAX_INDETERMINATE, "operations of unknown outcome");
+        }
+        indeterminate.add(operation);
+      } else if (event.isInvocation()) {
+        if (pending.size() == MAX_PENDING) {
+          return new GaveUp(MAX_PENDING, "operations at once");
+        }
+        slots.put(operation, invoke(operation));
       } else {
-        end(Arrays.asList(underWay).indexOf(event.call()));
-      }
-      if (undecided != null) {
-        return new Result(null, List.of(), undecided);
-      }
-      if (now.isEmpty()) {
-        return new Result(event.call(), before.stream().toList(), null);
-      }
-    }
-    return new Result(null, List.of(), null);
-  }
-
-  private static Stream<Moment> events(RegisterCall call) {
-    Operation operation = call.operation();
-    Moment begin = new Moment(operation.invocation(), call);
-    return call.isOpen()
-        ? Stream.of(begin)
-        : Stream.of(begin, new Moment(operation.completion(), call));
-  }
-
-  private void begin(RegisterCall call) {
-    if (call.isOpen()) {
-      if (opened < SLOTS) {
-        open[opened++] = call;
-      } else {
-        undecided = new Limit(SLOTS, "operations of unknown outcome");
-      }
-      return;
-    }
-    int slot = Arrays.asList(underWay).indexOf(null);
-    if (slot < 0) {
-      undecided = new Limit(SLOTS, "operations at once");
-      return;
-    }
-    underWay[slot] = call;
-    writes |= call.isWrite() ? 1L << slot : 0;
-    Candidates next = new Candidates();
-    now.stream().forEach(each -> next.add(settled(each)));
-    now = next;
-  }
-
-  /** Lets the operations take effect that change nothing and need not wait. */
-  private Linearization settled(Linearization from) {
-    long done = from.done();
-    long hideable = from.hideable();
-    boolean idle = from.idle();
-    for (int slot = 0; slot < SLOTS; slot++) {
-      RegisterCall call = underWay[slot];
-      long bit = 1L << slot;
-      if (call != null
-          && (done & bit) == 0
-          && call.fits(from.value())
-          && call.keeps(from.value())) {
-        if (call.isWrite()) {
-          hideable |= bit;
-        } else {
-          done |= bit;
-          idle = false;
+        List<Configuration> before = configurations;
+        complete(Objects.requireNonNull(slots.remove(operation)));
+        if (extendedCount > MAX_EXTENDED_CONFIGURATIONS) {
+          return new GaveUp(MAX_EXTENDED_CONFIGURATIONS, "possible states");
+        }
+        if (configurations.isEmpty()) {
+          return new NotLinearizable(operation, before);
         }
       }
     }
-    return new Linearization(done, hideable, from.used(), from.value(), idle, from.by());
+    return new Linearizable();
   }
 
-  /**
-   * Lets an operation take effect.
-   *
-   * @param idle whether the next one must need its effect
-   */
-  private Linearization after(
-      Linearization from, RegisterCall call, long done, long used, boolean idle) {
-    long hideable = (call.isWrite() ? writes : from.hideable()) & ~(from.done() | done);
-    return settled(
-        new Linearization(
-            from.done() | done, hideable, from.used() | used, call.leaves(), idle, call));
-  }
-
-  /** Keeps the configurations in which the operation in a slot has taken effect. */
-  private void end(int slot) {
-    long bit = 1L << slot;
-    Candidates next = new Candidates();
-    Candidates known = new Candidates();
-    Deque<Linearization> queue = new ArrayDeque<>();
-    Consumer<Linearization> found =
-        each -> {
-          boolean done = (each.done() & bit) != 0;
-          if (done || ((each.hideable() & bit) != 0 && !each.idle())) {
-            next.add(each.without(slot));
-          }
-          if (!done && known.add(each)) {
-            queue.add(each);
-          }
-        };
-    now.stream().forEach(found);
-    while (!queue.isEmpty() && undecided == null) {
-      if (++seen > MOST) {
-        undecided = new Limit(MOST, "possible states");
-      }
-      extend(queue.remove(), slot, found);
+  /** Makes an operation pending, and returns its slot. */
+  private int invoke(RegisterOperation operation) {
+    int slot = 0;
+    while (pending.containsKey(slot)) {
+      slot++;
     }
-    underWay[slot] = null;
-    writes &= ~bit;
-    now = next;
+    pending.put(slot, operation);
+    if (operation instanceof Write) {
+      pendingWrites = pendingWrites.with(slot);
+    }
+    ConfigurationSet updated = new ConfigurationSet();
+    configurations.forEach(configuration -> updated.add(applyNonMutating(configuration)));
+    configurations = updated.toList();
+    return slot;
   }
 
   /**
-   * Finds the next configurations.
-   *
-   * @param ending the slot of the operation that ends next
+   * Replaces the configurations by those in which the pending operation in a slot has taken effect,
+   * which a breadth-first search finds, and frees the slot.
    */
-  private void extend(Linearization from, int ending, Consumer<Linearization> found) {
-    for (int slot = 0; slot < SLOTS; slot++) {
-      RegisterCall call = underWay[slot];
-      long bit = 1L << slot;
-      if (call != null && (from.done() & bit) == 0 && call.fits(from.value())) {
-        if (!call.isWrite()) {
-          found.accept(after(from, call, bit, 0, false));
-        } else if (!from.idle() && !call.keeps(from.value())) {
-          found.accept(after(from, call, bit, 0, slot != ending));
-        } else if (!from.idle() && hidesAny(from, bit)) {
-          found.accept(after(from, call, bit, 0, false));
+  private void complete(int slot) {
+    ConfigurationSet survivors = new ConfigurationSet();
+    ConfigurationSet visited = new ConfigurationSet();
+    Queue<Configuration> toExtend = new ArrayDeque<>();
+    List<Configuration> candidates = configurations;
+    while (true) {
+      for (Configuration candidate : candidates) {
+        boolean isLinearized = candidate.linearized().contains(slot);
+        boolean isHidden = candidate.hiddenWrites().contains(slot) && !candidate.needsObserver();
+        if (isLinearized || isHidden) {
+          survivors.add(candidate.withoutPending(slot));
+        }
+        if (!isLinearized && visited.add(candidate)) {
+          toExtend.add(candidate);
         }
       }
+      if (toExtend.isEmpty() || ++extendedCount > MAX_EXTENDED_CONFIGURATIONS) {
+        break;
+      }
+      candidates = successors(toExtend.remove(), slot);
     }
-    for (int slot = 0; slot < opened; slot++) {
-      RegisterCall call = open[slot];
-      if (call != null && (from.used() & 1L << slot) == 0 && isWorthwhile(from, slot, call)) {
-        found.accept(after(from, call, 0, 1L << slot, !call.keeps(from.value())));
+    pending.remove(slot);
+    pendingWrites = pendingWrites.without(slot);
+    configurations = survivors.toList();
+  }
+
+  /** Returns the configurations that result when one more operation takes effect. */
+  private List<Configuration> successors(Configuration from, int completingSlot) {
+    List<Configuration> successors = new ArrayList<>();
+    for (Map.Entry<Integer, RegisterOperation> entry : pending.entrySet()) {
+      int slot = entry.getKey();
+      RegisterOperation operation = entry.getValue();
+      if (mayApplyPending(from, slot, operation)) {
+        boolean needsObserver =
+            operation instanceof Write
+                && !operation.preserves(from.value())
+                && slot != completingSlot;
+        SlotSet linearized = from.linearized().with(slot);
+        successors.add(apply(from, operation, linearized, from.usedIndeterminate(), needsObserver));
       }
     }
+    for (int slot = 0; slot < indeterminate.size(); slot++) {
+      RegisterOperation operation = indeterminate.get(slot);
+      if (mayApplyIndeterminate(from, slot, operation)) {
+        boolean needsObserver = !operation.preserves(from.value());
+        SlotSet used = from.usedIndeterminate().with(slot);
+        successors.add(apply(from, operation, from.linearized(), used, needsObserver));
+      }
+    }
+    return successors;
   }
 
-  /** Whether a write that changes nothing still hides other writes. */
-  private boolean hidesAny(Linearization from, long itself) {
-    return (writes & ~(from.done() | from.hideable() | itself)) != 0;
-  }
-
-  /** Whether an operation of unknown outcome may come next, and no other serves as well. */
-  private boolean isWorthwhile(Linearization from, int slot, RegisterCall call) {
-    boolean hides = call.isWrite() && hidesAny(from, 0);
-    if (!call.fits(from.value())
-        || (call.keeps(from.value()) && !hides)
-        || (from.idle() && call.isWrite())) {
+  /** Returns whether it is legal and useful for a pending operation to take effect next. */
+  private boolean mayApplyPending(Configuration from, int slot, RegisterOperation operation) {
+    if (from.linearized().contains(slot) || !operation.isLegalOn(from.value())) {
       return false;
     }
-    for (int other = 0; other < opened; other++) {
-      RegisterCall better = open[other];
-      if (better != null
-          && (from.used() & 1L << other) == 0
-          && better.leaves() == call.leaves()
-          && (better.needs() == call.needs()
-              ? other < slot
-              : call.isWrite() && !hides && better.needs() == from.value())) {
+    if (!(operation instanceof Write)) {
+      return true;
+    }
+    if (from.needsObserver()) {
+      return false; // Rule 4: a write does not observe the value.
+    }
+    // Writing the current value is useful only to hide other writes.
+    return !operation.preserves(from.value()) || !unhiddenWrites(from).without(slot).isEmpty();
+  }
+
+  /** Returns whether it is legal and useful for an indeterminate operation to take effect next. */
+  private boolean mayApplyIndeterminate(Configuration from, int slot, RegisterOperation operation) {
+    Json value = from.value();
+    if (from.usedIndeterminate().contains(slot) || !operation.isLegalOn(value)) {
+      return false;
+    }
+    boolean isWrite = operation instanceof Write;
+    if (isWrite && from.needsObserver()) {
+      return false; // Rule 4: a write does not observe the value.
+    }
+    boolean hidesWrites = isWrite && !unhiddenWrites(from).isEmpty();
+    if (operation.preserves(value) && !hidesWrites) {
+      return false;
+    }
+    // Rule 5: leave this operation unused if a preferred operation has the same effect.
+    for (int otherSlot = 0; otherSlot < indeterminate.size(); otherSlot++) {
+      RegisterOperation other = indeterminate.get(otherSlot);
+      boolean isSameType = (other instanceof Write) == isWrite;
+      boolean isPreferred = isSameType ? otherSlot < slot : isWrite && !hidesWrites;
+      if (isPreferred
+          && !from.usedIndeterminate().contains(otherSlot)
+          && other.isLegalOn(value)
+          && other.valueAfter(value).equals(operation.valueAfter(value))) {
         return false;
       }
     }
     return true;
   }
 
-  /** A set of configurations, of which none covers another. */
-  private static final class Candidates {
-    private final Map<State, List<Linearization>> all = new LinkedHashMap<>();
+  /** Returns the pending writes that are neither linearized nor hidden in a configuration. */
+  private SlotSet unhiddenWrites(Configuration configuration) {
+    return pendingWrites
+        .withoutAll(configuration.linearized())
+        .withoutAll(configuration.hiddenWrites());
+  }
 
-    private record State(long done, int value) {}
+  /**
+   * Returns the configuration that results when a write or a compare-and-set takes effect. The last
+   * three arguments are components of the new configuration, and already account for the operation.
+   */
+  private Configuration apply(
+      Configuration from,
+      RegisterOperation operation,
+      SlotSet linearized,
+      SlotSet usedIndeterminate,
+      boolean needsObserver) {
+    // Rule 3: every pending write may have taken effect immediately before this write.
+    SlotSet hiddenWrites = operation instanceof Write ? pendingWrites : from.hiddenWrites();
+    return applyNonMutating(
+        new Configuration(
+            operation.valueAfter(from.value()),
+            operation,
+            linearized,
+            hiddenWrites.withoutAll(linearized),
+            usedIndeterminate,
+            needsObserver));
+  }
 
-    /** Adds a configuration; false if another covers it. */
-    boolean add(Linearization added) {
-      List<Linearization> there =
-          all.computeIfAbsent(new State(added.done(), added.value()), place -> new ArrayList<>(2));
-      for (Linearization each : there) {
-        if (each.covers(added)) {
-          return false;
+  /** Applies rules 2 and 3 to the pending operations that are legal and keep the current value. */
+  private Configuration applyNonMutating(Configuration from) {
+    Json value = from.value();
+    SlotSet linearized = from.linearized();
+    SlotSet hiddenWrites = from.hiddenWrites();
+    boolean needsObserver = from.needsObserver();
+    for (Map.Entry<Integer, RegisterOperation> entry : pending.entrySet()) {
+      int slot = entry.getKey();
+      RegisterOperation operation = entry.getValue();
+      if (!linearized.contains(slot) && operation.isLegalOn(value) && operation.preserves(value)) {
+        if (operation instanceof Write) {
+          hiddenWrites = hiddenWrites.with(slot);
+        } else {
+          linearized = linearized.with(slot);
+          needsObserver = false;
         }
       }
-      there.removeIf(added::covers);
-      there.add(added);
-      return true;
     }
-
-    boolean isEmpty() {
-      return all.isEmpty();
-    }
-
-    Stream<Linearization> stream() {
-      return all.values().stream().flatMap(List::stream);
-    }
+    return new Configuration(
+        value, from.writer(), linearized, hiddenWrites, from.usedIndeterminate(), needsObserver);
   }
 }

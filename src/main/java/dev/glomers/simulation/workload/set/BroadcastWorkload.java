@@ -7,20 +7,24 @@ import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
 import java.util.Map;
 
-/** Part 3: every node must eventually read each broadcast message, and keep it for ever. */
-public final class BroadcastWorkload extends GrowingSet {
+/**
+ * The workload of challenge 3. Clients broadcast integers, and every node must eventually return
+ * every broadcast integer from all its reads.
+ */
+public final class BroadcastWorkload extends GrowOnlySetWorkload {
+  /** Each node's neighbors, serialized once because every node receives the same map. */
   private final Json topology;
 
   public BroadcastWorkload(Setting setting) {
     super(setting, Broadcast::new, BroadcastOk.class, new Read(), "messages");
-    this.topology = Json.of(Neighbours.of(setting.test().topology(), setting.nodes()));
+    this.topology = Json.of(Topologies.neighbors(setting.test().topology(), setting.nodes()));
   }
 
   record TopologyBody(Json topology) {}
 
   record TopologyOk() {}
 
-  record Broadcast(int message) implements Addition {
+  record Broadcast(int message) implements AddRequest {
     @Override
     public int element() {
       return message;
@@ -29,16 +33,17 @@ public final class BroadcastWorkload extends GrowingSet {
 
   record BroadcastOk() {}
 
-  record Read() implements ReadForm {
+  record Read() implements ReadRequest {
     @Override
-    public Map<String, ?> attributes(boolean last) {
-      return last ? Map.of("final?", true) : Map.of();
+    public Map<String, ?> attributes(boolean isFinal) {
+      return isFinal ? Map.of("final?", true) : Map.of();
     }
   }
 
   @Override
   public void setUp(Connection connection) {
-    connection.call(new TopologyBody(topology), TopologyOk.class);
+    // The connection itself reports a malformed reply, and a valid reply has no content.
+    var unused = connection.call(new TopologyBody(topology), TopologyOk.class);
   }
 
   @Override

@@ -7,83 +7,114 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses the {@code read_ok}s of one client. Each is long, and as a rule the one before it with a
- * few more values: then only these are parsed.
+ * Parses the {@code read_ok} replies that one client receives.
+ *
+ * <p>Every reply lists the whole set, so parsing each reply in full takes time quadratic in the
+ * number of operations, and makes a sweep of part 3d at least 40 % slower. A reply usually repeats
+ * the previous reply's list with a few elements appended. The fast path recognizes that case by
+ * comparing bytes, and parses only the appended elements. It accepts only the exact layout that
+ * this project's nodes write; every other reply goes to the general JSON parser.
  */
 final class ReadParser {
-  private final String field;
+  private final String elementsField;
 
-  /** The last plain reply, where its values begin and end, and which they are. */
-  private byte[] lastLine = {};
+  /** The text between the brackets of the last list that the fast path accepted. */
+  private byte[] previousList = {};
 
-  private int lastStart;
-  private int lastEnd;
-  private ReadValues last = new ReadValues();
+  /** The values in {@link #previousList}. */
+  private ReadResult previousResult = ReadResult.EMPTY;
 
-  ReadParser(String field) {
-    this.field = field;
+  ReadParser(String elementsField) {
+    this.elementsField = elementsField;
   }
 
   /**
-   * @throws IllegalArgumentException if it is malformed
+   * Returns the values in a {@code read_ok}.
+   *
+   * @throws IllegalArgumentException if the reply is malformed
    */
-  ReadValues parse(Message message) {
-    ReadValues plain = parsePlain(message);
-    return plain != null ? plain : Schema.read(message, field, ReadValues::read);
+  ReadResult parse(Message reply) {
+    ReadResult result = tryFastPath(reply);
+    return result != null ? result : Schema.read(reply, elementsField, ReadResult::read);
   }
 
-  /** Reads it if it is written as our nodes write it, without a blank; null if not. */
-  @Nullable ReadValues parsePlain(Message message) {
-    byte[] line = message.line();
-    byte[] prefix =
-        ("{\"type\":\"read_ok\",\"in_reply_to\":" + message.inReplyTo() + ",\"" + field + "\":[")
-            .getBytes(StandardCharsets.US_ASCII);
-    int start = message.bodyOffset() + prefix.length;
-    int end = message.bodyOffset() + message.bodyLength() - 2;
-    if (end < start
-        || line[end] != ']'
-        || !Arrays.equals(line, message.bodyOffset(), start, prefix, 0, prefix.length)) {
+  /** Parses a reply and remembers its list, or returns null if the fast path does not apply. */
+  @Nullable ReadResult tryFastPath(Message reply) {
+    byte[] list = listText(reply);
+    if (list == null) {
       return null;
     }
-    int known = start + lastEnd - lastStart;
-    boolean continues =
-        known > start
-            && (known == end || (known < end && line[known] == ','))
-            && Arrays.equals(line, start, known, lastLine, lastStart, lastEnd);
-    if (continues && known == end) {
-      return last;
+    ReadResult result;
+    if (Arrays.equals(list, previousList)) {
+      result = previousResult;
+    } else if (extendsPreviousList(list)) {
+      result = parseElements(list, previousList.length + 1, previousResult);
+    } else {
+      result = list.length == 0 ? ReadResult.EMPTY : parseElements(list, 0, ReadResult.EMPTY);
     }
-    ReadValues read = continues ? last.copy() : new ReadValues();
-    if (end > start && !add(line, continues ? known + 1 : start, end, read)) {
-      return null;
+    if (result != null) {
+      previousList = list;
+      previousResult = result;
     }
-    lastLine = line;
-    lastStart = start;
-    lastEnd = end;
-    last = read;
-    return read;
+    return result;
   }
 
-  /** Adds one or more small numbers, joined by commas; false if there is anything else. */
-  private static boolean add(byte[] line, int start, int end, ReadValues read) {
+  /**
+   * Returns the text between the brackets of a body such as {@code
+   * {"type":"read_ok","in_reply_to":7,"messages":[1,2]}}, or null if the body has another layout.
+   */
+  private byte @Nullable [] listText(Message reply) {
+    String opening =
+        "{\"type\":\"read_ok\",\"in_reply_to\":"
+            + reply.inReplyTo()
+            + ",\""
+            + elementsField
+            + "\":[";
+    byte[] prefix = opening.getBytes(StandardCharsets.US_ASCII);
+    byte[] line = reply.line();
+    int listStart = reply.bodyOffset() + prefix.length;
+    int listEnd = reply.bodyOffset() + reply.bodyLength() - "]}".length();
+    boolean hasLayout =
+        listStart <= listEnd
+            && line[listEnd] == ']'
+            && Arrays.equals(line, reply.bodyOffset(), listStart, prefix, 0, prefix.length);
+    return hasLayout ? Arrays.copyOfRange(line, listStart, listEnd) : null;
+  }
+
+  /** Returns whether a list consists of the previous list, a comma, and further text. */
+  private boolean extendsPreviousList(byte[] list) {
+    int length = previousList.length;
+    return length > 0
+        && length < list.length
+        && list[length] == ','
+        && Arrays.equals(list, 0, length, previousList, 0, length);
+  }
+
+  /**
+   * Returns {@code prefix} extended by the comma-separated elements from {@code start} to the end
+   * of the list, or null if that text contains anything else.
+   */
+  private static @Nullable ReadResult parseElements(byte[] list, int start, ReadResult prefix) {
+    ReadResult.Builder builder = new ReadResult.Builder(prefix);
     int value = 0;
-    int digits = 0;
-    for (int i = start; i <= end; i++) {
-      int digit = line[i] - '0';
-      if (digit >= 0 && digit <= 9) {
-        boolean zeroLeads = digits++ > 0 && value == 0;
-        value = value * 10 + digit;
-        if (zeroLeads || value >= ReadValues.MOST) {
-          return false;
-        }
-      } else if (digits > 0 && (i == end || line[i] == ',')) {
-        read.add(value);
+    int digitCount = 0;
+    for (int i = start; i <= list.length; i++) {
+      boolean endsElement = i == list.length || list[i] == ',';
+      if (endsElement && digitCount > 0) {
+        builder.add(value);
         value = 0;
-        digits = 0;
+        digitCount = 0;
+      } else if (!endsElement && list[i] >= '0' && list[i] <= '9') {
+        boolean hasLeadingZero = digitCount > 0 && value == 0;
+        value = 10 * value + (list[i] - '0');
+        digitCount++;
+        if (hasLeadingZero || value > ReadResult.MAX_ELEMENT) {
+          return null;
+        }
       } else {
-        return false;
+        return null;
       }
     }
-    return true;
+    return builder.build();
   }
 }

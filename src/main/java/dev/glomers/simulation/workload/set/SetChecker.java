@@ -1,5 +1,9 @@
 package dev.glomers.simulation.workload.set;
 
+import static dev.glomers.simulation.workload.set.SetHistory.difference;
+import static dev.glomers.simulation.workload.set.SetHistory.elementsOf;
+import static dev.glomers.simulation.workload.set.SetHistory.intersection;
+
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
@@ -8,35 +12,42 @@ import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.set.GrowingSet.Addition;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Jepsen's set-full analysis, and checks beyond it.
+ * Checks that the nodes behave like an eventually consistent grow-only set. This is Jepsen's
+ * set-full analysis, with some additional checks.
  *
- * <p>An element is <i>known</i> once its add is acknowledged or it is first read. Take the read
- * that began last of those that could have seen it: the element is <i>stable</i> if that read saw
- * it, and <i>lost</i> if that read began after the element was known and did not see it. A stable
- * element's latency runs from when it was known to the begin of the last read that did not see it.
+ * <p>An element is <i>known</i> once its add is acknowledged or a read returns it. Of the reads
+ * that completed after the add began, consider the read that began last. If that read returned the
+ * element, the element is <i>stable</i>. Its latency runs from when it became known to the start of
+ * the last read that lacked it.
  *
- * <p>The final reads begin in the order of the threads, and Jepsen judges by the last. Here every
- * final read must have each element that was known before or that another final read has: if not,
- * the element is {@code missing}. Maelstrom reports that as {@code lost} whenever the order of its
- * final reads, which is random, puts that read last.
+ * <p>Two anomalies are checked only if the faults have ended and the nodes had time to converge:
  *
- * <p>No read may have an element that nobody added ({@code phantom}), that a node refused ({@code
- * refused}), or that it has already ({@code duplicate}). Nor may it lack what the same client has
- * read before ({@code went-back}), unless the node was killed since.
+ * <ul>
+ *   <li>{@code lost}: the last read lacks an element that was known before that read began.
+ *   <li>{@code missing}: a known element is not lost, but one of the final reads lacks it.
+ *       Maelstrom starts its final reads in random order, and reports such an element as {@code
+ *       lost} whenever that read happens to come last.
+ * </ul>
+ *
+ * <p>The other anomalies are checked in every run, and Maelstrom does not look for them:
+ *
+ * <ul>
+ *   <li>{@code phantom}: a read returns a value that no client had begun to add.
+ *   <li>{@code duplicate}: a read returns the same element twice.
+ *   <li>{@code refused}: a read returns an element whose add failed with a definite error.
+ *   <li>{@code went-back}: a read lacks an element that the same client's previous read returned,
+ *       although the node was not killed in between.
+ * </ul>
  *
  * @see <a
  *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/checker.clj">Jepsen's
@@ -46,239 +57,141 @@ final class SetChecker implements Checker {
   private final Findings findings = new Findings(Set.of("lost", "missing"));
 
   @Override
-  public Findings check(History history, EndState endState) {
-    // The core need not know what only nodes outside it know.
-    Predicate<Operation> counts = operation -> endState.atCore(operation) || !endState.converged();
-    List<SetElement> elements = new ArrayList<>();
-    List<Operation> reads = new ArrayList<>();
-    for (Operation operation : history.operations()) {
-      if (operation.request() instanceof Addition addition) {
-        boolean isKnown = operation.isOk() && counts.test(operation);
-        elements.add(new SetElement(addition.element(), operation, isKnown ? operation : null));
-      } else if (operation.isOk()) {
-        reads.add(operation);
-      }
-    }
-    reads.sort(Comparator.comparingInt(Operation::completion));
-    List<SetElement> official =
-        elements.stream().filter(element -> element.add.isOfMaelstrom()).toList();
-    see(reads.stream().filter(counts).toList(), official);
+  public Findings check(History rawHistory, EndState endState) {
+    SetHistory history = new SetHistory(rawHistory);
+    // If the faults ended for only some nodes, those nodes need not know what the others know.
+    List<ElementHistory> elements =
+        history.elementHistories(operation -> endState.atCore(operation) || !endState.converged());
     if (endState.converged()) {
-      checkElements(official, reads.stream().filter(Operation::isFinal).toList());
+      checkConvergence(elements, history.reads().stream().filter(Operation::isFinal).toList());
     }
-    checkValues(elements, reads);
-    checkOrder(elements, reads, endState);
-    measure(official);
-    predictMaelstrom(official, reads);
+    BitSet refusedElements = history.refusedElements();
+    for (Operation read : history.reads()) {
+      checkReturnedValues(read, history, refusedElements);
+    }
+    checkMonotonicReads(history, endState);
+    addFigures(elements);
+    predictMaelstromVerdict(elements, history.reads());
     return findings;
   }
 
-  private void predictMaelstrom(List<SetElement> elements, List<Operation> reads) {
+  /** Finds {@code lost} and {@code missing}. */
+  private void checkConvergence(List<ElementHistory> elements, List<Operation> finalReads) {
+    for (ElementHistory element : elements) {
+      if (element.isLost()) {
+        reportAbsence("lost", element, Objects.requireNonNull(element.lastAbsent()));
+      } else if (element.knownBy() != null) {
+        firstReadWithout(element.element(), finalReads)
+            .ifPresent(read -> reportAbsence("missing", element, read));
+      }
+    }
+  }
+
+  private static Optional<Operation> firstReadWithout(int element, List<Operation> reads) {
+    for (Operation read : reads) {
+      if (!elementsOf(read).get(element)) {
+        return Optional.of(read);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void reportAbsence(String kind, ElementHistory element, Operation read) {
+    Operation knownBy = Objects.requireNonNull(element.knownBy());
+    findings.add(
+        new Clue(kind, element.add(), read, element.element()),
+        new SetEvidence.Absent(element.element(), knownBy, read, element.lastPresent()));
+  }
+
+  /** Finds {@code phantom}, {@code duplicate} and {@code refused} in one read. */
+  private void checkReturnedValues(Operation read, SetHistory history, BitSet refusedElements) {
+    ReadResult result = read.result(ReadResult.class);
+    BitSet phantoms = difference(result.elements(), history.possibleElements(read));
+    if (!phantoms.isEmpty()) {
+      int element = phantoms.nextSetBit(0);
+      Operation laterAdd = history.addOf(element).orElse(null);
+      findings.add("phantom", new SetEvidence.Phantom(element, read, laterAdd));
+    }
+    if (!result.invalidValues().isEmpty()) {
+      findings.add("phantom", new SetEvidence.InvalidValue(result.invalidValues().get(0), read));
+    }
+    Integer duplicate = result.firstDuplicate();
+    if (duplicate != null) {
+      findings.add("duplicate", new SetEvidence.Duplicate(duplicate, read));
+    }
+    BitSet refused = intersection(result.elements(), refusedElements);
+    if (!refused.isEmpty()) {
+      int element = refused.nextSetBit(0);
+      Operation add = history.addOf(element).orElseThrow();
+      findings.add("refused", new SetEvidence.Refused(element, read, add));
+    }
+  }
+
+  /** Finds {@code went-back}, at most once for each client process and element. */
+  private void checkMonotonicReads(SetHistory history, EndState endState) {
+    Map<Integer, Operation> lastReadByProcess = new HashMap<>();
+    Map<Integer, BitSet> reportedByProcess = new HashMap<>();
+    for (Operation read : history.reads()) {
+      Operation previousRead = lastReadByProcess.put(read.process(), read);
+      if (previousRead == null || endState.life(previousRead) != endState.life(read)) {
+        continue;
+      }
+      BitSet reported = reportedByProcess.computeIfAbsent(read.process(), unused -> new BitSet());
+      BitSet vanished = difference(elementsOf(previousRead), elementsOf(read));
+      vanished.andNot(reported);
+      if (!vanished.isEmpty()) {
+        reportVanished(vanished.stream().toArray(), previousRead, read, history);
+        reported.or(vanished);
+      }
+    }
+  }
+
+  private void reportVanished(
+      int[] elements, Operation previousRead, Operation read, SetHistory history) {
+    // The diagnosis starts from the first of these elements that a client really added.
+    for (int element : elements) {
+      Optional<Operation> add = history.addOf(element);
+      if (add.isPresent()) {
+        findings.note(new Clue("went-back", add.get(), read, element));
+        break;
+      }
+    }
+    for (int element : elements) {
+      findings.add("went-back", new SetEvidence.WentBack(element, previousRead, read));
+    }
+  }
+
+  private void addFigures(List<ElementHistory> elements) {
+    List<ElementHistory> stable = elements.stream().filter(ElementHistory::isStable).toList();
+    long stableCount = stable.size();
+    long lostCount = elements.stream().filter(ElementHistory::isLost).count();
+    findings.figure("elements", elements.size());
+    findings.figure("stable", stableCount);
+    findings.figure("lost", lostCount);
+    findings.figure("never-read", elements.size() - stableCount - lostCount);
+    findings.latency(Latency.of(stable.stream().mapToLong(ElementHistory::latencyNanos).toArray()));
+    stable.stream()
+        .max(Comparator.comparingLong(ElementHistory::latencyNanos))
+        .ifPresent(this::noteSlowest);
+  }
+
+  /** Tells the diagnosis which element took longest to reach all nodes. */
+  private void noteSlowest(ElementHistory slowest) {
+    Operation lastAbsent = slowest.lastAbsent();
+    if (lastAbsent != null) {
+      findings.note(new Clue(Clue.SLOWEST, slowest.add(), lastAbsent, slowest.element()));
+    }
+  }
+
+  private void predictMaelstromVerdict(List<ElementHistory> elements, List<Operation> reads) {
     if (elements.stream().noneMatch(element -> element.isStable() || element.isLost())) {
-      // Jepsen's result is "unknown" then.
+      // Jepsen's result for such a history is "unknown", which does not pass.
       findings.predict(MaelstromVerdict.objection("no added value is ever read"));
     }
     if (reads.stream().noneMatch(read -> read.isFinal() && read.isOfMaelstrom())) {
-      // Maelstrom repeats no final read, so it judges by a read from before the recovery.
+      // Maelstrom does not retry a final read, so it would judge by a read from before the
+      // recovery.
       findings.predict(MaelstromVerdict.UNKNOWN);
-    }
-  }
-
-  private static BitSet values(Operation read) {
-    return read.result(ReadValues.class).values();
-  }
-
-  private static BitSet difference(BitSet all, BitSet without) {
-    BitSet rest = (BitSet) all.clone();
-    rest.andNot(without);
-    return rest;
-  }
-
-  private static void see(List<Operation> reads, List<SetElement> elements) {
-    findFirst(reads, true, elements, SetElement::firstRead);
-    List<Operation> backwards = new ArrayList<>(reads);
-    backwards.sort((one, other) -> other.invocation() - one.invocation());
-    findFirst(backwards, true, elements, (element, read) -> element.lastPresent = read);
-    findFirst(backwards, false, elements, (element, read) -> element.lastAbsent = read);
-  }
-
-  /** Finds for each element the first of the reads that could have seen it, and did or did not. */
-  private static void findFirst(
-      List<Operation> reads,
-      boolean present,
-      List<SetElement> elements,
-      BiConsumer<SetElement, Operation> found) {
-    Map<Integer, SetElement> left = new HashMap<>();
-    elements.forEach(element -> left.put(element.number, element));
-    // Those that are left of the elements whose add had begun when the read ended
-    BitSet sought = new BitSet();
-    int begun = 0;
-    for (Operation read : reads) {
-      while (begun < elements.size() && elements.get(begun).add.invocation() < read.completion()) {
-        int number = elements.get(begun++).number;
-        sought.set(number, left.containsKey(number));
-      }
-      while (begun > 0 && elements.get(begun - 1).add.invocation() > read.completion()) {
-        sought.clear(elements.get(--begun).number);
-      }
-      BitSet absent = difference(sought, values(read));
-      BitSet hits = present ? difference(sought, absent) : absent;
-      sought.andNot(hits);
-      for (int number = hits.nextSetBit(0); number >= 0; number = hits.nextSetBit(number + 1)) {
-        found.accept(Objects.requireNonNull(left.remove(number)), read);
-      }
-    }
-  }
-
-  private void checkElements(List<SetElement> elements, List<Operation> finals) {
-    BitSet everywhere = new BitSet();
-    elements.forEach(element -> everywhere.set(element.number));
-    finals.forEach(read -> everywhere.and(values(read)));
-    for (SetElement element : elements) {
-      if (element.isLost()) {
-        findings.add(
-            element.clue("lost", element.lastAbsent), () -> element.describe(element.lastAbsent));
-      } else if (element.knownBy != null && !everywhere.get(element.number)) {
-        finals.stream()
-            .filter(read -> !values(read).get(element.number))
-            .findFirst()
-            .ifPresent(
-                read -> findings.add(element.clue("missing", read), () -> element.describe(read)));
-      }
-    }
-  }
-
-  private void checkValues(List<SetElement> elements, List<Operation> reads) {
-    BitSet refused = new BitSet();
-    elements.forEach(element -> refused.set(element.number, element.add.isRefused()));
-    BitSet begun = new BitSet();
-    int next = 0;
-    for (Operation read : reads) {
-      while (next < elements.size() && elements.get(next).add.invocation() < read.completion()) {
-        begun.set(elements.get(next++).number);
-      }
-      ReadValues seen = read.result(ReadValues.class);
-      int phantom = difference(seen.values(), begun).nextSetBit(0);
-      if (phantom >= 0) {
-        findings.add(
-            "phantom", () -> add(phantom, elements) + " had not been added before " + read);
-      }
-      if (!seen.strange().isEmpty()) {
-        findings.add("phantom", () -> seen.strange() + " was never added: " + read);
-      }
-      for (int repeated : seen.repeated()) {
-        findings.add("duplicate", () -> repeated + " occurs twice in one read: " + read);
-      }
-      if (seen.values().intersects(refused)) {
-        int first = refused.stream().filter(seen.values()::get).findFirst().orElseThrow();
-        findings.add("refused", () -> "%s; refused add: %s".formatted(read, add(first, elements)));
-      }
-    }
-  }
-
-  private static String add(int number, List<SetElement> elements) {
-    for (SetElement element : elements) {
-      if (element.number == number) {
-        return element.add.toString();
-      }
-    }
-    return "number " + number;
-  }
-
-  private void checkOrder(List<SetElement> elements, List<Operation> reads, EndState endState) {
-    Map<Integer, Operation> last = new HashMap<>();
-    Map<Integer, BitSet> told = new HashMap<>();
-    for (Operation read : reads) {
-      Operation before = last.put(read.process(), read);
-      if (before != null && endState.life(before) == endState.life(read)) {
-        BitSet known = told.computeIfAbsent(read.process(), process -> new BitSet());
-        BitSet gone = difference(difference(values(before), values(read)), known);
-        if (gone.isEmpty()) {
-          continue;
-        }
-        if (known.isEmpty()) {
-          elements.stream()
-              .filter(each -> gone.get(each.number))
-              .findFirst()
-              .ifPresent(first -> findings.note(first.clue("went-back", read)));
-        }
-        known.or(gone);
-        for (int element : gone.stream().toArray()) {
-          findings.add(
-              "went-back",
-              () -> "%s, but it had read %d before: %s".formatted(read, element, before));
-        }
-      }
-    }
-  }
-
-  private void measure(List<SetElement> elements) {
-    List<SetElement> seen = elements.stream().filter(SetElement::isStable).toList();
-    seen.stream()
-        .max(Comparator.comparingLong(SetElement::latencyNanos))
-        .filter(slowest -> slowest.lastAbsent != null)
-        .ifPresent(slowest -> findings.note(slowest.clue(Clue.SLOWEST, slowest.lastAbsent)));
-    long stable = seen.size();
-    long lost = elements.stream().filter(SetElement::isLost).count();
-    findings.figure("elements", elements.size());
-    findings.figure("stable", stable);
-    findings.figure("lost", lost);
-    findings.figure("never-read", elements.size() - stable - lost);
-    findings.latency(Latency.of(seen.stream().mapToLong(SetElement::latencyNanos).toArray()));
-  }
-
-  private static final class SetElement {
-    private final int number;
-    private final Operation add;
-    private @Nullable Operation knownBy;
-    private @Nullable Operation lastPresent;
-    private @Nullable Operation lastAbsent;
-
-    SetElement(int number, Operation add, @Nullable Operation knownBy) {
-      this.number = number;
-      this.add = add;
-      this.knownBy = knownBy;
-    }
-
-    /** The first read of an element makes it known, unless its add was acknowledged earlier. */
-    void firstRead(Operation read) {
-      if (knownBy == null || knownBy.completion() > read.completion()) {
-        knownBy = read;
-      }
-    }
-
-    private static Operation later(@Nullable Operation one, Operation other) {
-      return one == null || one.invocation() < other.invocation() ? other : one;
-    }
-
-    boolean isStable() {
-      return lastPresent != null && later(lastAbsent, lastPresent) == lastPresent;
-    }
-
-    boolean isLost() {
-      return knownBy != null
-          && lastAbsent != null
-          && later(lastPresent, lastAbsent) == lastAbsent
-          && knownBy.endedBefore(lastAbsent);
-    }
-
-    Clue clue(String kind, @Nullable Operation without) {
-      return new Clue(kind, add, Objects.requireNonNull(without), number);
-    }
-
-    String describe(@Nullable Operation without) {
-      String last = lastPresent == null ? "no read ever had it" : "last read by " + lastPresent;
-      return "%d was known since %s; but it is not in %s; %s"
-          .formatted(number, knownBy, without, last);
-    }
-
-    long latencyNanos() {
-      if (knownBy == null || lastAbsent == null) {
-        return 0;
-      }
-      long nanos = Math.max(0, lastAbsent.invokedAtNanos() + 1 - knownBy.completedAtNanos());
-      // Jepsen counts whole milliseconds.
-      return nanos / 1_000_000 * 1_000_000;
     }
   }
 }

@@ -4,19 +4,22 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.workload.Setting;
 
-/** Maelstrom's {@code g-set}: every node must read all added elements, and nothing else. */
-public final class SetWorkload extends GrowingSet {
+/**
+ * Maelstrom's {@code g-set} workload, a grow-only set. Every node must eventually return all added
+ * elements from its reads, and must never return any other element.
+ */
+public final class SetWorkload extends GrowOnlySetWorkload {
   public SetWorkload(Setting setting) {
     super(setting, Add::new, AddOk.class, new Read(), "value");
   }
 
-  record Add(int element) implements Addition {}
+  record Add(int element) implements AddRequest {}
 
   record AddOk() {}
 
-  record Read() implements ReadForm {}
+  record Read() implements ReadRequest {}
 
-  /** Maelstrom's set client treats definite errors like all others. */
+  /** Records every failure as indeterminate, even a definite error, as Maelstrom's client does. */
   @Override
   public Outcome failed(Record operation, RpcException failure) {
     return Outcome.INFO;

@@ -4,140 +4,154 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.HandmadeHistory;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.kafka.CommittedOffsets.Answer;
+import dev.glomers.simulation.workload.kafka.KafkaEvidence.Predecessor;
+import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
+import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Histories of three nodes, step by step. Process 4, at node 1, may do this:
+ * Runs the checker on small histories of three nodes, written as steps separated by semicolons. An
+ * operation begins with the number of its client process, which talks to the node with that number
+ * modulo 3:
  *
  * <ul>
- *   <li>{@code 4 s1=2@3} sends message 2 to key 1 and learns that it is at offset 3; {@code s1=2!}
- *       is refused, and of {@code s1=2?} it does not learn what came of it;
- *   <li>{@code 4 p1@3 3=2 4=7 p5@0} polls key 1 from offset 3 and finds messages 2 and 7, and key 5
- *       and finds nothing; after {@code lost} the commit fails;
- *   <li>{@code 4 a1,5} assigns itself keys, {@code 4 c1=3} commits, {@code 4 l1=3,5} asks for the
- *       committed offsets of keys, of which one has none.
+ *   <li>{@code 4 s1=2@3}: process 4 sends message 2 to key 1, and the node replies with offset 3.
+ *       {@code s1=2!} is refused, and {@code s1=2?} times out.
+ *   <li>{@code 4 p1@3 3=2 4=7 p5@0}: process 4 polls key 1 from offset 3 and receives message 2 at
+ *       offset 3 and message 7 at offset 4; it also polls key 5 from offset 0 and receives nothing.
+ *       A bare {@code p} is an empty poll. The prefix {@code uncommitted} makes the commit fail.
+ *   <li>{@code 4 a1,5}: process 4 assigns itself keys 1 and 5. In {@code a1=3}, the node also lists
+ *       committed offset 3 for key 1.
+ *   <li>{@code 4 c1=3}: process 4 commits offset 3 of key 1.
+ *   <li>{@code 4 l1=3,5}: process 4 lists the committed offsets of keys 1 and 5, and the node
+ *       replies with 3 for key 1 and nothing for key 5.
+ *   <li>{@code pass 300}: 300 ms pass.
+ *   <li>{@code heal 0 1}: the faults end for nodes 0 and 1, and the final operations begin.
+ *   <li>{@code probe}: the following operations are extras that Maelstrom would not perform.
  * </ul>
  *
- * <p>A star stands behind what Maelstrom's checker does not find.
+ * <p>An asterisk after an expected anomaly means that Maelstrom's checker would miss that anomaly.
  */
 class KafkaCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
-  private final List<Polled> polls = new ArrayList<>();
-  private final CommittedOffsets committed = new CommittedOffsets();
+  private final List<PollReply> pollReplies = new ArrayList<>();
+  private final CommitTracker commits = new CommitTracker();
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          a log                         | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2            |
-          with gaps                     | 0 s1=1@3; 0 s1=2@7; 1 p1@0 3=1 7=2            |
-          in pieces                     | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 p1@1 1=2    |
-          of many messages              | 0 s1=1@0; 0 s1=40@1; 0 s1=17@2; 1 p1@0 0=1 1=40 2=17 |
-          of many keys                  | 0 s1=1@0; 0 s2=1@0; 1 p1@0 0=1 p2@0 0=1       |
+          a poll returns all sent messages                                   | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2            |
+          offsets have gaps                                                  | 0 s1=1@3; 0 s1=2@7; 1 p1@0 3=1 7=2            |
+          two polls return one message each                                  | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 p1@1 1=2    |
+          message values are not in order                                    | 0 s1=1@0; 0 s1=40@1; 0 s1=17@2; 1 p1@0 0=1 1=40 2=17 |
+          one poll returns two keys                                          | 0 s1=1@0; 0 s2=1@0; 1 p1@0 0=1 p2@0 0=1       |
 
-          what nobody sent              | 1 p1@0 0=1                                    | never-sent
-          nor any as high               | 0 s1=1@0; 1 p1@0 0=1 1=17                     | never-sent
-          nor to that key               | 0 s1=1@0; 1 p2@0 0=1                          | never-sent
-          no message at all             | 0 s1=1@0; 1 p1@0 0=1 1=0                      | never-sent
-          what was refused              | 0 s1=1!; 1 p1@0 0=1                           | G1a
-          and is told once              | 0 s1=1!; 1 p1@0 0=1; 2 p1@0 0=1               | G1a
-          by a failed commit            | 0 s1=1!; 1 lost p1@0 0=1                      | G1a*
-          and by another poll           | 0 s1=1!; 1 lost p1@0 0=1; 2 p1@0 0=1          | G1a
-          nobody sent it either         | 1 lost p1@0 0=1                               | never-sent*
-          what may not have been        | 0 s1=1?; 1 p1@0 0=1                           |
+          a poll returns a message although none was sent                    | 1 p1@0 0=1                                    | never-sent
+          a poll returns a sent message and an unsent message                | 0 s1=1@0; 1 p1@0 0=1 1=17                     | never-sent
+          a poll returns a message that was sent to another key              | 0 s1=1@0; 1 p2@0 0=1                          | never-sent
+          a poll returns message 0, which clients never send                 | 0 s1=1@0; 1 p1@0 0=1 1=0                      | never-sent
+          a poll returns a refused message                                   | 0 s1=1!; 1 p1@0 0=1                           | G1a
+          two polls of a refused message are reported once                   | 0 s1=1!; 1 p1@0 0=1; 2 p1@0 0=1               | G1a
+          only an uncommitted poll returns a refused message                 | 0 s1=1!; 1 uncommitted p1@0 0=1                      | G1a*
+          an uncommitted and a committed poll return a refused message       | 0 s1=1!; 1 uncommitted p1@0 0=1; 2 p1@0 0=1          | G1a
+          an uncommitted poll returns an unsent message                      | 1 uncommitted p1@0 0=1                               | never-sent*
+          a poll returns a message whose send timed out                      | 0 s1=1?; 1 p1@0 0=1                           |
 
-          two at one offset             | 0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1                | inconsistent-offsets lost-write
-          by two polls                  | 0 s1=1?; 2 s1=2?; 1 p1@0 0=1; 2 p1@0 0=2      | inconsistent-offsets
-          by a failed commit            | 0 s1=1@0; 2 s1=2?; 1 p1@0 0=1; 2 lost p1@0 0=2 | inconsistent-offsets*
-          one at two                    | 0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1              | duplicate
-          by two polls                  | 0 s1=1?; 1 p1@0 0=1; 2 p1@1 1=1               | duplicate
-          by a failed commit            | 0 s1=1@0; 1 p1@0 0=1; 2 lost p1@1 1=1         | duplicate*
-          in the way of another         | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 2 p1@1 1=1    | duplicate inconsistent-offsets
+          two sends are acknowledged with the same offset                    | 0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1                | inconsistent-offsets lost-write
+          two polls return different messages at one offset                  | 0 s1=1?; 2 s1=2?; 1 p1@0 0=1; 2 p1@0 0=2      | inconsistent-offsets
+          an uncommitted poll returns another message at an offset           | 0 s1=1@0; 2 s1=2?; 1 p1@0 0=1; 2 uncommitted p1@0 0=2 | inconsistent-offsets*
+          a poll returns a message at another offset than its send           | 0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1              | duplicate
+          two polls return one message at different offsets                  | 0 s1=1?; 1 p1@0 0=1; 2 p1@1 1=1               | duplicate
+          an uncommitted poll returns a message at a second offset           | 0 s1=1@0; 1 p1@0 0=1; 2 uncommitted p1@1 1=1         | duplicate*
+          a message's second offset belongs to another message               | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 2 p1@1 1=1    | duplicate inconsistent-offsets
 
-          before what was asked for     | 0 s1=1@0; 0 s1=2@1; 1 p1@1 0=1 1=2            | nonmonotonic-poll*
-          just as it was asked for      | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 2 p1@1 1=2    |
-          beyond what was asked for     | 0 s1=1@0; 0 s1=2@1; 1 p1@0 1=2; 2 p1@0 0=1    | poll-skip*
-          beyond the last poll          | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 p1@2 2=3; 2 p1@1 1=2 | poll-skip
-          of another client             | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 4 p1@2 2=3; 2 p1@1 1=2 |
-          of a key that is still assigned| 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 a1,2; 1 p1@2 2=3; 2 p1@1 1=2 | poll-skip
-          of one that is not            | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 a2; 1 p1@2 2=3; 2 p1@1 1=2 |
-          back from the last poll       | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2; 1 p1@0 0=1 | nonmonotonic-poll
-          what a failed commit showed   | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 lost p1@1 1=2; 1 p1@2 2=3; 2 p1@1 1=2 | poll-skip
-          within a poll                 | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1 2=3; 2 p1@1 1=2 | int-poll-skip
-          and whose commit failed       | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 lost p1@0 0=1 2=3 | int-poll-skip*
-          back within a poll            | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2 0=1        | int-nonmonotonic-poll
-          twice within a poll           | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 0=1 1=2        | int-nonmonotonic-poll
-          back and on                   | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1 1=2 2=3 0=1 2=3 | int-nonmonotonic-poll int-poll-skip
-          two skips                     | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 0 s1=4@3; 0 s1=5@4; 1 p1@0 1=2 3=4 4=5; 2 p1@0 0=1; 2 p1@2 2=3 | poll-skip* int-poll-skip poll-skip
+          a first poll begins before the requested offset                    | 0 s1=1@0; 0 s1=2@1; 1 p1@1 0=1 1=2            | nonmonotonic-poll*
+          a first poll begins at the requested offset                        | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 2 p1@1 1=2    |
+          a first poll skips the message at the requested offset             | 0 s1=1@0; 0 s1=2@1; 1 p1@0 1=2; 2 p1@0 0=1    | poll-skip*
+          a message lies between two polls of one client                     | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 p1@2 2=3; 2 p1@1 1=2 | poll-skip
+          a message lies between polls of different clients                  | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 4 p1@2 2=3; 2 p1@1 1=2 |
+          a client skips a message across an assign that keeps the key       | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 a1,2; 1 p1@2 2=3; 2 p1@1 1=2 | poll-skip
+          a client skips a message across an assign that drops the key       | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 a2; 1 p1@2 2=3; 2 p1@1 1=2 |
+          a poll begins before the end of the client's previous poll         | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2; 1 p1@0 0=1 | nonmonotonic-poll
+          a client skips a message that its uncommitted poll returned        | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1; 1 uncommitted p1@1 1=2; 1 p1@2 2=3; 2 p1@1 1=2 | poll-skip
+          a poll omits a message in the middle                               | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1 2=3; 2 p1@1 1=2 | int-poll-skip
+          an uncommitted poll omits a message in the middle                  | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 uncommitted p1@0 0=1 2=3 | int-poll-skip*
+          offsets decrease within a poll                                     | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2 0=1        | int-nonmonotonic-poll
+          an offset repeats within a poll                                    | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 0=1 1=2        | int-nonmonotonic-poll
+          offsets decrease and then skip a message within a poll             | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 1 p1@0 0=1 1=2 2=3 0=1 2=3 | int-nonmonotonic-poll int-poll-skip
+          polls skip messages in three different ways                        | 0 s1=1@0; 0 s1=2@1; 0 s1=3@2; 0 s1=4@3; 0 s1=5@4; 1 p1@0 1=2 3=4 4=5; 2 p1@0 0=1; 2 p1@2 2=3 | poll-skip* int-poll-skip poll-skip
 
-          a client's sends              | 0 s1=1@1; 0 s1=2@0; 1 p1@0 0=2 1=1            | nonmonotonic-send
-          at one offset                 | 0 s1=1@0; 0 s1=2@0; 1 p1@0 0=2                | inconsistent-offsets lost-write
-          of another client             | 0 s1=1@1; 3 s1=2@0; 1 p1@0 0=2 1=1            |
-          to another key                | 0 s1=1@1; 0 s2=2@0; 1 p1@1 1=1 p2@0 0=2       |
-          since it assigned the key     | 0 s1=1@1; 0 a1,2; 0 s1=2@0; 1 p1@0 0=2 1=1    | nonmonotonic-send
-          and another key meanwhile     | 0 s1=1@1; 0 a2; 0 s1=2@0; 1 p1@0 0=2 1=1      | nonmonotonic-send*
-          of which one was uncertain    | 0 s1=1@1; 0 s1=2?; 1 p1@0 0=2 1=1             | nonmonotonic-send
-          seen by a failed commit       | 0 s1=1@1; 0 s1=2?; 1 lost p1@0 0=2; 1 p1@1 1=1 | nonmonotonic-send*
-          and was never seen            | 0 s1=1@1; 0 s1=2?; 1 p1@0 1=1                 |
+          a client's second send gets a lower offset                         | 0 s1=1@1; 0 s1=2@0; 1 p1@0 0=2 1=1            | nonmonotonic-send
+          a client's second send gets the same offset                        | 0 s1=1@0; 0 s1=2@0; 1 p1@0 0=2                | inconsistent-offsets lost-write
+          another client's later send gets a lower offset                    | 0 s1=1@1; 3 s1=2@0; 1 p1@0 0=2 1=1            |
+          a client's later send to another key gets a lower offset           | 0 s1=1@1; 0 s2=2@0; 1 p1@1 1=1 p2@0 0=2       |
+          send offsets decrease across an assign that keeps the key          | 0 s1=1@1; 0 a1,2; 0 s1=2@0; 1 p1@0 0=2 1=1    | nonmonotonic-send
+          send offsets decrease across an assign that drops the key          | 0 s1=1@1; 0 a2; 0 s1=2@0; 1 p1@0 0=2 1=1      | nonmonotonic-send*
+          a poll reveals the lower offset of a timed-out send                | 0 s1=1@1; 0 s1=2?; 1 p1@0 0=2 1=1             | nonmonotonic-send
+          an uncommitted poll reveals the lower offset of a send             | 0 s1=1@1; 0 s1=2?; 1 uncommitted p1@0 0=2; 1 p1@1 1=1 | nonmonotonic-send*
+          the offset of a timed-out send stays unknown                       | 0 s1=1@1; 0 s1=2?; 1 p1@0 1=1                 |
 
-          a poll before the send        | 1 p1@0 0=1; 0 s1=1@0                          | G1c-realtime
-          that is refused               | 1 p1@0 0=1; 0 s1=1!                           | G1c-realtime G1a
+          a poll returns a message before it is sent                         | 1 p1@0 0=1; 0 s1=1@0                          | G1c-realtime
+          a poll returns a message that is sent later and refused            | 1 p1@0 0=1; 0 s1=1!                           | G1c-realtime G1a
 
-          shown by nobody               | 0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2                | lost-write
-          shown by a failed commit      | 0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2; 1 lost p1@0 0=1 | lost-write
-          but nobody knows if it was sent| 0 s1=1?; 0 s1=2@1; 1 p1@1 1=2                |
-          or it was the last            | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1                |
-          and the faults ended          | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; heal 0 1 2    | unseen
-          for some                      | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; heal 0 1      |
-          and was a probe               | 0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; probe; 0 s1=2@1 |
-          and was in the way of another | 0 s1=1@0; 2 s1=2@1; 1 p1@1 1=2; 0 lost p1@1 1=1 | lost-write duplicate* inconsistent-offsets*
+          polls return only a later message                                  | 0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2                | lost-write
+          only an uncommitted poll returns the earlier message               | 0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2; 1 uncommitted p1@0 0=1 | lost-write
+          no poll returns a message whose send timed out                     | 0 s1=1?; 0 s1=2@1; 1 p1@1 1=2                 |
+          no poll returns the last message while faults continue             | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1                |
+          no poll returns the last message after all nodes healed            | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; heal 0 1 2    | unseen
+          no poll returns the last message after some nodes healed           | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; heal 0 1      |
+          no poll returns a message sent after the final polls               | 0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; probe; 0 s1=2@1 |
+          an uncommitted poll returns a lost message at a taken offset       | 0 s1=1@0; 2 s1=2@1; 1 p1@1 1=2; 0 uncommitted p1@1 1=1 | lost-write duplicate* inconsistent-offsets*
 
-          all reach the end             | 0 s1=1@0; 0 s1=2@1; heal 0 1 2; 1 p1@0 0=1; 1 p1@1 1=2; 2 p1@0 0=1 1=2 |
-          one does not                  | 0 s1=1@0; 0 s1=2@1; heal 0 1 2; 1 p1@0 0=1; 2 p1@0 0=1 1=2 | unreached*
-          one sees nothing              | 0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p         | unreached*
-          the end was seen by a poll    | 0 s1=1?; 1 p1@0 0=1; heal 0 1 2; 2 p          | unreached*
-          what is sent later is no end  | 0 s1=1@0; heal 0 1 2; 1 p1@0 0=1; 0 s1=2@1; 2 p1@0 0=1 1=2; 0 p1@0 0=1 1=2 |
-          nor what others than the core know | 0 s1=1@0; 1 p1@0 0=1; heal 2; 2 p        |
-          a probe need not reach it     | 0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; probe; 2 p  |
-          two keys                      | 0 s1=1@0; 0 s2=1@0; 1 p1@0 0=1 p2@0 0=1; heal 0 1 2; 2 p2@0 0=1; 4 p1@0 0=1 | unreached* unreached*
+          the final polls of all threads reach the end                       | 0 s1=1@0; 0 s1=2@1; heal 0 1 2; 1 p1@0 0=1; 1 p1@1 1=2; 2 p1@0 0=1 1=2 |
+          the final polls of one thread stop early                           | 0 s1=1@0; 0 s1=2@1; heal 0 1 2; 1 p1@0 0=1; 2 p1@0 0=1 1=2 | unreached*
+          the final poll of one thread is empty                              | 0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p         | unreached*
+          a final poll lacks a message that only a poll had revealed         | 0 s1=1?; 1 p1@0 0=1; heal 0 1 2; 2 p          | unreached*
+          a final poll lacks a message sent during the final polls           | 0 s1=1@0; heal 0 1 2; 1 p1@0 0=1; 0 s1=2@1; 2 p1@0 0=1 1=2; 0 p1@0 0=1 1=2 |
+          a final poll lacks a message known only to unhealed nodes          | 0 s1=1@0; 1 p1@0 0=1; heal 2; 2 p             |
+          a poll after the final polls is empty                              | 0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; probe; 2 p  |
+          two threads each lack one of two keys                              | 0 s1=1@0; 0 s2=1@0; 1 p1@0 0=1 p2@0 0=1; heal 0 1 2; 2 p2@0 0=1; 4 p1@0 0=1 | unreached* unreached*
 
-          committed by nobody           | 0 l1=1                                        | commit-beyond*
-          as 0 says where offsets begin at 1 | 0 s1=1@1; 0 l1=0; 1 p1@1 1=1             |
-          but not where they begin at 0 | 0 s1=1@0; 0 l1=0; 1 p1@0 0=1                  | commit-skip*
-          committed by somebody         | 0 c1=0; 1 l1=0                                |
-          of a client that had seen it  | 0 s1=1@0; 1 p1@0 0=1; 1 c1=0; 2 l1=0          |
-          of one that had not           | 0 s1=1@0; 1 c1=0; 2 l1=0; 1 p1@0 0=1          | commit-skip*
-          of one that nobody ever sees  | 0 s1=1@0; 1 c1=0; 2 a1=0                      | commit-skip*
-          of one that had not seen all  | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 c1=1; 2 l1=1 | commit-skip*
-          of one that had not seen the first | 0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2; 1 c1=1; 2 l1=1; 2 p1@0 0=1 | commit-skip*
-          of others it may be           | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 c1=0; 2 l1=0; 2 p1@1 1=2 |
-          before the log begins         | 0 s1=1@5; 1 c1=3; 2 l1=3; 2 p1@0 5=1          |
-          it goes back                  | 0 c1=1; 0 l1=0                                | commit-went-back*
-          not at another node           | 0 c1=1; 1 l1=0                                |
-          it is lost in the end         | 0 c1=1; heal 0 1 2; 1 l1=0                    | lost-commit*
-          and so are all                | 0 c1=1; heal 0 1 2; 1 l1                      | lost-commit*
-          but its node still is cut off | 0 c1=1; heal 1 2; 1 l1                        |
-          it is there in the end        | 0 c1=1; heal 0 1 2; 1 l1=1                    |
+          a node lists an offset although nothing was committed              | 0 l1=1                                        | commit-beyond*
+          a node whose offsets begin at 1 lists 0 for no commit              | 0 s1=1@1; 0 l1=0; 1 p1@1 1=1                  |
+          a node whose offsets begin at 0 lists 0 for no commit              | 0 s1=1@0; 0 l1=0; 1 p1@0 0=1                  | commit-skip*
+          a node lists an offset committed at another node                   | 0 c1=0; 1 l1=0                                |
+          a node lists an offset that was polled and committed               | 0 s1=1@0; 1 p1@0 0=1; 1 c1=0; 2 l1=0          |
+          a listed offset covers a message that is polled only later         | 0 s1=1@0; 1 c1=0; 2 l1=0; 1 p1@0 0=1          | commit-skip*
+          an assign lists an offset whose message is never polled            | 0 s1=1@0; 1 c1=0; 2 a1=0                      | commit-skip*
+          a listed offset covers an unpolled last message                    | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 c1=1; 2 l1=1 | commit-skip*
+          a listed offset covers an unpolled first message                   | 0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2; 1 c1=1; 2 l1=1; 2 p1@0 0=1 | commit-skip*
+          a listed offset lies before the unpolled messages                  | 0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 c1=0; 2 l1=0; 2 p1@1 1=2 |
+          a listed offset lies before the first message                      | 0 s1=1@5; 1 c1=3; 2 l1=3; 2 p1@0 5=1          |
+          a node lists less than it acknowledged                             | 0 c1=1; 0 l1=0                                | commit-went-back*
+          another node lists less while faults continue                      | 0 c1=1; 1 l1=0                                |
+          another node lists less after healing                              | 0 c1=1; heal 0 1 2; 1 l1=0                    | lost-commit*
+          another node lists nothing after healing                           | 0 c1=1; heal 0 1 2; 1 l1                      | lost-commit*
+          a commit at an unhealed node is unknown elsewhere                  | 0 c1=1; heal 1 2; 1 l1                        |
+          another node lists the commit after healing                        | 0 c1=1; heal 0 1 2; 1 l1=1                    |
           """)
-  void findsWhatIsWrong(String name, String steps, @Nullable String kinds) {
-    tell(steps);
+  void checkerReportsExactlyTheAnomaliesOfAHistory(
+      String name, String steps, @Nullable String kinds) {
+    play(steps);
     assertThat(history.judge(checker()).anomalies())
         .extracting(anomaly -> anomaly.kind() + (anomaly.beyondMaelstrom() ? "*" : ""))
         .containsExactlyInAnyOrderElementsOf(
@@ -145,9 +159,9 @@ class KafkaCheckerTest {
   }
 
   @Test
-  void aPollMayShowWhatIsBeingSent() {
+  void pollMayReturnAMessageWhoseSendIsStillInFlight() {
     Operation send = history.begin(0, new Send(1, 1));
-    tell("1 p1@0 0=1");
+    play("1 p1@0 0=1");
     history.ok(send, new SendOk(0));
     assertThat(history.kinds(checker())).isEmpty();
   }
@@ -157,31 +171,31 @@ class KafkaCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          what it shows it has            | 1 a1; 0 s1=1@0; pass 300; 1 p1@0 0=1        | 0
-          what was acknowledged           | 1 a1; 0 s1=1@0; pass 300; 1 p               | 301
-          of a key that it has not assigned| 1 a2; 0 s1=1@0; pass 300; 1 p              | 0
-          of one that it has no more      | 1 a1; 1 a2; 0 s1=1@0; pass 300; 1 p         | 0
-          of one that it has again        | 1 a1,2; 1 a1; 0 s1=1@0; pass 300; 1 p       | 301
-          of one that nobody knows        | 1 a9; 0 s1=1@0; pass 300; 1 p               | 0
-          of the first of two             | 1 a1,2; 0 s1=1@0; pass 20; 0 s2=1@0; pass 300; 1 p | 323
-          what it saw before it has       | 1 a1; 0 s1=1@0; pass 300; 1 p1@0 0=1; pass 300; 1 p | 0
-          the next it has not             | 1 a1; 0 s1=1@0; 1 p1@0 0=1; 0 s1=2@1; pass 300; 1 p | 301
-          what another was shown          | 1 a1; 0 s1=1?; pass 50; 2 p1@0 0=1; pass 300; 1 p | 301
-          what was acknowledged and shown | 1 a1; 0 s1=1@0; pass 50; 2 p1@0 0=1; pass 300; 1 p | 353
-          what comes before something     | 1 a1; 0 s1=2@1; pass 50; 0 s1=1@0; pass 300; 1 p | 353
-          what nobody knows               | 1 a1; 0 s1=1?; pass 300; 1 p                | 0
-          the worst of polls              | 1 a1; 0 s1=1@0; pass 300; 1 p; 1 p1@0 0=1; 1 p | 301
+          the poll returns the only message                                  | 1 a1; 0 s1=1@0; pass 300; 1 p1@0 0=1          | 0
+          the poll lacks an acknowledged message                             | 1 a1; 0 s1=1@0; pass 300; 1 p                 | 301
+          the message's key is not assigned                                  | 1 a2; 0 s1=1@0; pass 300; 1 p                 | 0
+          the message's key is no longer assigned                            | 1 a1; 1 a2; 0 s1=1@0; pass 300; 1 p           | 0
+          the message's key stays assigned                                   | 1 a1,2; 1 a1; 0 s1=1@0; pass 300; 1 p         | 301
+          the assigned key has no messages                                   | 1 a9; 0 s1=1@0; pass 300; 1 p                 | 0
+          the poll lacks the messages of two keys                            | 1 a1,2; 0 s1=1@0; pass 20; 0 s2=1@0; pass 300; 1 p | 323
+          an earlier poll returned the only message                          | 1 a1; 0 s1=1@0; pass 300; 1 p1@0 0=1; pass 300; 1 p | 0
+          the poll lacks the second message                                  | 1 a1; 0 s1=1@0; 1 p1@0 0=1; 0 s1=2@1; pass 300; 1 p | 301
+          only another client's poll revealed the message                    | 1 a1; 0 s1=1?; pass 50; 2 p1@0 0=1; pass 300; 1 p | 301
+          lag counts from the acknowledgment, not from a later poll          | 1 a1; 0 s1=1@0; pass 50; 2 p1@0 0=1; pass 300; 1 p | 353
+          lag counts from the acknowledgment of a higher offset              | 1 a1; 0 s1=2@1; pass 50; 0 s1=1@0; pass 300; 1 p | 353
+          no reply has revealed the message                                  | 1 a1; 0 s1=1?; pass 300; 1 p                  | 0
+          the worst of three polls counts                                    | 1 a1; 0 s1=1@0; pass 300; 1 p; 1 p1@0 0=1; 1 p | 301
           """)
-  void measuresHowFarPollsAreBehind(String name, String steps, long lagMillis) {
-    tell(steps);
+  void worstLagIsHowLongAPollLackedAKnownMessage(String name, String steps, long lagMillis) {
+    play(steps);
     assertThat(history.judge(checker()).figures()).containsEntry("worst-lag-ms", lagMillis);
   }
 
   @Test
-  void whatTheNetworkMayHaveTakenIsNoFaultOfTheNode() {
-    tell("0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p");
+  void incompleteFinalPollsAreNotReportedOnASlowNetwork() {
+    play("0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p");
     assertThat(history.kinds(checker())).containsExactly("unreached");
-    assertThat(history.kinds(new KafkaChecker(polls, committed, true))).isEmpty();
+    assertThat(history.kinds(new KafkaChecker(pollReplies, commits, true))).isEmpty();
   }
 
   @ParameterizedTest
@@ -190,18 +204,78 @@ class KafkaCheckerTest {
     "0 s1=1@1000000000; 1 p1@0 1000000000=1, false",
     "0 s1=1?, false",
   })
-  void maelstromsCheckerNeedsPolledMessagesWithSmallOffsets(String steps, boolean passes) {
-    tell(steps);
+  void maelstromIsPredictedToPassOnlyIfMessagesWerePolledAndOffsetsAreSmall(
+      String steps, boolean passes) {
+    play(steps);
     assertThat(history.judge(checker()).maelstrom().passes()).isEqualTo(passes);
   }
 
   @Test
-  void counts() {
-    tell("0 s1=1@3; 0 s1=2@7; 0 s2=1?; 1 lost p1@0 3=1");
+  void figuresReportKeysAcknowledgedSendsAndLargestOffset() {
+    play("0 s1=1@3; 0 s1=2@7; 0 s2=1?; 1 uncommitted p1@0 3=1");
     assertThat(history.judge(checker()).figures())
         .containsEntry("keys", 3)
         .containsEntry("sends", 2L)
         .containsEntry("largest-offset", 7L);
+  }
+
+  @Test
+  void inconsistentOffsetsEvidenceHasBothSends() {
+    play("0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1; 2 p1@0 0=2");
+    assertThat(onlyEvidence())
+        .isEqualTo(new KafkaEvidence.InconsistentOffsets(1, acknowledged(0), acknowledged(1)));
+  }
+
+  @Test
+  void duplicateEvidenceHasTheSendAndThePollThatContradictsIt() {
+    play("0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1");
+    Observation polled = new Observation.Polled(new LogEntry(1, 1), polledBatch(2));
+    assertThat(onlyEvidence())
+        .isEqualTo(new KafkaEvidence.Duplicate(1, operation(0), acknowledged(0), polled));
+    assertThat(onlyEvidence().operations()).containsExactly(operation(0), operation(2));
+    assertThat(onlyEvidence().subjectValue()).isEqualTo(OptionalLong.of(1));
+  }
+
+  @Test
+  void duplicateEvidenceDescribesCommittedAndUncommittedPolls() {
+    play("0 s1=1?; 1 uncommitted p1@0 0=1; 2 p1@1 1=1");
+    assertThat(onlyEvidence().details())
+        .containsExactly(
+            "n1 was polled for key 1 from offset 0 by a client whose commit then failed,"
+                + " and returned the [offset, message] pairs [[0, 1]]",
+            "n2 was polled for key 1 from offset 1 at 0.005 s,"
+                + " and returned the [offset, message] pairs [[1, 1]]");
+    assertThat(onlyEvidence().operations()).containsExactly(operation(0), operation(2));
+  }
+
+  @Test
+  void lostWriteEvidenceHasTheSendAndTheOffsetThatPollsReached() {
+    play("0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2");
+    assertThat(onlyEvidence())
+        .isEqualTo(new KafkaEvidence.LostWrite(1, new LogEntry(0, 1), operation(0), 1));
+    assertThat(onlyEvidence().operations()).containsExactly(operation(0));
+  }
+
+  @Test
+  void nonmonotonicPollEvidenceHasTheEndOfThePreviousPoll() {
+    play("0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1 1=2; 1 p1@0 0=1");
+    assertThat(onlyEvidence())
+        .isEqualTo(
+            new KafkaEvidence.NonmonotonicPoll(polledBatch(3), Predecessor.PREVIOUS_POLL, 1, 0));
+  }
+
+  @Test
+  void unreachedEvidenceHasTheOperationThatRevealedTheEndOfTheLog() {
+    play("0 s1=1@0; 0 s1=2@1; heal 0 1 2; 1 p1@0 0=1; 2 p1@0 0=1 1=2");
+    assertThat(onlyEvidence())
+        .isEqualTo(new KafkaEvidence.Unreached(1, 0L, new KnownOffset(operation(1), 1, 1)));
+  }
+
+  @Test
+  void commitSkipEvidenceHasTheListingAndTheUnpolledMessage() {
+    play("0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 c1=1; 2 l1=1");
+    assertThat(onlyEvidence())
+        .isEqualTo(new KafkaEvidence.CommitSkip(operation(3), 1, 1, acknowledged(1)));
   }
 
   @ParameterizedTest
@@ -209,123 +283,157 @@ class KafkaCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1; 2 p1@0 0=2 | key 1 holds two messages at one offset: message 1 at offset 0 (0.001 s: process 0 at n0 invoked Send[key=1, msg=1]: ok, SendOk[offset=0]); message 2 at offset 0 (0.003 s: process 2 at n2 invoked Send[key=1, msg=2]: ok, SendOk[offset=0])
-          0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1| key 1 holds one message at two offsets: message 1 at offset 0 (0.001 s: process 0 at n0 invoked Send[key=1, msg=1]: ok, SendOk[offset=0]); message 1 at offset 1 (0.005 s: process 2 at n2 polled key 1 from 1: 1=1)
-          0 s1=1?; 1 lost p1@0 0=1; 2 p1@1 1=1| key 1 holds one message at two offsets: message 1 at offset 0 (process 1 at n1 polled key 1 from 0: 0=1); message 1 at offset 1 (0.005 s: process 2 at n2 polled key 1 from 1: 1=1)
-          0 s1=1@0; 0 s1=2@1; 1 p1@0 0=1; 1 c1=1; 2 l1=1| 0.007 s: process 2 at n2 listed committed offsets; key 1 was at 1, but no poll had shown this yet: message 2 at offset 1 (0.003 s: process 0 at n0 invoked Send[key=1, msg=2]: ok, SendOk[offset=1])
-          0 s1=1@0; 1 c1=0; 2 a1=0        | 0.003 s: process 2 at n2 listed committed offsets; key 1 was at 0, but no poll had shown this yet: message 1 at offset 0 (0.001 s: process 0 at n0 invoked Send[key=1, msg=1]: ok, SendOk[offset=0])
-          0 l1=1                          | 0.001 s: process 0 at n0 listed committed offsets; key 1 was at 1, but no client has asked to commit any
+          0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1; 2 p1@0 0=2 | offset 0 of key 1 holds both message 1 and message 2
+          0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1           | message 1 of key 1 was sent once, but is at both offset 0 and offset 1
+          1 p1@0 0=7                                 | a poll returned message 7 for key 1, but no client sent that message to that key
+          1 p1@0 0=7; 0 s1=7@0                       | a poll returned message 7 of key 1 before a client sent that message at 0.003 s
+          0 s1=1@0; 1 p1@1 0=1                       | a poll of key 1 returned offset 0 although the client requested offsets from 1
+          0 s1=1@0; 1 p1@0 0=1; 1 p1@1 0=1           | a poll of key 1 returned offset 0 although the client's previous poll ended at offset 0
+          0 s1=1@0; 1 p1@0 0=1 0=1                   | a poll of key 1 returned offset 0 after offset 0 in the same reply
+          0 s1=7@0; 0 s1=8@1; 1 p1@0 1=8; 2 p1@0 0=7 | a poll of key 1 skipped message 7 at offset 0 and continued at offset 1
+          0 s1=7!; 1 p1@0 0=7                        | the send of message 7 to key 1 was refused, but a poll returned it at offset 0
+          0 s1=7@1; 0 s1=8@0                         | a client sent message 7 and then message 8 to key 1, but they got offsets 1 and 0
+          0 s1=7@0; 0 s1=8@1; 1 p1@1 1=8             | message 7 of key 1 was acknowledged at offset 0, but no successful poll returned it, although polls reached offset 1
+          0 s1=7@0; heal 0 1 2                       | message 7 of key 1 was acknowledged at offset 0, but no successful poll returned it
+          0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p      | the log of key 1 extends to offset 0, but the final polls of client thread 2 returned no message
+          0 l1=1                                     | n0 listed committed offset 1 for key 1 at 0.002 s, but no client had tried to commit any offset
+          0 c1=1; 0 l1=2                             | n0 listed committed offset 2 for key 1 at 0.002 s, but no client had tried to commit an offset above 1
+          0 c1=1; 0 l1=0                             | n0 listed committed offset 0 for key 1 at 0.002 s, but had already listed or acknowledged offset 1
+          0 c1=1; heal 0 1 2; 1 l1                   | n1 listed no committed offset for key 1 at 0.002 s, but a commit of offset 1 had been acknowledged
+          0 s1=1@0; 1 c1=0; 2 a1=0                   | n2 listed committed offset 0 for key 1 at 0.004 s, but no poll had returned message 1 at offset 0 yet
           """)
-  void tellsWhoSaysSo(String steps, String words) {
-    tell(steps);
-    assertThat(history.judge(checker()).anomalies())
-        .extracting(Anomaly::words)
-        .containsExactly(words);
+  void anomalySummaryNamesTheKeyMessagesAndOffsetsInvolved(String steps, String summary) {
+    play(steps);
+    assertThat(onlyEvidence().summary()).isEqualTo(summary);
   }
 
   private KafkaChecker checker() {
-    return new KafkaChecker(polls, committed, false);
+    return new KafkaChecker(pollReplies, commits, false);
   }
 
-  private void tell(String steps) {
-    Arrays.stream(steps.split(";", -1)).map(String::strip).forEach(this::step);
+  private Evidence onlyEvidence() {
+    List<Anomaly> anomalies = history.judge(checker()).anomalies();
+    assertThat(anomalies).hasSize(1);
+    return anomalies.get(0).evidence();
   }
 
-  private void step(String step) {
-    String[] words = step.split(" ", -1);
-    String[] rest = Arrays.copyOfRange(words, 1, words.length);
-    switch (words[0]) {
-      case "probe" -> history.probe();
-      case "pass" -> history.pass(Long.parseLong(rest[0]));
-      case "heal" ->
-          history.heal(Arrays.stream(rest).map(Integer::valueOf).toArray(Integer[]::new));
-      default -> operation(Integer.parseInt(words[0]), rest);
+  private Operation operation(int index) {
+    return history.history().operations().get(index);
+  }
+
+  /** Returns the acknowledgment of the send that has the given index in the history. */
+  private Observation acknowledged(int index) {
+    Operation send = operation(index);
+    LogEntry entry =
+        new LogEntry(send.result(SendOk.class).offset(), send.request(Send.class).msg());
+    return new Observation.Acknowledged(entry, send);
+  }
+
+  /** Returns the first batch of the poll that has the given index in the history. */
+  private PolledBatch polledBatch(int index) {
+    Operation poll = operation(index);
+    return PolledBatch.split(poll.result(PollReply.class), poll).get(0);
+  }
+
+  /** Appends steps in the notation of the class comment to the history. */
+  private void play(String steps) {
+    for (String step : steps.split(";", -1)) {
+      List<String> tokens = List.of(step.strip().split(" ", -1));
+      List<String> arguments = tokens.subList(1, tokens.size());
+      switch (tokens.get(0)) {
+        case "probe" -> history.probe();
+        case "pass" -> history.pass(Long.parseLong(arguments.get(0)));
+        case "heal" ->
+            history.heal(arguments.stream().map(Integer::valueOf).toArray(Integer[]::new));
+        default -> playOperation(Integer.parseInt(tokens.get(0)), arguments);
+      }
     }
   }
 
-  private void operation(int process, String... words) {
-    String rest = words[0].substring(1);
-    switch (words[0].charAt(0)) {
-      case 's' -> send(process, words[0].split("[s=@!?]", -1), words[0]);
-      case 'p' -> poll(process, true, words);
-      case 'a' -> assign(process, rest);
+  private void playOperation(int process, List<String> tokens) {
+    String first = tokens.get(0);
+    if (first.equals("uncommitted")) {
+      receivePollReply(process, tokens.subList(1, tokens.size()));
+      history.unclear(process, new Poll());
+      return;
+    }
+    String argument = first.substring(1);
+    switch (first.charAt(0)) {
+      case 's' -> playSend(process, argument);
+      case 'p' -> history.ok(process, new Poll(), receivePollReply(process, tokens));
+      case 'a' -> {
+        OffsetListing listing = argument.contains("=") ? receiveListing(process, argument) : null;
+        history.ok(process, new Assign(parseKeys(argument), false), listing);
+      }
       case 'c' -> {
-        committed.requested(offsets(rest));
-        committed.acknowledged("n" + process % 3, offsets(rest));
+        commits.recordCommitRequest(parseOffsets(argument));
+        commits.recordAcknowledgment(nodeOf(process), parseOffsets(argument));
       }
-      case 'l' -> {
-        if (words[0].equals("lost")) {
-          poll(process, false, Arrays.copyOfRange(words, 1, words.length));
-        } else {
-          history.ok(process, new ListCommitted(keys(rest)), answer(process, rest));
-        }
-      }
-      default -> throw new IllegalArgumentException(words[0]);
+      case 'l' ->
+          history.ok(
+              process, new ListCommitted(parseKeys(argument)), receiveListing(process, argument));
+      default -> throw new IllegalArgumentException("unknown operation: " + first);
     }
   }
 
-  private void send(int process, String[] numbers, String word) {
-    Send send = new Send(Integer.parseInt(numbers[1]), Integer.parseInt(numbers[2]));
-    if (word.endsWith("!")) {
+  private void playSend(int process, String argument) {
+    String[] numbers = argument.split("[=@!?]", -1);
+    Send send = new Send(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
+    if (argument.endsWith("!")) {
       history.refused(process, send, ErrorCode.TEMPORARILY_UNAVAILABLE);
-    } else if (word.endsWith("?")) {
+    } else if (argument.endsWith("?")) {
       history.unclear(process, send);
     } else {
-      history.ok(process, send, new SendOk(Long.parseLong(numbers[3])));
+      history.ok(process, send, new SendOk(Long.parseLong(numbers[2])));
     }
   }
 
-  private void poll(int process, boolean committedToo, String... words) {
-    List<Polled.Entries> logs = new ArrayList<>();
-    for (int i = 0; i < words.length && words[i].length() > 1; ) {
-      String[] keyAndFrom = words[i++].substring(1).split("@", -1);
-      int first = i;
-      while (i < words.length && !words[i].startsWith("p")) {
-        i++;
+  /** Parses the tokens of a poll, and records the reply as the real client does. */
+  private PollReply receivePollReply(int process, List<String> tokens) {
+    List<Batch> batches = new ArrayList<>();
+    for (String token : tokens) {
+      if (token.contains("@")) {
+        String[] keyAndOffset = token.substring(1).split("@", -1);
+        int key = Integer.parseInt(keyAndOffset[0]);
+        batches.add(new Batch(key, Long.parseLong(keyAndOffset[1]), new ArrayList<>()));
+      } else if (token.contains("=")) {
+        String[] numbers = token.split("=", -1);
+        LogEntry entry = new LogEntry(Long.parseLong(numbers[0]), Integer.parseInt(numbers[1]));
+        batches.get(batches.size() - 1).entries().add(entry);
       }
-      logs.add(
-          new Polled.Entries(
-              Integer.parseInt(keyAndFrom[0]),
-              Long.parseLong(keyAndFrom[1]),
-              Arrays.stream(words, first, i).map(KafkaCheckerTest::place).toList()));
     }
-    Polled polled = new Polled(polls.size(), process, "n" + process % 3, logs, List.of());
-    polls.add(polled);
-    if (committedToo) {
-      history.ok(process, new Poll(), polled);
-    } else {
-      history.unclear(process, new Poll());
+    PollReply reply = PollReply.of(pollReplies.size(), nodeOf(process), batches);
+    if (!reply.batches().isEmpty()) {
+      pollReplies.add(reply);
     }
+    return reply;
   }
 
-  private static Log.Place place(String offsetAndMessage) {
-    String[] numbers = offsetAndMessage.split("=", -1);
-    return new Log.Place(Integer.parseInt(numbers[1]), Long.parseLong(numbers[0]));
+  /** Parses committed offsets such as {@code 1=3,5}, and records them as the real client does. */
+  private OffsetListing receiveListing(int process, String keysAndOffsets) {
+    List<Integer> keys = parseKeys(keysAndOffsets);
+    Map<Integer, Long> offsets = parseOffsets(keysAndOffsets);
+    Map<Integer, Long> confirmed = commits.confirmedOffsets(nodeOf(process), keys);
+    commits.recordListing(nodeOf(process), offsets);
+    return new OffsetListing(offsets, commits.bounds(keys, confirmed), pollReplies.size());
   }
 
-  private void assign(int process, String keys) {
-    Assign assign = new Assign(keys(keys), false);
-    history.ok(process, assign, keys.contains("=") ? answer(process, keys) : null);
+  private static String nodeOf(int process) {
+    return "n" + process % 3;
   }
 
-  private Answer answer(int process, String keysAndOffsets) {
-    Answer answer = new Answer(offsets(keysAndOffsets), polls.size());
-    String node = "n" + process % 3;
-    committed.answered(node, committed.asked(node, keys(keysAndOffsets)), answer);
-    return answer;
-  }
-
-  private static List<Integer> keys(String keysAndOffsets) {
+  private static List<Integer> parseKeys(String keysAndOffsets) {
     return Arrays.stream(keysAndOffsets.split(",", -1))
-        .map(each -> Integer.valueOf(each.split("=", -1)[0]))
+        .map(item -> Integer.valueOf(item.split("=", -1)[0]))
         .toList();
   }
 
-  private static Map<Integer, Long> offsets(String keysAndOffsets) {
+  private static Map<Integer, Long> parseOffsets(String keysAndOffsets) {
     Map<Integer, Long> offsets = new LinkedHashMap<>();
-    for (String each : keysAndOffsets.split(",", -1)) {
-      if (each.contains("=")) {
-        offsets.put(Integer.valueOf(each.split("=", -1)[0]), Long.valueOf(each.split("=", -1)[1]));
+    for (String item : keysAndOffsets.split(",", -1)) {
+      String[] keyAndOffset = item.split("=", -1);
+      if (keyAndOffset.length == 2) {
+        offsets.put(Integer.valueOf(keyAndOffset[0]), Long.valueOf(keyAndOffset[1]));
       }
     }
     return offsets;

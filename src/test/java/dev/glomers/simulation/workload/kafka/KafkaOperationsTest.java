@@ -14,6 +14,7 @@ import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
+import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -23,9 +24,9 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What clients of a log are told to do. */
+/** Tests the operations that the Kafka workload generates, without running any nodes. */
 class KafkaOperationsTest {
-  private static final long SECOND = 1_000_000_000;
+  private static final long SECOND_NANOS = 1_000_000_000;
 
   private final KafkaWorkload workload = workload(1);
 
@@ -37,57 +38,57 @@ class KafkaOperationsTest {
             new SplittableRandom(1)));
   }
 
-  private static Polled polled(int key, long... offsets) {
-    return new Polled(
-        0,
-        0,
-        "n0",
-        List.of(
-            new Polled.Entries(
-                key, 0, LongStream.of(offsets).mapToObj(each -> new Log.Place(1, each)).toList())),
-        List.of());
+  /** Reports to the workload a successful poll that returned the given offsets of one key. */
+  private void recordPoll(int key, long... offsets) {
+    List<LogEntry> entries =
+        LongStream.of(offsets).mapToObj(offset -> new LogEntry(offset, 1)).toList();
+    workload.recordCommittedPoll(0, PollReply.of(0, "n0", List.of(new Batch(key, 0, entries))));
   }
 
-  /** What comes up in so many operations, all at once. */
-  private List<Record> next(int count) {
-    List<Record> all = new ArrayList<>();
+  /** Draws operations without advancing the clock, so that at most one of them is a crash. */
+  private List<Record> drawOperations(int count) {
+    List<Record> operations = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      all.add(workload.next(0, 1));
+      operations.add(workload.next(0, 1));
     }
-    return all;
+    return operations;
   }
 
   @Test
-  void aClientCrashesEvery30SecondsOrSo() {
+  void eachClientCrashesAboutEvery30Seconds() {
     for (int clients : new int[] {1, 10}) {
-      KafkaWorkload each = workload(clients);
+      KafkaWorkload withClients = workload(clients);
       int crashes = 0;
       for (int tenth = 0; tenth < 30_000; tenth++) {
-        crashes += each.next(0, tenth * SECOND / 10) instanceof Crash ? 1 : 0;
+        crashes += withClients.next(0, tenth * SECOND_NANOS / 10) instanceof Crash ? 1 : 0;
       }
       assertThat(crashes).isBetween(80 * clients, 125 * clients);
     }
   }
 
   @Test
-  void itAssignsNowAndThen() {
+  void aboutOneOperationIn64IsAnAssignment() {
     workload.next(0, 0);
-    assertThat(next(6400).stream().filter(Assign.class::isInstance).count()).isBetween(70L, 130L);
+    assertThat(drawOperations(6400).stream().filter(Assign.class::isInstance).count())
+        .isBetween(70L, 130L);
   }
 
   @Test
-  void itAssignsWhatWasSentAndNotPolledInAThirdOfCases() {
+  void aThirdOfAssignmentsIncludeTheKeysWithUnpolledMessages() {
     workload.next(0, 0);
-    workload.sent(new Send(500, 1), new SendOk(7));
-    workload.sent(new Send(501, 1), new SendOk(7));
-    workload.polled(polled(501, 7));
-    workload.sent(new Send(502, 1), new SendOk(7));
-    workload.polled(polled(502, 6));
+    workload.recordAcknowledgedSend(new Send(500, 1), new SendOk(7));
+    workload.recordAcknowledgedSend(new Send(501, 1), new SendOk(7));
+    recordPoll(501, 7);
+    workload.recordAcknowledgedSend(new Send(502, 1), new SendOk(7));
+    recordPoll(502, 6);
     List<Assign> assigns =
-        next(6400).stream().filter(Assign.class::isInstance).map(Assign.class::cast).toList();
-    long both =
+        drawOperations(6400).stream()
+            .filter(Assign.class::isInstance)
+            .map(Assign.class::cast)
+            .toList();
+    long withUnpolledKeys =
         assigns.stream().filter(assign -> assign.keys().containsAll(List.of(500, 502))).count();
-    assertThat(both).isBetween(assigns.size() / 4L, assigns.size() / 2L);
+    assertThat(withUnpolledKeys).isBetween(assigns.size() / 4L, assigns.size() / 2L);
     assertThat(assigns)
         .allSatisfy(
             assign -> {
@@ -97,31 +98,31 @@ class KafkaOperationsTest {
   }
 
   @Test
-  void inTheEndItPollsAllFromTheBeginning() {
-    workload.sent(new Send(1, 1), new SendOk(7));
-    workload.polled(polled(2, 3, 5));
-    List<Integer> all = List.of(1, 2);
-    assertThat(workload.nextFinal(0, 0, 0)).contains(new ListCommitted(all));
+  void finalOperationsPollAllKeysFromTheBeginningUntilEachEndIsReached() {
+    workload.recordAcknowledgedSend(new Send(1, 1), new SendOk(7));
+    recordPoll(2, 3, 5);
+    List<Integer> allKeys = List.of(1, 2);
+    assertThat(workload.nextFinal(0, 0, 0)).contains(new ListCommitted(allKeys));
     assertThat(workload.nextFinal(0, 1, 0)).contains(new Crash());
-    assertThat(workload.nextFinal(0, 2, 0)).contains(new Assign(all, true));
+    assertThat(workload.nextFinal(0, 2, 0)).contains(new Assign(allKeys, true));
     assertThat(workload.nextFinal(0, 3, 0)).contains(new Poll());
-    workload.polled(polled(1, 7));
-    workload.polled(polled(2, 4));
+    recordPoll(1, 7);
+    recordPoll(2, 4);
     assertThat(workload.nextFinal(0, 4, 0)).contains(new Poll());
-    workload.polled(polled(2, 5));
+    recordPoll(2, 5);
     assertThat(workload.nextFinal(0, 5, 0)).isEmpty();
   }
 
   @Test
-  void forTenSecondsAtMost() {
-    workload.sent(new Send(1, 1), new SendOk(7));
-    workload.nextFinal(0, 0, SECOND);
-    assertThat(workload.nextFinal(0, 1, 11 * SECOND - 1)).isPresent();
-    assertThat(workload.nextFinal(0, 1, 11 * SECOND)).isEmpty();
+  void finalOperationsStopAfterTenSeconds() {
+    workload.recordAcknowledgedSend(new Send(1, 1), new SendOk(7));
+    workload.nextFinal(0, 0, SECOND_NANOS);
+    assertThat(workload.nextFinal(0, 1, 11 * SECOND_NANOS - 1)).isPresent();
+    assertThat(workload.nextFinal(0, 1, 11 * SECOND_NANOS)).isEmpty();
   }
 
   @Test
-  void thereIsAProbeOfEachKind() {
+  void extraOperationsAtTheEndIncludeAPollASendAndAnOffsetListing() {
     assertThat(workload.nextProbe(0, 0)).contains(new Poll());
     assertThat(workload.nextProbe(0, 1)).containsInstanceOf(Send.class);
     assertThat(workload.nextProbe(0, 2)).isEmpty();
@@ -130,14 +131,18 @@ class KafkaOperationsTest {
   }
 
   @Test
-  void sendsAreOfMessagesFromOne() {
-    assertThat(next(100).stream().filter(Send.class::isInstance).map(Send.class::cast).toList())
+  void sentMessagesArePositiveIntegers() {
+    assertThat(
+            drawOperations(100).stream()
+                .filter(Send.class::isInstance)
+                .map(Send.class::cast)
+                .toList())
         .isNotEmpty()
         .allMatch(send -> send.msg() > 0);
   }
 
   @Test
-  void whatFailedMayHaveHappenedUnlessItDoesNotMatter() {
+  void timedOutOperationIsIndeterminateUnlessItIsReadOnly() {
     RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no");
     RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "no");
     assertThat(workload.failed(new Send(1, 1), timeout)).isEqualTo(Outcome.INFO);
@@ -148,7 +153,7 @@ class KafkaOperationsTest {
   }
 
   @Test
-  void standInAHistoryAsJepsenHasThem() {
+  void operationsConvertToJepsensHistoryFormat() {
     assertThat(new Poll().attributes(true)).isEqualTo(Map.of("poll-ms", 1000));
     assertThat(new Poll().attributes(false)).isEmpty();
     assertThat(new Assign(List.of(1), true).attributes(false))
@@ -160,15 +165,10 @@ class KafkaOperationsTest {
     Map<String, List<List<Number>>> messages = new LinkedHashMap<>();
     messages.put("1", List.of(List.of(3L, 9), List.of(5L, 10)));
     messages.put("2", List.of());
-    Polled polled =
-        new Polled(
-            0,
-            0,
-            "n0",
-            List.of(new Polled.Entries(1, 0, List.of(new Log.Place(9, 3), new Log.Place(10, 5)))),
-            List.of(new Polled.Entries(2, 0, List.of())));
-    assertThat(new Poll().completed(polled))
+    Batch batch = new Batch(1, 0, List.of(new LogEntry(3, 9), new LogEntry(5, 10)));
+    PollReply reply = PollReply.of(0, "n0", List.of(new Batch(2, 0, List.of()), batch));
+    assertThat(new Poll().completed(reply))
         .isEqualTo(List.of(Arrays.asList(newKeyword("poll"), messages)));
-    assertThat(polled).hasToString("[key 1 from 0: 3=9, 5=10]");
+    assertThat(reply).hasToString("{key 1: [[3, 9], [5, 10]]}");
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.protocol.Message;
+import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -23,48 +24,51 @@ class KafkaRepliesTest {
     return new Message("n0", "c0", type, null, 1L, text, 0, text.length, null, null);
   }
 
-  /** Of keys 1, from offset 3 on, and 2. */
-  private static List<Polled.Entries> polled(String msgs) {
-    return KafkaClient.pollOk(reply("poll_ok", "'msgs':" + msgs), Map.of(1, 3L, 2, 0L), () -> {});
+  /** Parses the reply to a poll of key 1 from offset 3 and of key 2 from offset 0. */
+  private static List<Batch> parsePoll(String msgs) {
+    return KafkaReplies.parsePollOk(
+        reply("poll_ok", "'msgs':" + msgs), Map.of(1, 3L, 2, 0L), () -> {});
   }
 
-  private static Map<Integer, Long> committed(String offsets) {
-    return KafkaClient.listCommittedOffsetsOk(
+  private static Map<Integer, Long> parseCommittedOffsets(String offsets) {
+    return KafkaReplies.parseListCommittedOffsetsOk(
         reply("list_committed_offsets_ok", "'offsets':" + offsets));
   }
 
   @Test
-  void aSendHasAnOffset() {
-    assertThat(KafkaClient.sendOk(reply("send_ok", "'offset':0")).offset()).isZero();
-    assertThat(KafkaClient.sendOk(reply("send_ok", "'offset':12345678901")).offset())
+  void sendReplyHasA64BitOffset() {
+    assertThat(KafkaReplies.parseSendOk(reply("send_ok", "'offset':0")).offset()).isZero();
+    assertThat(KafkaReplies.parseSendOk(reply("send_ok", "'offset':12345678901")).offset())
         .isEqualTo(12_345_678_901L);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"-1", "'1'", "null", "1.5", "[1]"})
-  void thatIsANumberFromZero(String offset) {
-    assertThatThrownBy(() -> KafkaClient.sendOk(reply("send_ok", "'offset':" + offset)))
+  void sendReplyIsRejectedUnlessItsOffsetIsANonNegativeInteger(String offset) {
+    assertThatThrownBy(() -> KafkaReplies.parseSendOk(reply("send_ok", "'offset':" + offset)))
         .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void aPollHasMessagesWithOffsets() {
-    assertThat(polled("{'1':[[3,9],[5,10]],'2':[]}"))
-        .hasToString("[key 1 from 3: 3=9, 5=10, key 2 from 0]");
-    assertThat(polled("{}")).isEmpty();
+  void pollReplyYieldsOneBatchForEachKey() {
+    assertThat(parsePoll("{'1':[[3,9],[5,10]],'2':[]}"))
+        .containsExactly(
+            new Batch(1, 3, List.of(new LogEntry(3, 9), new LogEntry(5, 10))),
+            new Batch(2, 0, List.of()));
+    assertThat(parsePoll("{}")).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {16, 17, 40})
-  void ofAnyNumber(int count) {
-    String all =
+  void pollReplyMayHaveManyMessagesForOneKey(int count) {
+    String pairs =
         IntStream.range(0, count)
             .mapToObj(i -> "[%d,%d]".formatted(i, i + 1))
             .collect(Collectors.joining(","));
-    Polled.Entries entries = polled("{'1':[%s]}".formatted(all)).get(0);
-    assertThat(entries.last()).isEqualTo(count - 1);
-    assertThat(entries.places())
-        .extracting(Log.Place::message)
+    Batch batch = parsePoll("{'1':[%s]}".formatted(pairs)).get(0);
+    assertThat(batch.highestOffset()).isEqualTo(count - 1);
+    assertThat(batch.entries())
+        .extracting(LogEntry::message)
         .containsExactlyElementsOf(IntStream.rangeClosed(1, count).boxed().toList());
   }
 
@@ -81,34 +85,42 @@ class KafkaRepliesTest {
         "{'1':[[-3,9]]}",
         "{'1':{'3':9}}"
       })
-  void andNothingElse(String msgs) {
-    assertThatThrownBy(() -> polled(msgs)).isInstanceOf(IllegalArgumentException.class);
+  void pollReplyIsRejectedUnlessItMapsKeysToOffsetMessagePairs(String msgs) {
+    assertThatThrownBy(() -> parsePoll(msgs)).isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void aListMayBeNull() {
-    assertThat(polled("{'1':null}")).hasToString("[key 1 from 3]");
+  void nullMessageListInAPollReplyCountsAsEmpty() {
+    assertThat(parsePoll("{'1':null}")).containsExactly(new Batch(1, 3, List.of()));
   }
 
   @Test
-  void aPollMayHaveOtherKeys() {
-    assertThat(polled("{'0':[[4,1]],'5':[[4,1]],'one':[]}")).hasToString("[key 0 from 4: 4=1]");
+  void unrequestedKeyInAPollReplyIsKeptOnlyIfAHigherKeyWasRequested() {
+    assertThat(parsePoll("{'0':[[4,1]],'5':[[4,1]],'one':[]}"))
+        .containsExactly(new Batch(0, 4, List.of(new LogEntry(4, 1))));
   }
 
   @Test
-  void committedOffsetsAreOfSomeKeys() {
-    assertThat(committed("{'1':3,'2':0}")).isEqualTo(Map.of(1, 3L, 2, 0L));
-    assertThat(committed("{}")).isEmpty();
+  void keyThatOverflowsAnIntIsIgnored() {
+    assertThat(parsePoll("{'4294967295':[[4,1]]}")).isEmpty();
+    assertThat(parseCommittedOffsets("{'4294967295':1}")).isEmpty();
   }
 
   @Test
-  void ofOtherKeysTooAndLessThanZeroMeansNone() {
-    assertThat(committed("{'1':-1,'5':1,'one':7}")).isEqualTo(Map.of(5, 1L));
+  void committedOffsetsReplyMapsKeysToOffsets() {
+    assertThat(parseCommittedOffsets("{'1':3,'2':0}")).isEqualTo(Map.of(1, 3L, 2, 0L));
+    assertThat(parseCommittedOffsets("{}")).isEmpty();
+  }
+
+  @Test
+  void committedOffsetsReplyIgnoresNegativeOffsetsAndNonNumericKeys() {
+    assertThat(parseCommittedOffsets("{'1':-1,'5':1,'one':7}")).isEqualTo(Map.of(5, 1L));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[]", "{'1':null}", "{'1':'3'}"})
-  void thatAreNumbers(String offsets) {
-    assertThatThrownBy(() -> committed(offsets)).isInstanceOf(IllegalArgumentException.class);
+  void committedOffsetsReplyIsRejectedUnlessItMapsKeysToIntegers(String offsets) {
+    assertThatThrownBy(() -> parseCommittedOffsets(offsets))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -4,32 +4,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Runs;
 import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import org.junit.jupiter.api.Test;
 
+/** Runs the Kafka workload on simulated nodes. {@link KafkaBugs} has many more broken nodes. */
 class KafkaWorkloadTest {
   @Test
-  void passesALog() {
+  void correctSingleLeaderLogPasses() {
     assertThat(run(CentralLog::new).anomalies()).isEmpty();
   }
 
   @Test
-  void sendsAndPollsAsMaelstromDoes() {
+  void halfOfOperationsAreSendsAndEachKeyGets16Messages() {
     Run run = Runs.run("kafka", 1, 300, CentralLog::new);
-    // One half of 3,000 operations; 16 messages a key, and ten keys in use at the end.
+    // Half of the 3,000 operations are sends. A key is retired after 16 messages, and ten keys
+    // are still active at the end.
     assertThat(Runs.figure(run, "sends")).isBetween(1350L, 1600L);
     assertThat(Runs.figure(run, "keys")).isBetween(85L, 115L);
     assertThat(Runs.figure(run, "largest-offset")).isEqualTo(15);
   }
 
   @Test
-  void passesALogWithGaps() {
+  void logWithGapsBetweenOffsetsPasses() {
     NodeFactory sparse =
-        given ->
-            new CentralLog(given) {
+        collaborators ->
+            new CentralLog(collaborators) {
               @Override
               long nextOffset(NavigableMap<Long, Integer> log) {
                 return 10 * super.nextOffset(log);
@@ -39,54 +42,57 @@ class KafkaWorkloadTest {
   }
 
   @Test
-  void passesPollsThatComeInPieces() {
-    NodeFactory sparing =
-        given ->
-            new CentralLog(given) {
+  void logThatReturnsAtMostTwoMessagesPerPollPasses() {
+    NodeFactory paginating =
+        collaborators ->
+            new CentralLog(collaborators) {
               @Override
               List<Entry> read(String key, long from) {
                 return super.read(key, from).stream().limit(2).toList();
               }
             };
-    assertThat(run(sparing).anomalies()).isEmpty();
+    assertThat(run(paginating).anomalies()).isEmpty();
   }
 
   @Test
-  void passesALogThatShowsNewMessagesLate() {
-    Run run = run(given -> new DelayedLog(given, Duration.ofMillis(700)));
+  void logThatDelaysNewMessagesPassesAndItsLagIsMeasured() {
+    Run run = run(collaborators -> new DelayedLog(collaborators, Duration.ofMillis(700)));
     assertThat(run.anomalies()).isEmpty();
     assertThat(Runs.figure(run, "worst-lag-ms")).isBetween(600L, 900L);
   }
 
   @Test
-  void measuresNoLagWhereAllIsKnownAtOnce() {
+  void singleNodeLogHasNoLag() {
     Run run = Runs.run("kafka", 1, 300, CentralLog::new);
     assertThat(Runs.figure(run, "worst-lag-ms")).isZero();
   }
 
   @Test
-  void leavesOpenWhetherAnUncertainSendWasKept() {
-    NodeFactory unclear =
-        given ->
-            new CentralLog(given) {
+  void sendThatFailsIndefinitelyMayBeStoredOrDropped() {
+    NodeFactory failing =
+        collaborators ->
+            new CentralLog(collaborators) {
               @Override
               long append(String key, int message) {
-                long offset = message % 2 == 0 ? super.append(key, message) : 0;
-                if (message == 15 || message == 16) {
-                  throw new IllegalStateException("only the second was kept");
+                if (message == 15) {
+                  throw new IllegalStateException("failed before the append");
                 }
-                return message % 2 == 0 ? offset : super.append(key, message);
+                long offset = super.append(key, message);
+                if (message == 16) {
+                  throw new IllegalStateException("failed after the append");
+                }
+                return offset;
               }
             };
-    assertThat(run(unclear).anomalies()).isEmpty();
+    assertThat(run(failing).anomalies()).isEmpty();
   }
 
   @Test
-  void tellsWhoSawWhat() {
+  void messageAppendedTwiceIsReportedWithItsSendAndAPoll() {
     Run run =
         run(
-            given ->
-                new CentralLog(given) {
+            collaborators ->
+                new CentralLog(collaborators) {
                   @Override
                   long append(String key, int message) {
                     if (message == 3) {
@@ -95,11 +101,18 @@ class KafkaWorkloadTest {
                     return super.append(key, message);
                   }
                 });
-    assertThat(run.anomalies().get(0).toString())
-        .matches(
-            "duplicate: key \\d+ holds one message at two offsets: "
-                + "message 3 at offset 3 \\(.* invoked Send.*ok, SendOk\\[offset=3]\\); "
-                + "message 3 at offset 2 \\(.*process \\d+ at n\\d polled key \\d+ from.*2=3.*\\)");
+    assertThat(run.anomalies().get(0).kind()).isEqualTo("duplicate");
+    assertThat(run.anomalies().get(0).evidence())
+        .isInstanceOfSatisfying(
+            KafkaEvidence.Duplicate.class,
+            duplicate -> {
+              assertThat(duplicate.first())
+                  .isEqualTo(new Observation.Acknowledged(new LogEntry(3, 3), duplicate.send()));
+              assertThat(duplicate.second().entry()).isEqualTo(new LogEntry(2, 3));
+              assertThat(duplicate.operations())
+                  .map(Operation::name)
+                  .containsExactly("send", "poll");
+            });
   }
 
   private static Run run(NodeFactory nodes) {

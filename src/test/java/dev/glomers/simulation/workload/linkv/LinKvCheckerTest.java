@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.HandmadeHistory;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.simulation.workload.linkv.LinKvEvidence.Version;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.CasOk;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
@@ -23,11 +25,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Histories of key 1, step by step. Process 4 writes 3, {@code 4 w3}, reads it, {@code 4 r3}, and
- * changes it to 5, {@code 4 c3>5}. {@code !} after it says that the node refused it, since there
- * was another value, {@code -} that there was none, and {@code ?} that nobody knows.
+ * Runs the checker on small histories of key 1, written as steps separated by semicolons. In {@code
+ * 4 w3}, client process 4 writes 3; in {@code 4 r3}, it reads 3; and in {@code 4 c3>5}, it performs
+ * a compare-and-set (cas) from 3 to 5. A suffix makes the operation fail: {@code !} with
+ * "precondition failed", {@code -} with "key does not exist", and {@code ?} with a timeout.
  */
 class LinKvCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
@@ -37,70 +41,94 @@ class LinKvCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          what was written         | 0 w3; 1 r3; 1 c3>5; 0 r5       |
-          what was written before  | 0 w3; 0 w5; 1 r3               | nonlinearizable
-          what nobody wrote        | 0 w3; 1 r4                     | nonlinearizable
-          another expected value   | 0 w3; 1 c4>5                   | nonlinearizable
-          before any value         | 0 r-; 0 w3                     |
-          after a value            | 0 w3; 0 r-                     | nonlinearizable-refusal
-          a change of no value     | 0 c3>5-; 0 w3                  |
-          a change of a value      | 0 w3; 0 c3>5-                  | nonlinearizable-refusal
-          a change of another      | 0 w3; 0 c4>5!; 0 r3            |
-          a change of the same     | 0 w3; 0 c3>5!                  | nonlinearizable-refusal
-          a refused change is none | 0 w3; 0 c4>5!; 0 r5            | nonlinearizable
-          a refused write is none  | 0 w3; 0 w5!; 0 r3              |
-          a refused write is seen  | 0 w3; 0 w5!; 0 r5              | nonlinearizable
-          a write of no value      | 0 w3-; 0 r-                    |
-          an unclear write         | 0 w3; 0 w5?; 1 r5              |
-          an unclear write, not    | 0 w3; 0 w5?; 1 r3              |
-          an unclear write, back   | 0 w3; 0 w5?; 1 r5; 1 r3        | nonlinearizable
-          an unclear change        | 0 w3; 0 c3>5?; 1 r5            |
-          an unclear change, back  | 0 w3; 0 c3>5?; 1 r5; 1 r3      | nonlinearizable
-          an unclear read          | 0 w3; 0 r4?; 1 r3              |
-          two that are wrong       | 0 w3; 0 r-; 1 r4               | nonlinearizable
+          reads return the latest value                                      | 0 w3; 1 r3; 1 c3>5; 0 r5                      |
+          a read returns an overwritten value                                | 0 w3; 0 w5; 1 r3                              | nonlinearizable
+          a read returns a value that was never written                      | 0 w3; 1 r4                                    | nonlinearizable
+          a cas succeeds although the key has another value                  | 0 w3; 1 c4>5                                  | nonlinearizable
+          a read finds no key before the first write                         | 0 r-; 0 w3                                    |
+          a read finds no key after a write                                  | 0 w3; 0 r-                                    | nonlinearizable-refusal
+          a cas finds no key before the first write                          | 0 c3>5-; 0 w3                                 |
+          a cas finds no key after a write                                   | 0 w3; 0 c3>5-                                 | nonlinearizable-refusal
+          a cas is refused because the key has another value                 | 0 w3; 0 c4>5!; 0 r3                           |
+          a cas is refused although the key has the expected value           | 0 w3; 0 c3>5!                                 | nonlinearizable-refusal
+          a read returns the value of a refused cas                          | 0 w3; 0 c4>5!; 0 r5                           | nonlinearizable
+          a refused write has no effect                                      | 0 w3; 0 w5!; 0 r3                             |
+          a read returns the value of a refused write                        | 0 w3; 0 w5!; 0 r5                             | nonlinearizable
+          a write is refused because the key does not exist                  | 0 w3-; 0 r-                                   |
+          a timed-out write takes effect                                     | 0 w3; 0 w5?; 1 r5                             |
+          a timed-out write has no effect                                    | 0 w3; 0 w5?; 1 r3                             |
+          a timed-out write takes effect and is undone                       | 0 w3; 0 w5?; 1 r5; 1 r3                       | nonlinearizable
+          a timed-out cas takes effect                                       | 0 w3; 0 c3>5?; 1 r5                           |
+          a timed-out cas takes effect and is undone                         | 0 w3; 0 c3>5?; 1 r5; 1 r3                     | nonlinearizable
+          a timed-out read is ignored                                        | 0 w3; 0 r4?; 1 r3                             |
+          a wrong read outranks a wrong refusal                              | 0 w3; 0 r-; 1 r4                              | nonlinearizable
           """)
-  void findsWhatIsWrong(String name, String steps, @Nullable String kinds) {
-    tell(steps);
+  void checkerReportsExactlyTheAnomaliesOfAHistory(
+      String name, String steps, @Nullable String kinds) {
+    play(steps);
     assertThat(history.kinds(new LinKvChecker()))
         .isEqualTo(kinds == null ? List.of() : List.of(kinds.split(" ", -1)));
   }
 
   @Test
-  void eachKeyIsARegisterOfItsOwn() {
-    tell("0 w3");
+  void keysAreCheckedAsIndependentRegisters() {
+    play("0 w3");
     history.ok(0, new Write(2, 5), new WriteOk());
     history.ok(0, new Cas(2, 5, 6), new CasOk());
-    tell("0 r3; 1 w9?");
+    play("0 r3; 1 w9?");
     assertThat(history.kinds(new LinKvChecker())).isEmpty();
     assertThat(history.judge(new LinKvChecker()).figures())
         .containsExactly(Map.entry("keys", 2), Map.entry("unknown-outcomes", 1L));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          0 w3; 1 r4      | the key could only be 3 (by 0.001 s: process 0 at n0 invoked Write[key=1, value=3]: ok, WriteOk[]); no operation had written 4
-          0 w3; 0 w4; 1 r3| the key could only be 4 (by 0.003 s: process 0 at n0 invoked Write[key=1, value=4]: ok, WriteOk[]); 3 was last written by 0.001 s: process 0 at n0 invoked Write[key=1, value=3]: ok, WriteOk[]
-          0 r3; 0 w3      | the key could only be without a value; no operation had written 3
-          0 w3; 0 r-      | the key could only be 3 (by 0.001 s: process 0 at n0 invoked Write[key=1, value=3]: ok, WriteOk[])
-          0 w3; 0 c3>5!   | the key could only be 3 (by 0.001 s: process 0 at n0 invoked Write[key=1, value=3]: ok, WriteOk[])
-          0 w3; 0 w3; 0 w4; 0 r3 | the key could only be 4 (by 0.005 s: process 0 at n0 invoked Write[key=1, value=4]: ok, WriteOk[]); 3 was last written by 0.003 s: process 0 at n0 invoked Write[key=1, value=3]: ok, WriteOk[]
-          """)
-  void tellsWhatItCouldHaveBeen(String steps, String words) {
-    tell(steps);
-    List<Anomaly> anomalies = history.judge(new LinKvChecker()).anomalies();
-    assertThat(anomalies).hasSize(1);
-    assertThat(anomalies.get(0).words())
-        .endsWith("; no order of the operations explains it. Before it " + words);
+  @Test
+  void evidenceOfAnInventedValueHasNoWriterForThatValue() {
+    play("0 w3; 1 r4");
+    assertThat(onlyEvidence())
+        .isEqualTo(new LinKvEvidence(1, operation(1), List.of(version(3, 0)), neverWritten(4)));
+    assertThat(onlyEvidence().details())
+        .containsExactly("3 is possible because " + operation(0), "no operation had written 4");
   }
 
   @Test
-  void saysWhatItCouldNotDecide() {
-    tell("0 w1?; ".repeat(64));
+  void evidenceOfAStaleReadHasTheWriteOfTheStaleValue() {
+    play("0 w3; 0 w4; 1 r3");
+    assertThat(onlyEvidence())
+        .isEqualTo(new LinKvEvidence(1, operation(2), List.of(version(4, 1)), version(3, 0)));
+    assertThat(onlyEvidence().details()).endsWith("3 was last written when " + operation(0));
+    assertThat(onlyEvidence().operations())
+        .containsExactly(operation(2), operation(1), operation(0));
+  }
+
+  @Test
+  void evidenceOfAStaleReadHasTheLastOfSeveralWritesOfTheStaleValue() {
+    play("0 w3; 0 w3; 0 w4; 0 r3");
+    assertThat(onlyEvidence())
+        .isEqualTo(new LinKvEvidence(1, operation(3), List.of(version(4, 2)), version(3, 1)));
+  }
+
+  @Test
+  void evidenceOfAReadBeforeAnyWriteSaysThatTheKeyWasAbsent() {
+    play("0 r3; 0 w3");
+    Version absent = new Version(RegisterOperation.ABSENT, null);
+    assertThat(onlyEvidence())
+        .isEqualTo(new LinKvEvidence(1, operation(0), List.of(absent), neverWritten(3)));
+    assertThat(onlyEvidence().summary()).contains("key 1 could only have been absent");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0 w3; 0 r-", "0 w3; 0 c3>5!"})
+  void evidenceOfAWrongRefusalHasNoObservedValue(String steps) {
+    play(steps);
+    assertThat(onlyEvidence())
+        .isEqualTo(new LinKvEvidence(1, operation(1), List.of(version(3, 0)), null));
+  }
+
+  @Test
+  void keyWithMoreThan64TimedOutWritesIsReportedAsNotChecked() {
+    play("0 w1?; ".repeat(64));
     assertThat(history.judge(new LinKvChecker()).skippedChecks()).isEmpty();
-    tell("0 w1?");
+    play("0 w1?");
     assertThat(history.judge(new LinKvChecker()).skippedChecks())
         .map(SkippedCheck::description)
         .containsExactly(
@@ -109,71 +137,96 @@ class LinKvCheckerTest {
 
   @Test
   void maelstromsVerdictIsUnknownIfTheSearchGivesUp() {
-    tell("0 w1?; ".repeat(64));
+    play("0 w1?; ".repeat(64));
     assertThat(history.judge(new LinKvChecker()).maelstrom().passes()).isTrue();
-    tell("0 w1?");
+    play("0 w1?");
     assertThat(history.judge(new LinKvChecker()).maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
-  void tellsAllThatItCouldHaveBeen() {
+  void evidenceListsEveryValueThatConcurrentWritesMakePossible() {
     Operation three = history.begin(0, new Write(1, 3));
     Operation five = history.begin(1, new Write(1, 5));
     history.ok(three, new WriteOk());
     history.ok(five, new WriteOk());
-    tell("2 r9");
-    assertThat(history.judge(new LinKvChecker()).anomalies().get(0).words())
-        .containsSubsequence(
-            "could only be 3 (by ", "), or 5 (by ", "); no operation had written 9");
+    play("2 r9");
+    assertThat(onlyEvidence())
+        .isInstanceOfSatisfying(
+            LinKvEvidence.class,
+            evidence -> {
+              assertThat(evidence.possibleValues())
+                  .containsExactlyInAnyOrder(version(3, 0), version(5, 1));
+              assertThat(evidence.observed()).isEqualTo(neverWritten(9));
+            });
   }
 
   @ParameterizedTest
   @CsvSource({"64, 0", "65, 1"})
-  void saysThatTooMuchHappenedAtOnce(int clients, int undecided) {
+  void keyWithMoreThan64ConcurrentOperationsIsReportedAsNotChecked(
+      int clients, int skippedCheckCount) {
     List<Operation> reads = new ArrayList<>();
     for (int process = 0; process < clients; process++) {
       reads.add(history.begin(process, new Read(1)));
     }
-    tell("65 w1?");
+    play("65 w1?");
     reads.forEach(read -> history.ok(read, new ReadOk(Json.of(1))));
-    assertThat(history.judge(new LinKvChecker()).skippedChecks()).hasSize(undecided);
+    assertThat(history.judge(new LinKvChecker()).skippedChecks()).hasSize(skippedCheckCount);
   }
 
-  private void tell(String steps) {
+  private Evidence onlyEvidence() {
+    List<Anomaly> anomalies = history.judge(new LinKvChecker()).anomalies();
+    assertThat(anomalies).hasSize(1);
+    return anomalies.get(0).evidence();
+  }
+
+  private Operation operation(int index) {
+    return history.history().operations().get(index);
+  }
+
+  private Version version(int value, int writerIndex) {
+    return new Version(Json.of(value), operation(writerIndex));
+  }
+
+  private static Version neverWritten(int value) {
+    return new Version(Json.of(value), null);
+  }
+
+  /** Appends steps in the notation of the class comment to the history. */
+  private void play(String steps) {
     Arrays.stream(steps.split(";", -1))
         .map(String::strip)
-        .filter(s -> !s.isEmpty())
-        .forEach(this::step);
+        .filter(step -> !step.isEmpty())
+        .forEach(this::playStep);
   }
 
-  private void step(String step) {
-    String[] words = step.split(" ", -1);
-    int process = Integer.parseInt(words[0]);
-    String word = words[1];
-    char end = word.charAt(word.length() - 1);
-    Record request = request(word.replaceAll("[-!?]", ""));
-    switch (end) {
+  private void playStep(String step) {
+    String[] tokens = step.split(" ", -1);
+    int process = Integer.parseInt(tokens[0]);
+    String token = tokens[1];
+    char suffix = token.charAt(token.length() - 1);
+    Record request = parseRequest(token.replaceAll("[-!?]", ""));
+    switch (suffix) {
       case '-' -> history.refused(process, request, ErrorCode.KEY_DOES_NOT_EXIST);
       case '!' -> history.refused(process, request, ErrorCode.PRECONDITION_FAILED);
       case '?' -> history.unclear(process, request);
-      default -> history.ok(process, request, result(word));
+      default -> history.ok(process, request, parseResult(token));
     }
   }
 
-  private static Record request(String word) {
-    String[] numbers = word.substring(1).split(">", -1);
-    return switch (word.charAt(0)) {
+  private static Record parseRequest(String token) {
+    String[] numbers = token.substring(1).split(">", -1);
+    return switch (token.charAt(0)) {
       case 'w' -> new Write(1, Integer.parseInt(numbers[0]));
       case 'c' -> new Cas(1, Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
       default -> new Read(1);
     };
   }
 
-  private static Record result(String word) {
-    return switch (word.charAt(0)) {
+  private static Record parseResult(String token) {
+    return switch (token.charAt(0)) {
       case 'w' -> new WriteOk();
       case 'c' -> new CasOk();
-      default -> new ReadOk(Json.of(Integer.parseInt(word.substring(1))));
+      default -> new ReadOk(Json.of(Integer.parseInt(token.substring(1))));
     };
   }
 }

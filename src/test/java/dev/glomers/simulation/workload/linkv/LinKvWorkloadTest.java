@@ -1,5 +1,6 @@
 package dev.glomers.simulation.workload.linkv;
 
+import static dev.glomers.simulation.workload.BrokenNodes.altering;
 import static dev.glomers.simulation.workload.BrokenNodes.mute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,10 +10,10 @@ import dev.glomers.protocol.Json;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Runs;
 import dev.glomers.simulation.workload.When;
+import dev.glomers.simulation.workload.linkv.LinKvEvidence.Version;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Cas;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.Write;
@@ -20,13 +21,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-@SuppressWarnings("SameNameButDifferent")
+/** Runs the lin-kv workload on simulated nodes. {@link LinKvBugs} has many more broken nodes. */
 class LinKvWorkloadTest {
-  private static final NodeFactory PROXY = given -> new Proxy(given.store("lin-kv"));
+  private static final NodeFactory PROXY =
+      collaborators -> new StoreProxy(collaborators.store("lin-kv"));
 
   @Test
-  void asksAsMaelstromDoes() {
-    // Two groups of six threads, of which three read.
+  void operationMixIsAQuarterReadsAQuarterWritesAndHalfCas() {
+    // There are two groups of six threads, and only three threads of the first group read.
     Run run = run(12, PROXY);
     assertThat(share(run, Read.class)).isBetween(0.22, 0.28);
     assertThat(share(run, Write.class)).isBetween(0.22, 0.28);
@@ -34,49 +36,54 @@ class LinKvWorkloadTest {
   }
 
   @Test
-  void needsWholeGroups() {
+  void concurrencyMustBeAMultipleOfTwiceTheNodeCount() {
     assertThatThrownBy(() -> run(9, PROXY))
-        .hasMessage("glomers.part.concurrency: lin-kv needs a multiple of 2n, here 6, not 9");
+        .hasMessage(
+            "glomers.part.concurrency: lin-kv needs a multiple of 6 (twice the node count), not 9");
   }
 
   @Test
-  void takesANewKeyAfterTwentyProcesses() {
+  void groupMovesToANewKeyAfterTwentyClientProcesses() {
     Run run = run(6, mute(PROXY, When.ALWAYS));
-    // None of 100 s of waiting is ever answered; half of those who wait read, and stay who they
-    // are.
-    long lost = of(run).filter(operation -> !(operation.request() instanceof Read)).count();
-    assertThat(Runs.figure(run, "keys")).isBetween(3 + lost / 15, 4 + lost / 15);
+    // Every request times out. Each timed-out write or cas starts a new client process; a timed-out
+    // read does not. A key begins with 6 processes, so it is abandoned after 15 more.
+    long timedOutUpdates =
+        maelstromOperations(run)
+            .filter(operation -> !(operation.request() instanceof Read))
+            .count();
+    assertThat(Runs.figure(run, "keys"))
+        .isBetween(3 + timedOutUpdates / 15, 4 + timedOutUpdates / 15);
   }
 
   @Test
-  void tellsWhoSawWhat() {
-    Run run =
-        run(
-            6,
-            given ->
-                new Registers(given) {
-                  @Override
-                  ReadOk read(Read read) {
-                    super.read(read);
-                    return new ReadOk(Json.of(77));
-                  }
-                });
-    assertThat(run.anomalies())
-        .extracting(Anomaly::toString)
-        .anyMatch(
-            words ->
-                words.matches(
-                    "nonlinearizable: .* invoked Read.*: ok, 77; no order of the operations"
-                        + " explains it. Before it the key could only be .*; no operation had"
-                        + " written 77"));
+  void readOfAValueThatWasNeverWrittenIsReportedAsNonlinearizable() {
+    NodeFactory reads77 =
+        altering(
+            PrimaryKv::new,
+            PrimaryKv.ReadOk.class,
+            When.ALWAYS,
+            ok -> new PrimaryKv.ReadOk(Json.of(77)));
+    assertThat(run(6, reads77).anomalies())
+        .filteredOn(anomaly -> anomaly.kind().equals("nonlinearizable"))
+        .map(anomaly -> (LinKvEvidence) anomaly.evidence())
+        .anySatisfy(
+            evidence -> {
+              assertThat(evidence.operation().request()).isInstanceOf(Read.class);
+              assertThat(evidence.possibleValues()).isNotEmpty();
+              assertThat(evidence.observed()).isEqualTo(new Version(Json.of(77), null));
+            });
   }
 
-  private static double share(Run run, Class<? extends Record> kind) {
-    return (double) of(run).filter(operation -> kind.isInstance(operation.request())).count()
+  /** Returns the fraction of the run's operations that have the collaborators request type. */
+  private static double share(Run run, Class<? extends Record> type) {
+    return (double)
+            maelstromOperations(run)
+                .filter(operation -> type.isInstance(operation.request()))
+                .count()
         / run.operations();
   }
 
-  private static Stream<Operation> of(Run run) {
+  private static Stream<Operation> maelstromOperations(Run run) {
     return run.history().orElseThrow().operations().stream().filter(Operation::isOfMaelstrom);
   }
 

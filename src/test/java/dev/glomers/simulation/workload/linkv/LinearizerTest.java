@@ -1,13 +1,20 @@
 package dev.glomers.simulation.workload.linkv;
 
+import static dev.glomers.simulation.workload.linkv.RegisterOperation.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.linkv.LinKvWorkload.Read;
+import dev.glomers.simulation.workload.linkv.Linearizer.Linearizable;
+import dev.glomers.simulation.workload.linkv.Linearizer.NotLinearizable;
+import dev.glomers.simulation.workload.linkv.RegisterOperation.Cas;
+import dev.glomers.simulation.workload.linkv.RegisterOperation.FailedCas;
+import dev.glomers.simulation.workload.linkv.RegisterOperation.Read;
+import dev.glomers.simulation.workload.linkv.RegisterOperation.Write;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,116 +24,143 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Compares the pruned search of {@link Linearizer} with an exhaustive search. */
 class LinearizerTest {
+  /** The number of random histories of each size. */
   private static final int RUNS = Integer.getInteger("runs", 5_000);
 
   @ParameterizedTest
   @CsvSource({"4, 2", "6, 2", "7, 3", "9, 2", "9, 4", "11, 3"})
-  void decidesAsTheSearchOfAllOrdersDoes(int operations, int values) {
-    int valid = 0;
+  void verdictMatchesExhaustiveSearchOnRandomHistories(int operationCount, int valueCount) {
+    int linearizableCount = 0;
     for (long seed = 0; seed < RUNS; seed++) {
-      List<RegisterCall> calls = random(operations, values, new SplittableRandom(seed));
-      boolean linearizable = Linearizer.check(calls).misfit() == null;
-      assertThat(linearizable)
-          .as("seed %d: %s", seed, calls)
-          .isEqualTo(new AllOrders(calls).find(0, RegisterCall.ABSENT));
-      valid += linearizable ? 1 : 0;
+      List<RegisterOperation> operations =
+          randomHistory(operationCount, valueCount, new SplittableRandom(seed));
+      boolean linearizable = new ExhaustiveSearch(operations).isLinearizable();
+      assertThat(Linearizer.check(operations))
+          .as("seed %d: %s", seed, operations)
+          .isInstanceOf(linearizable ? Linearizable.class : NotLinearizable.class);
+      linearizableCount += linearizable ? 1 : 0;
     }
-    assertThat(valid).as("both must come about").isBetween(RUNS / 100, RUNS * 99 / 100);
+    assertThat(linearizableCount)
+        .as("the random histories must include both linearizable and nonlinearizable ones")
+        .isBetween(RUNS / 100, RUNS * 99 / 100);
   }
 
-  /** A write that changes nothing may still hide the write before it. */
+  /**
+   * The only legal order is: write 3, write 1, the write of 3 that never completes, the
+   * compare-and-set from 3 to 4, and the read of 4.
+   */
   @Test
-  void aWriteOfUnknownOutcomeMayHideAnotherByWritingThePresentValue() {
+  void indeterminateWriteOfTheCurrentValueCanOverwriteAConcurrentWrite() {
     History history = new History();
-    RegisterCall before = RegisterCall.write(invoke(history), 3);
-    history.complete(before.operation(), Outcome.OK, null, null, 0);
-    RegisterCall unknown = RegisterCall.write(invoke(history), 3);
-    RegisterCall cas = RegisterCall.cas(invoke(history), 3, 4);
-    RegisterCall hidden = RegisterCall.write(invoke(history), 1);
-    history.complete(cas.operation(), Outcome.OK, null, null, 0);
-    history.complete(hidden.operation(), Outcome.OK, null, null, 0);
-    RegisterCall read = RegisterCall.read(invoke(history), 4);
-    history.complete(read.operation(), Outcome.OK, null, null, 0);
-    List<RegisterCall> calls = List.of(before, unknown, cas, hidden, read);
-    assertThat(Linearizer.check(calls).misfit()).isNull();
-    assertThat(new AllOrders(calls).find(0, RegisterCall.ABSENT)).isTrue();
+    RegisterOperation initialWrite = new Write(invoke(history), Json.of(3));
+    succeed(initialWrite, history);
+    RegisterOperation indeterminateWrite = new Write(invoke(history), Json.of(3));
+    RegisterOperation cas = new Cas(invoke(history), Json.of(3), Json.of(4));
+    RegisterOperation overwrittenWrite = new Write(invoke(history), Json.of(1));
+    succeed(cas, history);
+    succeed(overwrittenWrite, history);
+    RegisterOperation read = new Read(invoke(history), Json.of(4));
+    succeed(read, history);
+    List<RegisterOperation> operations =
+        List.of(initialWrite, indeterminateWrite, cas, overwrittenWrite, read);
+    assertThat(Linearizer.check(operations)).isInstanceOf(Linearizable.class);
+    assertThat(new ExhaustiveSearch(operations).isLinearizable()).isTrue();
   }
 
+  /** Invokes an operation with a placeholder request, which the linearizer never looks at. */
   private static Operation invoke(History history) {
-    return history.invoke(0, 0, "n0", new Read(0), Operation.Turn.MAIN, 0);
+    return history.invoke(0, 0, "n0", new LinKvWorkload.Read(0), Operation.Turn.MAIN, 0);
   }
 
-  /** A few clients, of which each has one operation under way. */
-  private static List<RegisterCall> random(int operations, int values, SplittableRandom random) {
+  private static void succeed(RegisterOperation operation, History history) {
+    history.complete(operation.operation(), Outcome.OK, null, null, 0);
+  }
+
+  /** Returns random operations whose invocations and completions interleave at random. */
+  private static List<RegisterOperation> randomHistory(
+      int operationCount, int valueCount, SplittableRandom random) {
     History history = new History();
-    List<RegisterCall> calls = new ArrayList<>();
-    List<RegisterCall> underWay = new ArrayList<>();
-    while (calls.size() < operations || !underWay.isEmpty()) {
-      if (calls.size() < operations && (underWay.isEmpty() || random.nextInt(5) < 3)) {
-        Operation operation =
-            history.invoke(0, 0, "n0", new Read(calls.size()), Operation.Turn.MAIN, calls.size());
-        RegisterCall call = call(operation, values, random);
-        calls.add(call);
-        underWay.add(call);
+    List<RegisterOperation> operations = new ArrayList<>();
+    List<RegisterOperation> pending = new ArrayList<>();
+    while (operations.size() < operationCount || !pending.isEmpty()) {
+      if (operations.size() < operationCount && (pending.isEmpty() || random.nextInt(5) < 3)) {
+        RegisterOperation operation = randomOperation(invoke(history), valueCount, random);
+        operations.add(operation);
+        pending.add(operation);
       } else {
-        end(underWay.remove(random.nextInt(underWay.size())), history, random);
+        complete(pending.remove(random.nextInt(pending.size())), history, random);
       }
     }
-    return calls;
+    return operations;
   }
 
-  private static RegisterCall call(Operation operation, int values, SplittableRandom random) {
-    int value = 1 + random.nextInt(values);
+  private static RegisterOperation randomOperation(
+      Operation operation, int valueCount, SplittableRandom random) {
+    Json value = Json.of(1 + random.nextInt(valueCount));
     return switch (random.nextInt(7)) {
-      case 0, 1 ->
-          RegisterCall.read(operation, random.nextInt(8) == 0 ? RegisterCall.ABSENT : value);
-      case 2, 3 -> RegisterCall.write(operation, value);
-      case 4 -> RegisterCall.mismatch(operation, value);
-      default -> RegisterCall.cas(operation, value, 1 + random.nextInt(values));
+      case 0, 1 -> new Read(operation, random.nextInt(8) == 0 ? ABSENT : value);
+      case 2, 3 -> new Write(operation, value);
+      case 4 -> new FailedCas(operation, value);
+      default -> new Cas(operation, value, Json.of(1 + random.nextInt(valueCount)));
     };
   }
 
-  private static void end(RegisterCall call, History history, SplittableRandom random) {
-    boolean reads = call.leaves() == RegisterCall.ANY;
-    if (reads && call.other()) {
-      RpcException failure = new RpcException(ErrorCode.PRECONDITION_FAILED, "no");
-      history.complete(call.operation(), Outcome.FAIL, null, failure, 0);
-    } else if (!reads && random.nextInt(3) == 0) {
-      RpcException failure = new RpcException(ErrorCode.TIMEOUT, "no");
-      history.complete(call.operation(), Outcome.INFO, null, failure, 0);
+  /** Completes an operation. A third of the writes and of the compare-and-sets time out. */
+  private static void complete(
+      RegisterOperation operation, History history, SplittableRandom random) {
+    if (operation instanceof FailedCas) {
+      RpcException failure = new RpcException(ErrorCode.PRECONDITION_FAILED, "another value");
+      history.complete(operation.operation(), Outcome.FAIL, null, failure, 0);
+    } else if (!(operation instanceof Read) && random.nextInt(3) == 0) {
+      RpcException failure = new RpcException(ErrorCode.TIMEOUT, "timed out");
+      history.complete(operation.operation(), Outcome.INFO, null, failure, 0);
     } else {
-      history.complete(call.operation(), Outcome.OK, null, null, 0);
+      succeed(operation, history);
     }
   }
 
-  /** The plain algorithm of Wing and Gong: whatever may come next is tried. */
-  private record AllOrders(List<RegisterCall> calls, Set<Long> inVain) {
-    AllOrders(List<RegisterCall> calls) {
-      this(calls, new HashSet<>());
+  /** The backtracking search of Wing and Gong, which tries every operation that may come next. */
+  private static final class ExhaustiveSearch {
+    /**
+     * The indexes of the operations that have taken effect, and the register's value after them.
+     */
+    private record State(SlotSet linearized, Json value) {}
+
+    private final List<RegisterOperation> operations;
+    private final Set<State> visited = new HashSet<>();
+
+    ExhaustiveSearch(List<RegisterOperation> operations) {
+      this.operations = operations;
     }
 
-    boolean find(int done, int value) {
-      int earliest = Integer.MAX_VALUE;
-      boolean finished = true;
-      for (int i = 0; i < calls.size(); i++) {
-        if ((done & 1 << i) == 0 && !calls.get(i).isOpen()) {
-          earliest = Math.min(earliest, calls.get(i).operation().completion());
-          finished = false;
+    boolean isLinearizable() {
+      return canFinishFrom(new State(SlotSet.EMPTY, ABSENT));
+    }
+
+    private boolean canFinishFrom(State state) {
+      // The next operation must have been invoked before every remaining operation completed.
+      int earliestCompletion = Integer.MAX_VALUE;
+      for (int i = 0; i < operations.size(); i++) {
+        RegisterOperation operation = operations.get(i);
+        if (!state.linearized().contains(i) && !operation.isIndeterminate()) {
+          earliestCompletion = Math.min(earliestCompletion, operation.operation().completion());
         }
       }
-      if (finished) {
-        return true;
+      if (earliestCompletion == Integer.MAX_VALUE) {
+        return true; // Only indeterminate operations remain, and they need not take effect.
       }
-      if (!inVain.add((long) done << 8 | value)) {
+      if (!visited.add(state)) {
         return false;
       }
-      for (int i = 0; i < calls.size(); i++) {
-        RegisterCall call = calls.get(i);
-        if ((done & 1 << i) == 0
-            && call.operation().invocation() < earliest
-            && call.fits(value)
-            && find(done | 1 << i, call.keeps(value) ? value : call.leaves())) {
+      for (int i = 0; i < operations.size(); i++) {
+        RegisterOperation next = operations.get(i);
+        if (!state.linearized().contains(i)
+            && next.operation().invocation() < earliestCompletion
+            && next.isLegalOn(state.value())
+            && canFinishFrom(
+                new State(state.linearized().with(i), next.valueAfter(state.value())))) {
           return true;
         }
       }

@@ -16,22 +16,22 @@ import dev.glomers.simulation.workload.set.FloodingNode.ReadOk;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Broadcasts that the checker must pass; {@link BroadcastBugs} has those that it must not. */
+/** Runs the broadcast workload on simulated nodes. {@link BroadcastBugs} has more broken nodes. */
 class BroadcastWorkloadTest {
   @Test
-  void passesNodesThatRepeatEverythingForEver() {
+  void nodesThatRetransmitUntilAcknowledgedPassUnderEveryNetworkFault() {
     for (String fault : List.of("partition", "one-way", "loss", "reordering", "duplication")) {
       assertThat(run(FloodingNode::new, fault).anomalies()).as(fault).isEmpty();
     }
   }
 
   @Test
-  void passesAStarWhereNothingIsLost() {
+  void starWithoutRetransmissionPassesOnAReliableNetwork() {
     assertThat(run(Star.nodes(0, 100)).anomalies()).isEmpty();
   }
 
   @Test
-  void catchesNodesThatAreNotAvailableOnlyIfTheyMustBe() {
+  void refusedReadsAreAnAnomalyOnlyIfTheTestRequiresTotalAvailability() {
     NodeFactory refusing =
         BrokenNodes.altering(
             FloodingNode::new,
@@ -50,14 +50,19 @@ class BroadcastWorkloadTest {
   }
 
   @Test
-  void seesThatNobodyIsAvailableWhoNeverAnswers() {
-    assertThat(run(given -> (cluster, on) -> {}).availability()).isZero();
+  void nodesWithoutHandlersHaveZeroAvailability() {
+    assertThat(run(collaborators -> (cluster, on) -> {}).availability()).isZero();
   }
 
   @Test
-  void saysWhatWasLost() {
-    String words = run(Star.nodes(0, 100), "partition").anomalies().get(0).words();
-    assertThat(words).contains("was known since", "process", "not in");
+  void valueLostInAPartitionIsReportedWithTheReadThatLacksIt() {
+    assertThat(run(Star.nodes(0, 100), "partition").anomalies().get(0).evidence())
+        .isInstanceOfSatisfying(
+            SetEvidence.Absent.class,
+            absent -> {
+              assertThat(absent.knownBy().endedBefore(absent.read())).isTrue();
+              assertThat(SetHistory.elementsOf(absent.read()).get(absent.element())).isFalse();
+            });
   }
 
   private static Run run(NodeFactory nodes, String... faults) {

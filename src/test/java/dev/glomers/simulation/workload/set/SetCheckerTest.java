@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.HandmadeHistory;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,122 +16,129 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Histories of three nodes, step by step. Process 4 adds 3, {@code 4 +3}, is refused it, {@code
- * +3!}, or does not learn what came of it, {@code +3?}. {@code 4 =1,3} reads 1 and 3, {@code 4 =x}
- * reads what is no number. {@code 4 ( =} begins to read nothing, and {@code 4 )} ends.
+ * Runs the checker on small histories of three nodes, written as steps separated by semicolons. An
+ * operation begins with the number of its client process, which talks to the node with that number
+ * modulo 3:
+ *
+ * <ul>
+ *   <li>{@code 4 +3}: process 4 adds 3. {@code +3!} is refused, and {@code +3?} times out.
+ *   <li>{@code 4 =1,3}: process 4 reads the elements 1 and 3. {@code =} reads an empty set, and
+ *       {@code =x} reads the string "x".
+ *   <li>{@code 4 ( =1}: process 4 invokes an operation that completes at the step {@code 4 )}.
+ *   <li>{@code pass 10}: 10 ms pass. Every invocation and completion also takes 1 ms.
+ *   <li>{@code heal 0 1}: the faults end for nodes 0 and 1, and the final operations begin.
+ *   <li>{@code probe}: the following operations are extras that Maelstrom would not perform.
+ * </ul>
  */
 class SetCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
-
-  private record Put(int element) implements GrowingSet.Addition {}
-
-  private record Look() {}
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          added and read                | 0 +0; 0 +1; 1 =0; heal 0 1 2; 1 =0,1         |
-          added and never read          | 0 +0; heal 0 1 2; 1 =                        | lost
-          read and then no more         | 0 +0; 1 =0; 2 =; heal 0 1 2                  | lost
-          not read and then read        | 0 +0; 1 =; 1 =0; heal 0 1 2                  |
-          the faults never end          | 0 +0; 1 =                                    |
-          nobody knows if it was added  | 0 +0?; heal 0 1 2; 1 =                       |
-          but it was read               | 0 +0?; 1 =0; heal 0 1 2; 2 =                 | lost
-          read while it was added       | 0 ( +0; 1 ( =; 0 ); 1 ); heal 0 1 2          |
-          read just after it was added  | 0 ( +0; 0 ); 1 =; heal 0 1 2                 | lost
-          read before it was added      | 1 =; 0 +0; heal 0 1 2                        |
-          the later read ended before   | 0 +0; 1 ( =0; 2 =; 1 ); heal 0 1 2           | lost
-          the earlier read ended later  | 0 +0; 1 ( =; 2 =0; 1 ); heal 0 1 2           |
-          two reads that saw it         | 0 +0; 1 ( =0; 2 =0; 3 =; 1 ); heal 0 1 2     | lost
-          the last of the final reads   | 0 +0; heal 0 1 2; 1 =0; 2 =                  | lost
-          one of the final reads        | 0 +0; heal 0 1 2; 1 =; 2 =0                  | missing
-          one that only it might know   | 0 +0?; heal 0 1 2; 1 =; 2 =0                 | missing
-          first of all by a read        | 1 ( =0; 0 ( +0; 1 ); 2 =; heal 0 1 2         | lost
-          two elements                  | 0 +0; 0 +1; heal 0 1 2; 1 =; 2 =1            | lost missing
-          of a node that is not healed  | 0 +0; heal 1 2; 1 =                          |
-          and was read only there       | 0 +0; 0 =0; heal 1 2; 1 =                    |
-          and was read elsewhere too    | 0 +0; 1 =0; heal 1 2; 4 =                    | lost
-          what is added at the end      | heal 0 1 2; probe; 0 +0; 1 =                 |
+          the final read returns all added elements                          | 0 +0; 0 +1; 1 =0; heal 0 1 2; 1 =0,1          |
+          the final read lacks an added element                              | 0 +0; heal 0 1 2; 1 =                         | lost
+          an element is read, and the last read lacks it                     | 0 +0; 1 =0; 2 =; heal 0 1 2                   | lost
+          an element is absent at first, and the last read returns it        | 0 +0; 1 =; 1 =0; heal 0 1 2                   |
+          an element is absent while faults continue                         | 0 +0; 1 =                                     |
+          an element whose add timed out is never read                       | 0 +0?; heal 0 1 2; 1 =                        |
+          an element whose add timed out is read and then absent             | 0 +0?; 1 =0; heal 0 1 2; 2 =                  | lost
+          the only read begins before the add is acknowledged                | 0 ( +0; 1 ( =; 0 ); 1 ); heal 0 1 2           |
+          the only read begins just after the add is acknowledged            | 0 ( +0; 0 ); 1 =; heal 0 1 2                  | lost
+          the only read completes before the add begins                      | 1 =; 0 +0; heal 0 1 2                         |
+          the read that began last lacks the element and ends first          | 0 +0; 1 ( =0; 2 =; 1 ); heal 0 1 2            | lost
+          the read that began first lacks the element and ends last          | 0 +0; 1 ( =; 2 =0; 1 ); heal 0 1 2            |
+          two reads return the element, but not the one that began last      | 0 +0; 1 ( =0; 2 =0; 3 =; 1 ); heal 0 1 2      | lost
+          the last final read lacks the element                              | 0 +0; heal 0 1 2; 1 =0; 2 =                   | lost
+          an earlier final read lacks the element                            | 0 +0; heal 0 1 2; 1 =; 2 =0                   | missing
+          a final read lacks a timed-out add that another one returns        | 0 +0?; heal 0 1 2; 1 =; 2 =0                  | missing
+          a read reveals an unacknowledged add, and the next lacks it        | 1 ( =0; 0 ( +0; 1 ); 2 =; heal 0 1 2          | lost
+          one element is in no final read, and another in only one           | 0 +0; 0 +1; heal 0 1 2; 1 =; 2 =1             | lost missing
+          only an unhealed node acknowledged the element                     | 0 +0; heal 1 2; 1 =                           |
+          only an unhealed node acknowledged and returned the element        | 0 +0; 0 =0; heal 1 2; 1 =                     |
+          a healed node returned the element of an unhealed node once        | 0 +0; 1 =0; heal 1 2; 4 =                     | lost
+          an element added after the final reads is absent                   | heal 0 1 2; probe; 0 +0; 1 =                  |
 
-          what nobody added             | 1 =0                                         | phantom
-          what somebody adds later      | 1 =0; 0 +0                                   | phantom
-          what somebody is adding       | 0 ( +0; 1 =0; 0 )                            |
-          what is added meanwhile       | 1 ( =0; 0 +0; 1 )                            |
-          what is no number             | 1 =x                                         | phantom
-          twice the same                | 0 +0; 1 =0,0                                 | duplicate
-          what was refused              | 0 +0; 0 +1!; 1 =0,1                          | refused
-          other than what was refused   | 0 +0; 0 +1!; 1 =0                            |
-          some adds are left out        | 0 +0; 0 +5; 1 =0,5; heal 0 1 2; 1 =0,5       |
-          others than these             | 0 +0; 0 +5; 1 =0,3,5                         | phantom
-          and are lost                  | 0 +0; 0 +5; heal 0 1 2; 1 =0                 | lost
+          a read returns an element that is never added                      | 1 =0                                          | phantom
+          a read returns an element that is added later                      | 1 =0; 0 +0                                    | phantom
+          a read returns an element whose add is in flight                   | 0 ( +0; 1 =0; 0 )                             |
+          a read returns an element that is added during the read            | 1 ( =0; 0 +0; 1 )                             |
+          a read returns a string                                            | 1 =x                                          | phantom
+          a read returns an element twice                                    | 0 +0; 1 =0,0                                  | duplicate
+          a read returns an element whose add was refused                    | 0 +0; 0 +1!; 1 =0,1                           | refused
+          a read lacks an element whose add was refused                      | 0 +0; 0 +1!; 1 =0                             |
+          the added elements are not consecutive                             | 0 +0; 0 +5; 1 =0,5; heal 0 1 2; 1 =0,5        |
+          a read returns an element between two added elements               | 0 +0; 0 +5; 1 =0,3,5                          | phantom
+          the final read lacks one of two non-consecutive elements           | 0 +0; 0 +5; heal 0 1 2; 1 =0                  | lost
 
-          read, gone and read again     | 0 +0; 1 =0; 1 =; 1 =0; heal 0 1 2            | went-back
-          by another client of the node | 0 +0; 1 =0; 4 =; 1 =0; heal 0 1 2            |
-          gone twice                    | 0 +0; 1 =0; 1 =; 1 =0; 1 =; 1 =0             | went-back
-          gone with another             | 0 +0; 0 +1; 1 =0; 1 =; 1 =0,1; 1 =; 1 =0,1   | went-back went-back
-          gone for two clients          | 0 +0; 1 =0; 2 =0; 1 =; 2 =                   | went-back went-back
-          gone, where adds are left out | 0 +0; 0 +5; 1 =5; 1 =0                       | went-back
-          and were refused              | 0 +3; 0 +5!; 1 =3,5                          | refused
+          a client reads an element, loses it, and reads it again            | 0 +0; 1 =0; 1 =; 1 =0; heal 0 1 2             | went-back
+          another client of the same node lacks the element                  | 0 +0; 1 =0; 4 =; 1 =0; heal 0 1 2             |
+          an element that vanishes twice is reported once                    | 0 +0; 1 =0; 1 =; 1 =0; 1 =; 1 =0              | went-back
+          a second vanished element is reported separately                   | 0 +0; 0 +1; 1 =0; 1 =; 1 =0,1; 1 =; 1 =0,1    | went-back went-back
+          an element vanishes for two clients                                | 0 +0; 1 =0; 2 =0; 1 =; 2 =                    | went-back went-back
+          one of two non-consecutive elements vanishes                       | 0 +0; 0 +5; 1 =5; 1 =0                        | went-back
+          a read returns a refused non-consecutive element                   | 0 +3; 0 +5!; 1 =3,5                           | refused
           """)
-  void findsWhatIsWrong(String name, String steps, @Nullable String kinds) {
-    tell(steps);
+  void checkerReportsExactlyTheAnomaliesOfAHistory(
+      String name, String steps, @Nullable String kinds) {
+    play(steps);
     assertThat(history.kinds(checker()))
         .isEqualTo(kinds == null ? List.of() : List.of(kinds.split(" ", -1)));
   }
 
   @ParameterizedTest
   @CsvSource({"1,", "2, went-back"})
-  void aNodeThatIsKilledMayForget(int node, @Nullable String kind) {
-    tell("0 +0; 1 =0");
-    history.kill(node);
-    tell("1 =; 1 =0");
+  void readMayLoseAnElementOnlyIfItsOwnNodeWasKilled(int killedNode, @Nullable String kind) {
+    play("0 +0; 1 =0");
+    history.kill(killedNode);
+    play("1 =; 1 =0");
     assertThat(history.kinds(checker())).isEqualTo(kind == null ? List.of() : List.of(kind));
   }
 
   @Test
-  void maelstromLooksForAValueThatOneFinalReadLacks() {
-    tell("0 +0; heal 0 1 2; 1 =; 2 =0");
+  void missingCountsAsAnAnomalyThatMaelstromFindsToo() {
+    play("0 +0; heal 0 1 2; 1 =; 2 =0");
     assertThat(history.marked(checker())).containsExactly("missing");
   }
 
   @Test
-  void maelstromDoesNotPassARunWithoutAStableValue() {
-    tell("0 +0?; heal 0 1 2; 1 =x");
+  void maelstromIsPredictedToRejectARunWithoutAStableElement() {
+    play("0 +0?; heal 0 1 2; 1 =x");
     assertThat(history.judge(checker()).maelstrom().objections())
         .containsExactly("no added value is ever read");
   }
 
   @Test
   void maelstromsVerdictIsUnknownIfOnlyARepeatedFinalReadSucceeds() {
-    tell("0 +0; 1 =; heal 0 1 2; 1 =!; probe; 1 =0");
+    play("0 +0; 1 =; heal 0 1 2; 1 =!; probe; 1 =0");
     assertThat(history.judge(checker()).maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
-  void theElementsOfBothWorkloadsAreKnown() {
+  void checkerRecognizesTheAddsOfBothBroadcastAndGSet() {
     for (Record add : List.of(new SetWorkload.Add(1), new BroadcastWorkload.Broadcast(1))) {
-      HandmadeHistory each = new HandmadeHistory(3);
-      each.ok(0, add, null);
-      each.heal(0, 1, 2);
-      each.ok(0, new Look(), read("0"));
-      assertThat(each.kinds(checker())).containsExactlyInAnyOrder("lost", "phantom");
+      HandmadeHistory withAdd = new HandmadeHistory(3);
+      withAdd.ok(0, add, null);
+      withAdd.heal(0, 1, 2);
+      withAdd.ok(0, new SetWorkload.Read(), parseRead("0"));
+      assertThat(withAdd.kinds(checker())).containsExactlyInAnyOrder("lost", "phantom");
     }
   }
 
   @Test
-  void manyElements() {
+  void figuresCountStableAndLostAmong200Elements() {
     for (int element = 0; element < 200; element++) {
-      tell("0 +" + element);
+      play("0 +" + element);
     }
-    tell("heal 0 1 2; 1 =63,64,127,128,199");
+    play("heal 0 1 2; 1 =63,64,127,128,199");
     assertThat(figures()).containsEntry("stable", 5L).containsEntry("lost", 195L);
   }
 
   @Test
-  void counts() {
-    tell("0 +0; 0 +1; 0 +2?; 0 +3; 1 =0,1; 2 =0; heal 0 1 2; 0 =0,3; probe; 1 +4");
+  void figuresCountStableLostAndNeverReadElements() {
+    play("0 +0; 0 +1; 0 +2?; 0 +3; 1 =0,1; 2 =0; heal 0 1 2; 0 =0,3; probe; 1 +4");
     assertThat(figures())
         .containsExactly(
             Map.entry("elements", 4),
@@ -151,37 +160,82 @@ class SetCheckerTest {
           0 ( +0; 1 ( =0; pass 5; 0 ); pass 10; 1 ); 2 =; 2 =0 | 12
           0 +0; 1 ( =; pass 10; 2 =0; 1 )           | 1
           """)
-  void measuresHowLongAnElementIsNotSeenEverywhere(String steps, long millis) {
-    tell(steps);
+  void latencyRunsFromWhenAnElementIsKnownToTheLastReadWithoutIt(String steps, long millis) {
+    play(steps);
     assertThat(history.judge(checker()).latency().orElseThrow().maxNanos())
         .isEqualTo(millis * 1_000_000);
   }
 
   @Test
-  void measuresOnlyWhatIsStable() {
-    tell("0 +0; 1 =0; 1 =; 0 +1");
+  void latencyIsMeasuredOnlyForStableElements() {
+    play("0 +0; 1 =0; 1 =; 0 +1");
     assertThat(history.judge(checker()).latency()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          0 +0; 1 =0; 2 =; heal 0 1 2 | 0 was known since 0.001 s: process 0 at n0 invoked Put[element=0]: ok; but it is not in 0.005 s: process 2 at n2 invoked Look[]: ok, 0 values; last read by 0.003 s: process 1 at n1 invoked Look[]: ok, 1 values
-          0 +7; heal 0 1 2; 1 =       | 7 was known since 0.001 s: process 0 at n0 invoked Put[element=7]: ok; but it is not in 0.003 s: process 1 at n1 invoked Look[]: ok, 0 values; no read ever had it
-          0 +0; 0 +1!; 1 =0,1         | 0.005 s: process 1 at n1 invoked Look[]: ok, 2 values; refused add: 0.003 s: process 0 at n0 invoked Put[element=1]: fail, no
-          1 =0; 0 +0                  | 0.003 s: process 0 at n0 invoked Put[element=0]: ok had not been added before 0.001 s: process 1 at n1 invoked Look[]: ok, 1 values
-          1 =0                        | number 0 had not been added before 0.001 s: process 1 at n1 invoked Look[]: ok, 1 values
-          0 +0; 1 =0,0                | 0 occurs twice in one read: 0.003 s: process 1 at n1 invoked Look[]: ok, 1 values
-          0 +0; 0 +5; 1 =5; 1 =0      | 0.007 s: process 1 at n1 invoked Look[]: ok, 1 values, but it had read 5 before: 0.005 s: process 1 at n1 invoked Look[]: ok, 1 values
-          1 =x                        | ["x"] was never added: 0.001 s: process 1 at n1 invoked Look[]: ok, 0 values and ["x"]
-          """)
-  void tellsWhatWasSeen(String steps, String words) {
-    tell(steps);
-    assertThat(history.judge(checker()).anomalies())
-        .extracting(Anomaly::words)
-        .containsExactly(words);
+  @Test
+  void lostEvidenceHasTheAddAndTheLastReadsWithAndWithoutTheElement() {
+    play("0 +0; 1 =0; 2 =; heal 0 1 2");
+    assertThat(onlyEvidence())
+        .isEqualTo(new SetEvidence.Absent(0, operation(0), operation(2), operation(1)));
+    assertThat(onlyEvidence().summary())
+        .isEqualTo("0 was in the set when %s, but was missing when %s", operation(0), operation(2));
+    assertThat(onlyEvidence().details())
+        .containsExactly("0 was last returned when " + operation(1));
+  }
+
+  @Test
+  void lostEvidenceSaysIfNoReadEverReturnedTheElement() {
+    play("0 +7; heal 0 1 2; 1 =");
+    assertThat(onlyEvidence())
+        .isEqualTo(new SetEvidence.Absent(7, operation(0), operation(1), null));
+    assertThat(onlyEvidence().details()).containsExactly("no read ever returned 7");
+  }
+
+  @Test
+  void refusedEvidenceHasTheReadAndTheRefusedAdd() {
+    play("0 +0; 0 +1!; 1 =0,1");
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.Refused(1, operation(2), operation(1)));
+  }
+
+  @Test
+  void phantomEvidenceHasTheAddThatBeganAfterTheRead() {
+    play("1 =0; 0 +0");
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.Phantom(0, operation(0), operation(1)));
+  }
+
+  @Test
+  void phantomEvidenceHasNoAddIfTheElementIsNeverAdded() {
+    play("1 =0");
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.Phantom(0, operation(0), null));
+  }
+
+  @Test
+  void phantomEvidenceHasTheValueThatIsNotAnInteger() {
+    play("1 =x");
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.InvalidValue(Json.of("x"), operation(0)));
+  }
+
+  @Test
+  void duplicateEvidenceHasTheElementAndTheRead() {
+    play("0 +0; 1 =0,0");
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.Duplicate(0, operation(1)));
+    assertThat(onlyEvidence().operations()).containsExactly(operation(1));
+  }
+
+  @Test
+  void wentBackEvidenceHasTheVanishedElementAndBothReads() {
+    play("0 +0; 0 +5; 1 =5; 1 =0");
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.WentBack(5, operation(2), operation(3)));
+  }
+
+  private Evidence onlyEvidence() {
+    List<Anomaly> anomalies = history.judge(checker()).anomalies();
+    assertThat(anomalies).hasSize(1);
+    return anomalies.get(0).evidence();
+  }
+
+  private Operation operation(int index) {
+    return history.history().operations().get(index);
   }
 
   private static SetChecker checker() {
@@ -192,29 +246,30 @@ class SetCheckerTest {
     return history.judge(checker()).figures();
   }
 
-  private void tell(String steps) {
-    history.tell(steps, SetCheckerTest::request, SetCheckerTest::result);
+  /** Appends steps in the notation of the class comment to the history. */
+  private void play(String steps) {
+    history.tell(steps, SetCheckerTest::parseRequest, SetCheckerTest::parseResult);
   }
 
-  private static Record request(String word) {
-    return word.startsWith("+")
-        ? new Put(Integer.parseInt(word.substring(1).replaceAll("[!?]", "")))
-        : new Look();
+  private static Record parseRequest(String token) {
+    return token.startsWith("+")
+        ? new SetWorkload.Add(Integer.parseInt(token.substring(1).replaceAll("[!?]", "")))
+        : new SetWorkload.Read();
   }
 
-  private static @Nullable Object result(String word) {
-    return word.startsWith("+") ? null : read(word.substring(1));
+  private static @Nullable Object parseResult(String token) {
+    return token.startsWith("+") ? null : parseRead(token.substring(1));
   }
 
-  private static ReadValues read(String elements) {
-    ReadValues read = new ReadValues();
-    for (String each : elements.isEmpty() ? new String[0] : elements.split(",", -1)) {
-      if (each.equals("x")) {
-        read.strange().add(Json.of(each));
+  private static ReadResult parseRead(String values) {
+    ReadResult.Builder builder = new ReadResult.Builder(ReadResult.EMPTY);
+    for (String value : values.isEmpty() ? new String[0] : values.split(",", -1)) {
+      if (value.equals("x")) {
+        builder.addInvalid(Json.of(value));
       } else {
-        read.add(Integer.parseInt(each));
+        builder.add(Integer.parseInt(value));
       }
     }
-    return read;
+    return builder.build();
   }
 }

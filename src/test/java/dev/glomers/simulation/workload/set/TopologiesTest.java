@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NeighboursTest {
+class TopologiesTest {
   @ParameterizedTest(name = "{0} of {1}")
   @CsvSource(
       delimiter = '|',
@@ -27,21 +27,22 @@ class NeighboursTest {
           tree3 | 5 | 0:123 1:04 2:0 3:0 4:1
           tree4 | 6 | 0:1234 1:05 2:0 3:0 4:0 5:1
           """)
-  void areThoseOfMaelstrom(String shape, int nodes, String neighbours) {
-    assertThat(neighbours(shape, nodes)).isEqualTo(neighbours);
+  void neighborsMatchMaelstromsTopologies(String topology, int nodes, String expected) {
+    assertThat(describeNeighbors(topology, nodes)).isEqualTo(expected);
   }
 
   @Test
-  void areNamed() {
-    assertThatThrownBy(() -> neighbours("ring", 3))
-        .hasMessageContaining("no topology ring; there are grid, line");
+  void unknownTopologyIsRejectedWithTheListOfValidNames() {
+    assertThatThrownBy(() -> describeNeighbors("ring", 3))
+        .hasMessageContaining("unknown topology ring; the topologies are grid, line");
   }
 
-  private static String neighbours(String shape, int count) {
+  /** Returns text such as {@code 0:1 1:02 2:1}, in which node 1 has the neighbors 0 and 2. */
+  private static String describeNeighbors(String topology, int count) {
     List<String> nodes = IntStream.range(0, count).mapToObj(String::valueOf).toList();
-    Map<String, List<String>> all = Neighbours.of(shape, nodes);
-    return all.keySet().stream()
-        .map(node -> node + ":" + String.join("", all.getOrDefault(node, List.of())))
+    Map<String, List<String>> neighbors = Topologies.neighbors(topology, nodes);
+    return neighbors.keySet().stream()
+        .map(node -> node + ":" + String.join("", neighbors.getOrDefault(node, List.of())))
         .collect(Collectors.joining(" "));
   }
 }

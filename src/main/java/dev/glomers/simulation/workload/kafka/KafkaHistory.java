@@ -1,0 +1,149 @@
+package dev.glomers.simulation.workload.kafka;
+
+import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
+import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * The history of a run, indexed for the checks, with the logs reconstructed from its replies.
+ *
+ * <p>Each key has two reconstructions. {@link #log} uses every reply. {@link #maelstromLog} omits
+ * the polls that Maelstrom's history lacks: those whose commit failed, and probes (the operations
+ * that only this project's clients perform at the end of a run). Comparing the two shows whether
+ * Maelstrom would find an anomaly too.
+ */
+final class KafkaHistory {
+  private final List<Operation> operations;
+  private final List<Operation> sends = new ArrayList<>();
+  private final List<KnownOffset> knownOffsets = new ArrayList<>();
+  private final Map<Integer, Operation> lastPollByThread = new HashMap<>();
+  private final List<PolledBatch> uncommittedBatches = new ArrayList<>();
+
+  /** The logs according to all replies. A key is an index into this list. */
+  private final List<KeyLog> logs;
+
+  /** The logs according to the replies that Maelstrom's history contains, indexed by key. */
+  private final List<KeyLog> maelstromLogs;
+
+  /** A successful send or poll, which proves that a key's log extends at least to an offset. */
+  record KnownOffset(Operation operation, int key, long offset) {}
+
+  /**
+   * Indexes a history.
+   *
+   * @param pollReplies every poll reply that had messages, in the order of arrival, including the
+   *     replies whose commit failed
+   */
+  KafkaHistory(History history, List<PollReply> pollReplies) {
+    operations = history.operations();
+    Map<Integer, Operation> pollByReplyIndex = new HashMap<>();
+    List<PolledBatch> maelstromBatches = new ArrayList<>();
+    for (Operation operation : operations) {
+      if (operation.request() instanceof Send send) {
+        sends.add(operation);
+        if (operation.result() instanceof SendOk ok) {
+          knownOffsets.add(new KnownOffset(operation, send.key(), ok.offset()));
+        }
+      } else if (operation.result() instanceof PollReply reply) {
+        lastPollByThread.put(operation.thread(), operation);
+        for (PolledBatch poll : PolledBatch.split(reply, operation)) {
+          pollByReplyIndex.put(reply.index(), operation);
+          knownOffsets.add(new KnownOffset(operation, poll.key(), poll.batch().highestOffset()));
+          if (poll.isVisibleToMaelstrom()) {
+            maelstromBatches.add(poll);
+          }
+        }
+      }
+    }
+
+    List<PolledBatch> allBatches = new ArrayList<>();
+    for (PollReply reply : pollReplies) {
+      allBatches.addAll(PolledBatch.split(reply, pollByReplyIndex.get(reply.index())));
+    }
+    allBatches.stream().filter(poll -> poll.operation() == null).forEach(uncommittedBatches::add);
+
+    IntStream sentKeys = sends.stream().mapToInt(KafkaHistory::keyOf);
+    IntStream polledKeys = allBatches.stream().mapToInt(PolledBatch::key);
+    int keyCount = IntStream.concat(sentKeys, polledKeys).max().orElse(-1) + 1;
+    logs = reconstructLogs(keyCount, sends, allBatches);
+    boolean maelstromSeesAll = maelstromBatches.size() == allBatches.size();
+    maelstromLogs = maelstromSeesAll ? logs : reconstructLogs(keyCount, sends, maelstromBatches);
+  }
+
+  private static List<KeyLog> reconstructLogs(
+      int keyCount, List<Operation> sends, List<PolledBatch> polls) {
+    Map<Integer, List<Operation>> sendsByKey = groupByKey(sends, KafkaHistory::keyOf);
+    Map<Integer, List<PolledBatch>> pollsByKey = groupByKey(polls, PolledBatch::key);
+    List<KeyLog> logs = new ArrayList<>();
+    for (int key = 0; key < keyCount; key++) {
+      List<Operation> sendsToKey = sendsByKey.getOrDefault(key, List.of());
+      logs.add(new KeyLog(key, sendsToKey, pollsByKey.getOrDefault(key, List.of())));
+    }
+    return logs;
+  }
+
+  private static <T> Map<Integer, List<T>> groupByKey(List<T> items, Function<T, Integer> keyOf) {
+    Map<Integer, List<T>> groups = new HashMap<>();
+    for (T item : items) {
+      groups.computeIfAbsent(keyOf.apply(item), unused -> new ArrayList<>()).add(item);
+    }
+    return groups;
+  }
+
+  private static int keyOf(Operation send) {
+    return send.request(Send.class).key();
+  }
+
+  /** Returns all operations in the order of invocation. */
+  List<Operation> operations() {
+    return operations;
+  }
+
+  long acknowledgedSendCount() {
+    return sends.stream().filter(Operation::isOk).count();
+  }
+
+  /** Returns the offsets that successful sends and polls revealed, in the order of invocation. */
+  List<KnownOffset> knownOffsets() {
+    return knownOffsets;
+  }
+
+  /** Returns the polled batches whose commit failed, which no operation has as its result. */
+  List<PolledBatch> uncommittedBatches() {
+    return uncommittedBatches;
+  }
+
+  /** Returns the log of every key from 0 up to the highest key that was sent to or polled. */
+  List<KeyLog> logs() {
+    return logs;
+  }
+
+  /** Returns a key's log according to all replies. */
+  KeyLog log(int key) {
+    return logs.get(key);
+  }
+
+  /** Returns a key's log according to the replies that Maelstrom's history contains. */
+  KeyLog maelstromLog(int key) {
+    return maelstromLogs.get(key);
+  }
+
+  /** Returns the successful poll that was invoked last, by any client. */
+  Optional<Operation> lastPoll() {
+    return lastPollByThread.values().stream().max(Comparator.comparingInt(Operation::invocation));
+  }
+
+  /** Returns the last successful poll of a client thread. */
+  Optional<Operation> lastPollOf(int thread) {
+    return Optional.ofNullable(lastPollByThread.get(thread));
+  }
+}
