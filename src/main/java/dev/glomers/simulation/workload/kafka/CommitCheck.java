@@ -22,10 +22,7 @@ record CommitCheck(KafkaHistory history, Findings findings) {
    *     the final operations begin
    */
   void run(Map<Integer, Long> requiredAtEnd) {
-    List<Operation> listings =
-        history.operations().stream()
-            .filter(operation -> operation.result() instanceof OffsetListing)
-            .toList();
+    List<Operation> listings = history.offsetListings();
     List<Operation> listingsByArrival =
         listings.stream().sorted(Comparator.comparingInt(Operation::completion)).toList();
     listingsByArrival.forEach(this::checkBounds);

@@ -2,6 +2,7 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ import java.util.stream.IntStream;
 final class KafkaHistory {
   private final List<Operation> operations;
   private final List<Operation> sends = new ArrayList<>();
+  private final List<Operation> assignsAndPolls = new ArrayList<>();
+  private final List<Operation> offsetListings = new ArrayList<>();
   private final List<KnownOffset> knownOffsets = new ArrayList<>();
   private final Map<Integer, Operation> lastPollByThread = new HashMap<>();
   private final List<PolledBatch> uncommittedBatches = new ArrayList<>();
@@ -54,6 +57,7 @@ final class KafkaHistory {
           knownOffsets.add(new KnownOffset(operation, send.key(), ok.offset()));
         }
       } else if (operation.result() instanceof PollReply reply) {
+        assignsAndPolls.add(operation);
         lastPollByThread.put(operation.thread(), operation);
         for (PolledBatch poll : PolledBatch.split(reply, operation)) {
           pollByReplyIndex.put(reply.index(), operation);
@@ -62,6 +66,11 @@ final class KafkaHistory {
             maelstromBatches.add(poll);
           }
         }
+      } else if (operation.isOk() && operation.request() instanceof Assign) {
+        assignsAndPolls.add(operation);
+      }
+      if (operation.result() instanceof OffsetListing) {
+        offsetListings.add(operation);
       }
     }
 
@@ -106,6 +115,18 @@ final class KafkaHistory {
   /** Returns all operations in the order of invocation. */
   List<Operation> operations() {
     return operations;
+  }
+
+  /** Returns the successful assignments and polls in the order of invocation. */
+  List<Operation> assignsAndPolls() {
+    return assignsAndPolls;
+  }
+
+  /**
+   * Returns the operations whose result is an {@link OffsetListing}, in the order of invocation.
+   */
+  List<Operation> offsetListings() {
+    return offsetListings;
   }
 
   long acknowledgedSendCount() {

@@ -6,7 +6,6 @@ import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one key, reconstructed from the replies to sends and polls.
@@ -25,49 +25,66 @@ import java.util.TreeMap;
 final class KeyLog {
   private final int key;
 
-  /** Every send to this key, whatever its outcome, in the order of invocation. */
-  private final Map<Integer, Operation> sendByMessage = new LinkedHashMap<>();
-
-  /** Each message's acknowledgment or, if it has none, the first poll that returned the message. */
-  private final Map<Integer, Observation> observationByMessage = new HashMap<>();
-
-  /** The first poll reply that returned each message. */
-  private final Map<Integer, PollReply> firstReplyByMessage = new HashMap<>();
+  /** Every message sent to this key, whatever the outcome, in the order of the sends. */
+  private final Map<Integer, SentMessage> sentByMessage = new LinkedHashMap<>();
 
   private final NavigableMap<Long, Observation> observationByOffset = new TreeMap<>();
   private final Map<LogEntry, Observation> duplicates = new LinkedHashMap<>();
   private final List<Observation> conflicts = new ArrayList<>();
+
+  /** The position in the history at which the last send to this key was invoked. */
+  private int lastSendInvocation;
+
+  /** A message that a client sent, and what the replies say about it. */
+  private static final class SentMessage {
+    private final Operation send;
+
+    /** The acknowledgment or, failing that, the first poll of the message; null if neither. */
+    private @Nullable Observation observation;
+
+    /** The first poll reply that returned the message, or null if none did. */
+    private @Nullable PollReply firstReply;
+
+    SentMessage(Operation send) {
+      this.send = send;
+    }
+  }
 
   /** Reconstructs a key's log from the sends to that key and the batches polled from that key. */
   KeyLog(int key, List<Operation> sends, List<PolledBatch> polls) {
     this.key = key;
     sends.forEach(this::addSend);
     polls.forEach(this::addPoll);
-    for (int message : sendByMessage.keySet()) {
-      observationOf(message).ifPresent(this::occupyOffset);
+    for (SentMessage sent : sentByMessage.values()) {
+      if (sent.observation != null) {
+        occupyOffset(sent.observation);
+      }
     }
     duplicates.values().forEach(this::occupyOffset);
   }
 
   private void addSend(Operation send) {
     int message = send.request(Send.class).msg();
-    sendByMessage.put(message, send);
+    SentMessage sent = new SentMessage(send);
     if (send.result() instanceof SendOk ok) {
-      LogEntry entry = new LogEntry(ok.offset(), message);
-      observationByMessage.put(message, new Observation.Acknowledged(entry, send));
+      sent.observation = new Observation.Acknowledged(new LogEntry(ok.offset(), message), send);
     }
+    sentByMessage.put(message, sent);
+    lastSendInvocation = send.invocation();
   }
 
   private void addPoll(PolledBatch poll) {
     for (LogEntry entry : poll.batch().entries()) {
-      if (!sendByMessage.containsKey(entry.message())) {
+      SentMessage sent = sentByMessage.get(entry.message());
+      if (sent == null) {
         continue;
       }
-      firstReplyByMessage.putIfAbsent(entry.message(), poll.reply());
-      Observation earlier = observationByMessage.get(entry.message());
-      if (earlier == null) {
-        observationByMessage.put(entry.message(), new Observation.Polled(entry, poll));
-      } else if (earlier.offset() != entry.offset()) {
+      if (sent.firstReply == null) {
+        sent.firstReply = poll.reply();
+      }
+      if (sent.observation == null) {
+        sent.observation = new Observation.Polled(entry, poll);
+      } else if (sent.observation.offset() != entry.offset()) {
         duplicates.putIfAbsent(entry, new Observation.Polled(entry, poll));
       }
     }
@@ -86,7 +103,7 @@ final class KeyLog {
 
   /** Returns the messages that clients tried to send to this key, in the order of the sends. */
   Collection<Integer> sentMessages() {
-    return Collections.unmodifiableSet(sendByMessage.keySet());
+    return Collections.unmodifiableSet(sentByMessage.keySet());
   }
 
   /** Returns the observations that place a message at a second or further offset. */
@@ -101,12 +118,12 @@ final class KeyLog {
 
   /** Returns the operation that sent a message, or empty if no client sent that message. */
   Optional<Operation> sendOf(int message) {
-    return Optional.ofNullable(sendByMessage.get(message));
+    return Optional.ofNullable(sentByMessage.get(message)).map(sent -> sent.send);
   }
 
   /** Returns the observation that establishes a message's offset, or empty if no reply did. */
   Optional<Observation> observationOf(int message) {
-    return Optional.ofNullable(observationByMessage.get(message));
+    return Optional.ofNullable(sentByMessage.get(message)).map(sent -> sent.observation);
   }
 
   /** Returns the observation of the message at an offset, which must be occupied. */
@@ -115,7 +132,21 @@ final class KeyLog {
   }
 
   boolean wasPolled(int message) {
-    return firstReplyByMessage.containsKey(message);
+    return firstReplyWith(message) != null;
+  }
+
+  private @Nullable PollReply firstReplyWith(int message) {
+    SentMessage sent = sentByMessage.get(message);
+    return sent == null ? null : sent.firstReply;
+  }
+
+  boolean wasSent(int message) {
+    return sentByMessage.containsKey(message);
+  }
+
+  /** Returns whether any send to this key was invoked after an operation had completed. */
+  boolean hasSendAfter(Operation operation) {
+    return operation.completion() < lastSendInvocation;
   }
 
   /** Returns the highest occupied offset, or -1 if the log is empty. */
@@ -126,8 +157,10 @@ final class KeyLog {
   /** Returns the highest offset of any message that a poll returned, or -1 if there is none. */
   long highestPolledOffset() {
     long highest = -1;
-    for (int message : firstReplyByMessage.keySet()) {
-      highest = Math.max(highest, observationOf(message).orElseThrow().offset());
+    for (SentMessage sent : sentByMessage.values()) {
+      if (sent.firstReply != null) {
+        highest = Math.max(highest, Objects.requireNonNull(sent.observation).offset());
+      }
     }
     return highest;
   }
@@ -147,7 +180,7 @@ final class KeyLog {
       if (observation.offset() > maxOffset) {
         break;
       }
-      PollReply firstReply = firstReplyByMessage.get(observation.message());
+      PollReply firstReply = firstReplyWith(observation.message());
       if (firstReply == null || firstReply.index() >= replyCount) {
         return Optional.of(observation);
       }

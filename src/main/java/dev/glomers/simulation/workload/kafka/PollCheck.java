@@ -22,10 +22,10 @@ record PollCheck(KafkaHistory history, Findings findings) {
   void run() {
     // For each process and assigned key, the last offset in the latest batch that it received.
     Map<Integer, Map<Integer, Long>> lastOffsetsByProcess = new HashMap<>();
-    for (Operation operation : history.operations()) {
+    for (Operation operation : history.assignsAndPolls()) {
       Map<Integer, Long> lastOffsets =
           lastOffsetsByProcess.computeIfAbsent(operation.process(), unused -> new HashMap<>());
-      if (operation.isOk() && operation.request() instanceof Assign assign) {
+      if (operation.request() instanceof Assign assign) {
         lastOffsets.keySet().retainAll(assign.keys());
       } else if (operation.result() instanceof PollReply reply) {
         reply.batches().forEach(batch -> checkSentBeforePolled(operation, batch));
@@ -41,6 +41,9 @@ record PollCheck(KafkaHistory history, Findings findings) {
 
   private void checkSentBeforePolled(Operation poll, Batch batch) {
     KeyLog log = history.log(batch.key());
+    if (!log.hasSendAfter(poll)) {
+      return;
+    }
     for (LogEntry entry : batch.entries()) {
       Optional<Operation> send = log.sendOf(entry.message());
       if (send.isPresent() && poll.endedBefore(send.get())) {
@@ -58,11 +61,12 @@ record PollCheck(KafkaHistory history, Findings findings) {
    *     to compare the first entry with the requested offset instead
    */
   private void checkBatch(PolledBatch poll, @Nullable Long previousPollEnd) {
+    KeyLog log = history.log(poll.key());
     Predecessor predecessor =
         previousPollEnd == null ? Predecessor.REQUESTED_OFFSET : Predecessor.PREVIOUS_POLL;
     long previousOffset = previousPollEnd == null ? poll.batch().fromOffset() - 1 : previousPollEnd;
     for (LogEntry entry : poll.batch().entries()) {
-      if (history.log(poll.key()).sendOf(entry.message()).isEmpty()) {
+      if (!log.wasSent(entry.message())) {
         Evidence evidence = new KafkaEvidence.NeverSent(poll, entry.message());
         findings.add("never-sent", !poll.isVisibleToMaelstrom(), evidence);
       }

@@ -48,7 +48,7 @@ record PollReply(int index, String node, List<Batch> batches, List<Integer> empt
         batches.add(batch);
       }
     }
-    return new PollReply(index, node, List.copyOf(batches), List.copyOf(emptyKeys));
+    return new PollReply(index, node, batches, emptyKeys);
   }
 
   /**

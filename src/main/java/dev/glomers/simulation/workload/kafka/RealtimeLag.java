@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -44,17 +45,18 @@ final class RealtimeLag {
 
   /** Returns the largest lag of any successful poll, in nanoseconds. */
   static long worstNanos(KafkaHistory history) {
-    return new RealtimeLag(history.knownOffsets()).worstNanos(history.operations());
+    return new RealtimeLag(history.knownOffsets()).worstNanos(history.assignsAndPolls());
   }
 
-  private long worstNanos(List<Operation> operations) {
+  private long worstNanos(List<Operation> assignsAndPolls) {
     long worstNanos = 0;
     // For each process and key, since when a message is known that the process has not received.
     Map<Integer, Map<Integer, Long>> behindSinceByProcess = new HashMap<>();
-    for (Operation operation : operations) {
+    for (Operation operation : assignsAndPolls) {
       Map<Integer, Long> behindSince =
-          behindSinceByProcess.computeIfAbsent(operation.process(), unused -> new HashMap<>());
-      if (operation.isOk() && operation.request() instanceof Assign assign) {
+          behindSinceByProcess.computeIfAbsent(
+              operation.process(), unused -> new LinkedHashMap<>());
+      if (operation.request() instanceof Assign assign) {
         behindSince.keySet().retainAll(assign.keys());
         assign.keys().forEach(key -> behindSince.putIfAbsent(key, firstKnownNanos(key, 0)));
       } else if (operation.result() instanceof PollReply reply) {

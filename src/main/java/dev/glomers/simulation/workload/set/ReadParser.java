@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Parses the {@code read_ok} replies that one client receives.
  *
  * <p>Every reply lists the whole set, so parsing each reply in full takes time quadratic in the
- * number of operations, and makes a sweep of part 3d at least 40 % slower. A reply usually repeats
- * the previous reply's list with a few elements appended. The fast path recognizes that case by
+ * number of operations, and makes a sweep of part 3d about 40 % slower. A reply usually repeats the
+ * previous reply's list with a few elements appended. The fast path recognizes that case by
  * comparing bytes, and parses only the appended elements. It accepts only the exact layout that
  * this project's nodes write; every other reply goes to the general JSON parser.
  */
