@@ -200,11 +200,7 @@ final class KafkaChecker implements Checker {
   private static Map<Integer, Map<Integer, Long>> highestFinalOffsetsByThread(
       KafkaHistory history) {
     Map<Integer, Map<Integer, Long>> offsetsByThread = new TreeMap<>();
-    for (Operation operation : history.operations()) {
-      if (operation.isFinal() && operation.isOfMaelstrom()) {
-        offsetsByThread.putIfAbsent(operation.thread(), new HashMap<>());
-      }
-    }
+    history.finalThreads().forEach(thread -> offsetsByThread.put(thread, new HashMap<>()));
     for (KnownOffset known : history.knownOffsets()) {
       Operation operation = known.operation();
       if (operation.isFinal() && operation.isOfMaelstrom()) {

@@ -11,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -23,13 +25,21 @@ import java.util.stream.IntStream;
  * Maelstrom would find an anomaly too.
  */
 final class KafkaHistory {
-  private final List<Operation> operations;
   private final List<Operation> sends = new ArrayList<>();
+  private final List<Operation> assignsAndSends = new ArrayList<>();
   private final List<Operation> assignsAndPolls = new ArrayList<>();
   private final List<Operation> offsetListings = new ArrayList<>();
   private final List<KnownOffset> knownOffsets = new ArrayList<>();
   private final Map<Integer, Operation> lastPollByThread = new HashMap<>();
   private final List<PolledBatch> uncommittedBatches = new ArrayList<>();
+  private final Set<Integer> finalThreads = new TreeSet<>();
+  private long acknowledgedSendCount;
+
+  /** The successful poll operation that received each reply with messages, by the reply's index. */
+  private final Map<Integer, Operation> pollByReplyIndex = new HashMap<>();
+
+  /** The polled batches that Maelstrom's history contains, in the order of invocation. */
+  private final List<PolledBatch> maelstromBatches = new ArrayList<>();
 
   /** The logs according to all replies. A key is an index into this list. */
   private final List<KeyLog> logs;
@@ -37,8 +47,16 @@ final class KafkaHistory {
   /** The logs according to the replies that Maelstrom's history contains, indexed by key. */
   private final List<KeyLog> maelstromLogs;
 
-  /** A successful send or poll, which proves that a key's log extends at least to an offset. */
-  record KnownOffset(Operation operation, int key, long offset) {}
+  /**
+   * A successful send or poll, which proves that a key's log extends at least to an offset.
+   *
+   * @param knownAtNanos the time at which the operation completed
+   */
+  record KnownOffset(Operation operation, int key, long offset, long knownAtNanos) {
+    KnownOffset(Operation operation, int key, long offset) {
+      this(operation, key, offset, operation.completedAtNanos());
+    }
+  }
 
   /**
    * Indexes a history.
@@ -47,32 +65,7 @@ final class KafkaHistory {
    *     replies whose commit failed
    */
   KafkaHistory(History history, List<PollReply> pollReplies) {
-    operations = history.operations();
-    Map<Integer, Operation> pollByReplyIndex = new HashMap<>();
-    List<PolledBatch> maelstromBatches = new ArrayList<>();
-    for (Operation operation : operations) {
-      if (operation.request() instanceof Send send) {
-        sends.add(operation);
-        if (operation.result() instanceof SendOk ok) {
-          knownOffsets.add(new KnownOffset(operation, send.key(), ok.offset()));
-        }
-      } else if (operation.result() instanceof PollReply reply) {
-        assignsAndPolls.add(operation);
-        lastPollByThread.put(operation.thread(), operation);
-        for (PolledBatch poll : PolledBatch.split(reply, operation)) {
-          pollByReplyIndex.put(reply.index(), operation);
-          knownOffsets.add(new KnownOffset(operation, poll.key(), poll.batch().highestOffset()));
-          if (poll.isVisibleToMaelstrom()) {
-            maelstromBatches.add(poll);
-          }
-        }
-      } else if (operation.isOk() && operation.request() instanceof Assign) {
-        assignsAndPolls.add(operation);
-      }
-      if (operation.result() instanceof OffsetListing) {
-        offsetListings.add(operation);
-      }
-    }
+    history.operations().forEach(this::index);
 
     List<PolledBatch> allBatches = new ArrayList<>();
     for (PollReply reply : pollReplies) {
@@ -86,6 +79,44 @@ final class KafkaHistory {
     logs = reconstructLogs(keyCount, sends, allBatches);
     boolean maelstromSeesAll = maelstromBatches.size() == allBatches.size();
     maelstromLogs = maelstromSeesAll ? logs : reconstructLogs(keyCount, sends, maelstromBatches);
+  }
+
+  private void index(Operation operation) {
+    if (operation.request() instanceof Send send) {
+      indexSend(operation, send);
+    } else if (operation.result() instanceof PollReply reply) {
+      indexPoll(operation, reply);
+    } else if (operation.isOk() && operation.request() instanceof Assign) {
+      assignsAndSends.add(operation);
+      assignsAndPolls.add(operation);
+    }
+    if (operation.result() instanceof OffsetListing) {
+      offsetListings.add(operation);
+    }
+    if (operation.isFinal() && operation.isOfMaelstrom()) {
+      finalThreads.add(operation.thread());
+    }
+  }
+
+  private void indexSend(Operation operation, Send send) {
+    sends.add(operation);
+    assignsAndSends.add(operation);
+    if (operation.result() instanceof SendOk ok) {
+      acknowledgedSendCount++;
+      knownOffsets.add(new KnownOffset(operation, send.key(), ok.offset()));
+    }
+  }
+
+  private void indexPoll(Operation operation, PollReply reply) {
+    assignsAndPolls.add(operation);
+    lastPollByThread.put(operation.thread(), operation);
+    for (PolledBatch poll : PolledBatch.split(reply, operation)) {
+      pollByReplyIndex.put(reply.index(), operation);
+      knownOffsets.add(new KnownOffset(operation, poll.key(), poll.batch().highestOffset()));
+      if (poll.isVisibleToMaelstrom()) {
+        maelstromBatches.add(poll);
+      }
+    }
   }
 
   private static List<KeyLog> reconstructLogs(
@@ -112,9 +143,14 @@ final class KafkaHistory {
     return send.request(Send.class).key();
   }
 
-  /** Returns all operations in the order of invocation. */
-  List<Operation> operations() {
-    return operations;
+  /** Returns the successful assignments and all sends in the order of invocation. */
+  List<Operation> assignsAndSends() {
+    return assignsAndSends;
+  }
+
+  /** Returns the client threads that performed final operations other than probes. */
+  Set<Integer> finalThreads() {
+    return finalThreads;
   }
 
   /** Returns the successful assignments and polls in the order of invocation. */
@@ -130,7 +166,7 @@ final class KafkaHistory {
   }
 
   long acknowledgedSendCount() {
-    return sends.stream().filter(Operation::isOk).count();
+    return acknowledgedSendCount;
   }
 
   /** Returns the offsets that successful sends and polls revealed, in the order of invocation. */

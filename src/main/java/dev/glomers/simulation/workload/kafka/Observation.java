@@ -3,7 +3,7 @@ package dev.glomers.simulation.workload.kafka;
 import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 
-/** A reply that told a client the offset of a message: a {@code send_ok} or a {@code poll_ok}. */
+/** A reply that reveals the offset of a message: a {@code send_ok} or a {@code poll_ok}. */
 sealed interface Observation {
   LogEntry entry();
 

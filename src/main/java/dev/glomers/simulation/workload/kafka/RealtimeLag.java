@@ -33,12 +33,12 @@ final class RealtimeLag {
 
   private RealtimeLag(List<KnownOffset> knownOffsets) {
     List<KnownOffset> byTime = new ArrayList<>(knownOffsets);
-    byTime.sort(Comparator.comparingLong(known -> known.operation().completedAtNanos()));
+    byTime.sort(Comparator.comparingLong(KnownOffset::knownAtNanos));
     for (KnownOffset known : byTime) {
       NavigableMap<Long, Long> growth =
           growthByKey.computeIfAbsent(known.key(), unused -> new TreeMap<>());
       if (growth.isEmpty() || growth.lastKey() < known.offset()) {
-        growth.put(known.offset(), known.operation().completedAtNanos());
+        growth.put(known.offset(), known.knownAtNanos());
       }
     }
   }

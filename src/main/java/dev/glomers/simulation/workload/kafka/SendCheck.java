@@ -29,11 +29,11 @@ record SendCheck(KafkaHistory history, Findings findings) {
 
   void run() {
     Map<Integer, EarlierSends> earlierSendsByProcess = new HashMap<>();
-    for (Operation operation : history.operations()) {
+    for (Operation operation : history.assignsAndSends()) {
       EarlierSends earlierSends =
           earlierSendsByProcess.computeIfAbsent(
               operation.process(), unused -> new EarlierSends(new HashMap<>(), new HashSet<>()));
-      if (operation.isOk() && operation.request() instanceof Assign assign) {
+      if (operation.request() instanceof Assign assign) {
         earlierSends.keysTrackedByMaelstrom().retainAll(assign.keys());
       } else if (operation.request() instanceof Send send) {
         Optional<Observation> observation = history.log(send.key()).observationOf(send.msg());

@@ -175,7 +175,7 @@ final class SetChecker implements Checker {
         .ifPresent(this::noteSlowest);
   }
 
-  /** Tells the diagnosis which element took longest to reach all nodes. */
+  /** Gives the diagnosis the element that took longest to reach all nodes. */
   private void noteSlowest(ElementHistory slowest) {
     Operation lastAbsent = slowest.lastAbsent();
     if (lastAbsent != null) {
