@@ -76,7 +76,7 @@ final class ListAppendChecker implements Checker {
   private Transactions check(List<Operation> operations, Findings findings) {
     Map<Integer, int[]> longest = longest(operations);
     Transactions txns = new Transactions(operations, key -> longest.getOrDefault(key, new int[0]));
-    new ReadCheck(txns, models.forbids("G-single-realtime"), findings).check();
+    new ListCheck(txns, models.forbids("G-single-realtime"), findings).check();
     LostUpdateCheck.check(txns, findings);
     CycleCheck cycles = new CycleCheck(txns, dependencies(txns), models, findings);
     cycles.addOrder();

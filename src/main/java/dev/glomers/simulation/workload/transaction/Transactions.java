@@ -21,7 +21,7 @@ public final class Transactions {
   private final int[] successful;
 
   /** By transaction what is asked often: the operations lie scattered in memory. */
-  private final Touch[][] touches;
+  private final KeyAccess[][] touches;
 
   private final Outcome[] outcomes;
   private final int[] processes;
@@ -43,7 +43,7 @@ public final class Transactions {
   public Transactions(List<Operation> operations, IntFunction<int[]> order) {
     this.operations = operations;
     int size = operations.size();
-    touches = new Touch[size][];
+    touches = new KeyAccess[size][];
     outcomes = new Outcome[size];
     processes = new int[size];
     finals = new boolean[size];
@@ -63,8 +63,8 @@ public final class Transactions {
     int keys = 0;
     int values = 0;
     for (int number = 0; number < size; number++) {
-      touches[number] = Touch.of(requests[number], results[number]);
-      for (Touch touch : touches[number]) {
+      touches[number] = KeyAccess.of(requests[number], results[number]);
+      for (KeyAccess touch : touches[number]) {
         keys = Math.max(keys, touch.key() + 1);
         values = Math.max(values, touch.writes() ? touch.value() : 0);
       }
@@ -84,7 +84,7 @@ public final class Transactions {
   }
 
   private void addWrites(int number) {
-    for (Touch touch : touches(number)) {
+    for (KeyAccess touch : touches(number)) {
       if (touch.writes()) {
         writers[touch.key()][touch.value()] = number;
         intermediate[touch.key()][touch.value()] = touch.isOverwritten();
@@ -121,7 +121,7 @@ public final class Transactions {
     return operation(number).request(Txn.class);
   }
 
-  public Touch[] touches(int number) {
+  public KeyAccess[] touches(int number) {
     return touches[number];
   }
 
@@ -181,7 +181,7 @@ public final class Transactions {
    */
   public boolean hasReadDependency() {
     for (int reader : successful) {
-      for (Touch read : touches(reader)) {
+      for (KeyAccess read : touches(reader)) {
         int writer = writer(read.key(), read.value());
         if (read.isFirstRead()
             && isOfMaelstrom(reader)

@@ -10,7 +10,7 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
 import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
-import dev.glomers.simulation.workload.transaction.Touch;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import dev.glomers.simulation.workload.transaction.Txn;
 import java.util.Arrays;
@@ -141,7 +141,7 @@ final class CausalCheck {
 
   /** What a transaction writes is later than what comes before it, and what it finds not older. */
   private void learnOrder(int number, IntPredicate past) {
-    for (Touch touch : txns.touches(number)) {
+    for (KeyAccess touch : txns.touches(number)) {
       if (touch.isLastWrite() || (touch.isFirstRead() && txns.isOk(number))) {
         int key = touch.key();
         // The values whose order with this one no versions tell
@@ -155,7 +155,7 @@ final class CausalCheck {
     }
   }
 
-  private void learnOrder(Touch touch, int earlier) {
+  private void learnOrder(KeyAccess touch, int earlier) {
     int key = touch.key();
     int value = touch.value();
     if (touch.writes()) {
@@ -178,7 +178,7 @@ final class CausalCheck {
   }
 
   private void checkReads(int reader, IntPredicate isPast) {
-    Touch[] touches = txns.touches(reader);
+    KeyAccess[] touches = txns.touches(reader);
     for (int i = 0; i < touches.length; i++) {
       int key = touches[i].key();
       int value = touches[i].value();

@@ -9,7 +9,7 @@ import dev.glomers.simulation.workload.transaction.Txn;
 
 /** Part 6: registers. After each transaction it inspects the versions that the node has then. */
 public final class TxnWorkload extends TransactionWorkload {
-  private final Versions versions = new Versions();
+  private final ObservedVersions versions = new ObservedVersions();
 
   public TxnWorkload(Setting setting) {
     super(setting, Txn.WRITE);
@@ -24,6 +24,6 @@ public final class TxnWorkload extends TransactionWorkload {
 
   @Override
   public Checker checker() {
-    return new TxnChecker(versions, models);
+    return new RwRegisterChecker(versions, models);
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class ListAppendWorkloadTest {
   @Test
   void readsAndAppendsAsMaelstromDoes() {
-    Run run = Runs.run("txn-list-append", 1, 300, Lists::new);
+    Run run = Runs.run("txn-list-append", 1, 300, PrimaryLists::new);
     // 3,000 transactions of 2.5 operations, half of them appends, 16 a key, with ten keys in use.
     assertThat(Runs.figure(run, "transactions")).isBetween(2900L, 3100L);
     assertThat(Runs.figure(run, "keys")).isBetween(220L, 260L);
@@ -24,7 +24,7 @@ class ListAppendWorkloadTest {
   void tellsWhoSawWhat() {
     NodeFactory old =
         given ->
-            new Lists(given) {
+            new PrimaryLists(given) {
               @Override
               Json read(Json key) {
                 List<Json> list = lists.getOrDefault(key, List.of());

@@ -92,8 +92,8 @@ class TxnTest {
     assertThat(TXN.writesLast(2)).isTrue();
     assertThat(TXN.writesLast(3)).isFalse();
     assertThat(TXN.reads()).containsExactly(0, 3);
-    assertThat(Touch.of(TXN, null))
-        .extracting(Touch::isFirstRead)
+    assertThat(KeyAccess.of(TXN, null))
+        .extracting(KeyAccess::isFirstRead)
         .containsExactly(true, false, false, false);
   }
 

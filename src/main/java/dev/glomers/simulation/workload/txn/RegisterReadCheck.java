@@ -1,15 +1,15 @@
 package dev.glomers.simulation.workload.txn;
 
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.transaction.ReadFindings;
-import dev.glomers.simulation.workload.transaction.Touch;
+import dev.glomers.simulation.workload.transaction.WriterCheck;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import java.util.function.IntPredicate;
 
 /** Checks each value that was read, regardless of the order of transactions. */
-record ValueCheck(Transactions txns, ReadFindings findings) {
-  ValueCheck(Transactions txns, Findings findings) {
-    this(txns, new ReadFindings(txns, findings));
+record RegisterReadCheck(Transactions txns, WriterCheck findings) {
+  RegisterReadCheck(Transactions txns, Findings findings) {
+    this(txns, new WriterCheck(txns, findings));
   }
 
   /**
@@ -17,7 +17,7 @@ record ValueCheck(Transactions txns, ReadFindings findings) {
    */
   void check(IntPredicate readers) {
     for (int number : txns.successful()) {
-      Touch[] touches = txns.touches(number);
+      KeyAccess[] touches = txns.touches(number);
       for (int i = 0; i < touches.length && readers.test(number); i++) {
         if (!touches[i].writes() && (touches[i].isFirst() || !isRepeated(number, i))) {
           findings.checkWriters(number, i);
@@ -28,7 +28,7 @@ record ValueCheck(Transactions txns, ReadFindings findings) {
 
   /** Whether the transaction itself had left this value; it must not have left another. */
   private boolean isRepeated(int number, int i) {
-    Touch[] touches = txns.touches(number);
+    KeyAccess[] touches = txns.touches(number);
     int before = i - 1;
     while (touches[before].key() != touches[i].key()) {
       before--;

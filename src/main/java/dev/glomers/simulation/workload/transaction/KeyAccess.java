@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param isFirst whether no earlier one of the transaction is about the key
  * @param isOverwritten whether a later one writes the key
  */
-public record Touch(
+public record KeyAccess(
     int key, int value, int[] found, boolean writes, boolean isFirst, boolean isOverwritten) {
-  static Touch[] of(Txn txn, @Nullable TxnOk ok) {
-    Touch[] touches = new Touch[txn.size()];
+  static KeyAccess[] of(Txn txn, @Nullable TxnOk ok) {
+    KeyAccess[] touches = new KeyAccess[txn.size()];
     for (int i = 0; i < touches.length; i++) {
       int value = ok == null || txn.writes(i) ? txn.value(i) : ok.last(i);
       int[] found = ok == null ? Txn.NONE : ok.values(i);
       touches[i] =
-          new Touch(txn.key(i), value, found, txn.writes(i), txn.isFirst(i), txn.isOverwritten(i));
+          new KeyAccess(txn.key(i), value, found, txn.writes(i), txn.isFirst(i), txn.isOverwritten(i));
     }
     return touches;
   }

@@ -29,9 +29,9 @@ import org.junit.jupiter.params.provider.CsvSource;
  * node 1: it writes 2 to key 1, finds 5 at key 3 and nothing at key 6. {@code order 1=2,3}: the
  * nodes say that key 1 had the values 2 and 3, in this order.
  */
-class TxnCheckerTest {
+class RwRegisterCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
-  private final Versions versions = new Versions();
+  private final ObservedVersions versions = new ObservedVersions();
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -372,8 +372,8 @@ class TxnCheckerTest {
     return kinds == null ? List.of() : List.of(kinds.split(" ", -1));
   }
 
-  private TxnChecker checker(String... models) {
-    return new TxnChecker(versions, ConsistencyModels.of(List.of(models)));
+  private RwRegisterChecker checker(String... models) {
+    return new RwRegisterChecker(versions, ConsistencyModels.of(List.of(models)));
   }
 
   private List<String> found() {

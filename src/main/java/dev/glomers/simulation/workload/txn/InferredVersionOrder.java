@@ -4,7 +4,7 @@ import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
-import dev.glomers.simulation.workload.transaction.Touch;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * What elle knows in Maelstrom of the order of a key's values: that nothing comes first, and that
  * what a transaction writes comes after what it had read.
  */
-final class VersionOrder {
+final class InferredVersionOrder {
   private final Transactions txns;
 
   /** For values the one that their writer had read. */
   private final Map<KeyValue, KeyValue> before = new LinkedHashMap<>();
 
-  VersionOrder(Transactions txns, Findings findings) {
+  InferredVersionOrder(Transactions txns, Findings findings) {
     this.txns = txns;
     for (int number : txns.successful()) {
-      for (Touch read : txns.touches(number)) {
+      for (KeyAccess read : txns.touches(number)) {
         if (read.isFirstRead() && read.isOverwritten() && read.value() != 0) {
           addUpdate(read, txns.touches(number));
         }
@@ -41,8 +41,8 @@ final class VersionOrder {
     }
   }
 
-  private void addUpdate(Touch read, Touch[] touches) {
-    for (Touch write : touches) {
+  private void addUpdate(KeyAccess read, KeyAccess[] touches) {
+    for (KeyAccess write : touches) {
       if (write.key() == read.key() && write.isLastWrite() && write.value() != read.value()) {
         before.put(new KeyValue(read.key(), write.value()), new KeyValue(read.key(), read.value()));
       }
@@ -58,7 +58,7 @@ final class VersionOrder {
   Dependencies infer(ConsistencyModels models, IntPredicate readers, IntBinaryOperator writers) {
     Dependencies dependencies = new Dependencies(txns.size(), models, writers);
     for (int number : txns.successful()) {
-      for (Touch read : txns.touches(number)) {
+      for (KeyAccess read : txns.touches(number)) {
         if (read.isFirstRead() && readers.test(number)) {
           dependencies.addRead(number, read.key(), read.value());
         }
@@ -75,7 +75,7 @@ final class VersionOrder {
   /** Whoever found nothing comes before all who wrote. */
   private void addFirstVersions(Dependencies dependencies) {
     for (int number : txns.successful()) {
-      for (Touch write : txns.touches(number)) {
+      for (KeyAccess write : txns.touches(number)) {
         if (write.isLastWrite()) {
           dependencies.addOrder(write.key(), 0, write.value());
         }

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import java.util.function.Supplier;
 
 /** What is wrong with single reads of registers or lists, regardless of the order of writes. */
-public record ReadFindings(Transactions txns, Findings findings) {
+public record WriterCheck(Transactions txns, Findings findings) {
   /** Checks who wrote what operation {@code i} of a transaction found. */
   public void checkWriters(int reader, int i) {
-    Touch[] touches = txns.touches(reader);
+    KeyAccess[] touches = txns.touches(reader);
     int key = touches[i].key();
     for (int value : touches[i].found()) {
       int writer = txns.writer(key, value);

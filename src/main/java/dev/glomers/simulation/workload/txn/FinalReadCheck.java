@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the final reads, and adds the dependencies that follow from them. */
-final class EndCheck {
+final class FinalReadCheck {
   private final Transactions txns;
   private final Dependencies dependencies;
   private final CausalCheck causality;
@@ -29,7 +29,7 @@ final class EndCheck {
   /** Values read at nodes that were not killed afterwards: no kill can have lost them. */
   private final Set<KeyValue> remembered = new HashSet<>();
 
-  EndCheck(
+  FinalReadCheck(
       Transactions txns,
       Dependencies dependencies,
       CausalCheck causality,

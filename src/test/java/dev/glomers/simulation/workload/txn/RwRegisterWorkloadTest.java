@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class TxnWorkloadTest {
+class RwRegisterWorkloadTest {
   @Test
   void passesReplicasThatMergeTheirStates() {
     assertThat(run(Replica::new).anomalies()).isEmpty();
@@ -68,7 +68,7 @@ class TxnWorkloadTest {
 
   @Test
   void passesWhatAKillTakesWithIt() {
-    assertThat(afterKills(Reborn::new)).isEmpty();
+    assertThat(afterKills(RestartSafeReplica::new)).isEmpty();
   }
 
   @Test

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The versions of keys that were seen by inspecting the nodes. */
-final class Versions {
+final class ObservedVersions {
   private final IntMap<OfKey> keys = new IntMap<>();
   private final List<Superseded> superseded = new ArrayList<>();
   private final List<Anomaly> strange = new ArrayList<>();
@@ -134,7 +134,7 @@ final class Versions {
 
   /** The values of a key in the order of their versions. */
   int[] order(int key) {
-    return of(key).inOrder.stream().mapToInt(Versions::value).toArray();
+    return of(key).inOrder.stream().mapToInt(ObservedVersions::value).toArray();
   }
 
   /** Writes that lost to others at once. */

@@ -41,9 +41,9 @@ import java.util.function.IntPredicate;
  * is killed. So for causal consistency the kill ends the sessions of its clients, and a write may
  * be lost if it was seen only at nodes that were killed afterwards.
  *
- * <p>The order of a key's versions is the nodes' own, see {@link Versions}; elle has to guess it.
+ * <p>The order of a key's versions is the nodes' own, see {@link ObservedVersions}; elle has to guess it.
  * If nodes do not show their versions, some facts are known: what elle infers, see {@link
- * VersionOrder}; the version that the final reads find comes last; and, if the transactions must be
+ * InferredVersionOrder}; the version that the final reads find comes last; and, if the transactions must be
  * causally consistent, a write comes after every version that is causally before it, and so does
  * the version that a read finds.
  *
@@ -52,11 +52,11 @@ import java.util.function.IntPredicate;
  * @see <a href="https://doi.org/10.1145/3009837.3009888">Bouajjani, Enea, Guerraoui, Hamza: On
  *     Verifying Causal Consistency</a>, which calls this causal convergence
  */
-final class TxnChecker implements Checker {
-  private final Versions versions;
+final class RwRegisterChecker implements Checker {
+  private final ObservedVersions versions;
   private final ConsistencyModels models;
 
-  TxnChecker(Versions versions, ConsistencyModels models) {
+  RwRegisterChecker(ObservedVersions versions, ConsistencyModels models) {
     this.versions = versions;
     this.models = models;
   }
@@ -70,14 +70,14 @@ final class TxnChecker implements Checker {
     endState.nodes().forEach(versions::seeAll);
     Transactions txns = new Transactions(history.operations(), versions::order);
     IntPredicate isOfMaelstrom = txns::isOfMaelstrom;
-    new ValueCheck(txns, findings).check(isOfMaelstrom);
+    new RegisterReadCheck(txns, findings).check(isOfMaelstrom);
     if (!models.allows("lost-update")) {
       LostUpdateCheck.check(txns, findings);
     }
-    VersionOrder order = new VersionOrder(txns, findings);
+    InferredVersionOrder order = new InferredVersionOrder(txns, findings);
     checkAsElle(txns, order.infer(models, isOfMaelstrom, lastWriters(txns)), findings);
     Findings ours = new Findings(kind -> false, models.inSessions()::allows);
-    new ValueCheck(txns, ours).check(isOfMaelstrom.negate());
+    new RegisterReadCheck(txns, ours).check(isOfMaelstrom.negate());
     check(txns, order.infer(models.inSessions(), number -> true, txns::writer), endState, ours);
     findings.addMissing(ours);
     // Under the stronger models, any wrong read may close a cycle in a run of Maelstrom's own.
@@ -124,7 +124,7 @@ final class TxnChecker implements Checker {
       causality.checkAtomicity();
     }
     if (endState.converged()) {
-      new EndCheck(txns, dependencies, causality, endState, findings).check();
+      new FinalReadCheck(txns, dependencies, causality, endState, findings).check();
     }
     new CycleCheck(txns, dependencies.graph(), models.inSessions(), findings).check();
     versions.strange().forEach(each -> findings.add(each.kind(), each::words));

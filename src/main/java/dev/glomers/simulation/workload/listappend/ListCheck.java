@@ -5,7 +5,7 @@ import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.transaction.ReadFindings;
+import dev.glomers.simulation.workload.transaction.WriterCheck;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import dev.glomers.simulation.workload.transaction.Txn;
 import java.util.ArrayList;
@@ -15,11 +15,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Checks each read, and pairs of reads, regardless of the order of transactions. */
-final class ReadCheck {
+final class ListCheck {
   private final Transactions txns;
   private final boolean recent;
   private final Findings findings;
-  private final ReadFindings ofReads;
+  private final WriterCheck ofReads;
 
   /** By key: the read of the longest list. */
   private final Map<Integer, Read> longest = new HashMap<>();
@@ -31,11 +31,11 @@ final class ReadCheck {
    * @param recent whether reads must have what had been appended before them; if not, that holds in
    *     the end alone
    */
-  ReadCheck(Transactions txns, boolean recent, Findings findings) {
+  ListCheck(Transactions txns, boolean recent, Findings findings) {
     this.txns = txns;
     this.recent = recent;
     this.findings = findings;
-    this.ofReads = new ReadFindings(txns, findings);
+    this.ofReads = new WriterCheck(txns, findings);
   }
 
   /** The list that operation {@code i} of a transaction read of a key. */

@@ -7,7 +7,7 @@ import dev.glomers.runtime.Inspectable;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.transaction.Txn;
 import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
-import dev.glomers.simulation.workload.txn.Versions.Superseded;
+import dev.glomers.simulation.workload.txn.ObservedVersions.Superseded;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +15,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class VersionsTest {
-  private final Versions versions = new Versions();
+class ObservedVersionsTest {
+  private final ObservedVersions versions = new ObservedVersions();
   private final Holder node = new Holder();
   private final Holder other = new Holder();
 
