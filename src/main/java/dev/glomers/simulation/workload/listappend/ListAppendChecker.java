@@ -1,7 +1,5 @@
 package dev.glomers.simulation.workload.listappend;
 
-import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
-
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.EndState;
@@ -12,32 +10,42 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyHistory;
 import dev.glomers.simulation.workload.transaction.LostUpdateCheck;
+import dev.glomers.simulation.workload.transaction.OrderEdges;
+import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import dev.glomers.simulation.workload.transaction.Txn;
-import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
-import java.util.HashMap;
+import dev.glomers.simulation.workload.transaction.Write;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Checks that transactions satisfy their consistency models. A list shows the order of its appends,
- * so all dependencies between appends that were read are known. The anomalies have the names of
- * Adya and of Jepsen's elle:
+ * Checks that transactions on lists satisfy the required consistency models. A list shows the order
+ * of its appends, so the longest list that was read from a key gives the key's version order.
+ *
+ * <p>The checker finds these anomalies, and reports those that the models do not allow:
  *
  * <ul>
- *   <li>{@code internal}, {@code future-read}: a transaction does not see its earlier operations,
- *       or sees its later ones;
- *   <li>{@code never-written}: it reads an element that nobody appended; {@code
- *       duplicate-elements}: reads one twice; {@code incompatible-order}: reads elements in another
- *       order than elsewhere;
- *   <li>{@code G1a}, {@code G1b}: it reads an append of an aborted transaction, or only some
- *       appends of another transaction; {@code dirty-update}: it appends to what an aborted one
- *       appended;
- *   <li>{@code lost-update}: two transactions read the same list and both appended to it; {@code
- *       lost-append}: an acknowledged append is in no list;
- *   <li>cycles, see {@link CycleCheck}.
+ *   <li>{@code internal}: a read contradicts an earlier read or append of its own transaction.
+ *   <li>{@code future-read}: a read contains an element that its own transaction appends later.
+ *   <li>{@code never-written}: a read contains an element that no transaction appended.
+ *   <li>{@code duplicate-elements}: a read contains an element twice.
+ *   <li>{@code incompatible-order}: a read is not a prefix of the longest read of the same key.
+ *   <li>{@code G1a} (aborted read): a read contains an element that an aborted transaction
+ *       appended.
+ *   <li>{@code G1b} (intermediate read): a read ends between two appends of another transaction.
+ *   <li>{@code dirty-update}: a committed append follows an aborted append in a list.
+ *   <li>{@code lost-update}: two transactions read the same list, and both appended to it.
+ *   <li>{@code lost-append}: a committed append is missing from a read that began after it, and
+ *       from the longest read.
+ *   <li>{@code G0}, {@code G1c}, {@code G-single}, {@code G-nonadjacent}, {@code G2-item}: cycles
+ *       in the dependency graph, as defined in {@link CycleCheck}.
  * </ul>
+ *
+ * <p>The checks run twice. The first pass covers only the transactions that Maelstrom's clients
+ * would send, and so predicts Maelstrom's verdict. The second pass includes the final reads. An
+ * anomaly that only the second pass finds is marked as one that Maelstrom would miss.
  *
  * @see <a href="https://doi.org/10.14778/3430915.3430918">Kingsbury, Alvaro: Elle</a>
  * @see <a href="https://pmg.csail.mit.edu/papers/adya-phd.pdf">Adya: Weak Consistency</a>
@@ -52,86 +60,75 @@ final class ListAppendChecker implements Checker {
   @Override
   public Findings check(History history, EndState endState) {
     List<Operation> operations = history.of(Txn.class).toList();
-    Findings findings = new Findings(this::failsOnMaelstrom, models::allows);
-    check(operations.stream().filter(Operation::isOfMaelstrom).toList(), findings);
-    Findings ours = new Findings(kind -> false, models::allows);
-    Transactions txns = check(operations, ours);
-    findings.addMissing(ours);
-    // Elle searches cycles that the model allows too, and its result is "unknown" after a timeout.
-    boolean mayTimeOut = !models.forbids("G2-item");
-    if (mayTimeOut || !txns.hasReadDependency()) {
+    Findings findings = new Findings(this::failsInMaelstrom, models::allows);
+    runChecks(operations.stream().filter(Operation::isOfMaelstrom).toList(), findings);
+
+    Findings beyondMaelstrom = new Findings(unused -> false, models::allows);
+    Transactions transactions = runChecks(operations, beyondMaelstrom);
+    findings.addMissing(beyondMaelstrom);
+
+    // Elle also searches for the cycles that a weak model allows. That search can time out, and
+    // Elle's result is then "unknown".
+    boolean elleMayTimeOut = !models.forbids("G2-item");
+    if (elleMayTimeOut || !transactions.hasReadDependency()) {
       findings.predict(MaelstromVerdict.UNKNOWN);
     }
-    findings.figure("keys", txns.keys());
-    findings.figure("transactions", txns.successful().length);
-    findings.figure("ordered-appends", txns.ordered());
+    findings.figure("keys", transactions.keyHistories().size());
+    findings.figure("transactions", transactions.committed().size());
+    findings.figure("ordered-appends", transactions.orderedWriteCount());
     return findings;
   }
 
-  /** Elle breaks down over an element of nobody, and a lost one closes a cycle in real time. */
-  private boolean failsOnMaelstrom(String kind) {
+  /**
+   * Returns whether an anomaly of this kind makes a Maelstrom test fail. Two kinds do so although
+   * Elle has no such anomaly: Elle crashes on an element that no transaction appended, and it sees
+   * a lost append as a cycle with a real-time edge.
+   */
+  private boolean failsInMaelstrom(String kind) {
     return models.forbids(kind) || kind.equals("never-written") || kind.equals("lost-append");
   }
 
-  private Transactions check(List<Operation> operations, Findings findings) {
-    Map<Integer, int[]> longest = longest(operations);
-    Transactions txns = new Transactions(operations, key -> longest.getOrDefault(key, new int[0]));
-    new ListCheck(txns, models.forbids("G-single-realtime"), findings).check();
-    LostUpdateCheck.check(txns, findings);
-    CycleCheck cycles = new CycleCheck(txns, dependencies(txns), models, findings);
-    cycles.addOrder();
-    cycles.check();
-    return txns;
+  /** Runs all checks on the given operations, and returns the index that it built of them. */
+  private Transactions runChecks(List<Operation> operations, Findings findings) {
+    List<Transaction> all = Transaction.listOf(operations);
+    ListReads reads = new ListReads(all);
+    Transactions transactions = new Transactions(all, reads::longestList);
+    new ListCheck(transactions, reads, models, findings).check();
+    LostUpdateCheck.check(transactions, findings);
+    new CycleCheck(transactions, buildGraph(transactions), models, findings).check();
+    return transactions;
   }
 
-  /** The longest list that was read of each key: it shows the order of the appends. */
-  private static Map<Integer, int[]> longest(List<Operation> operations) {
-    Map<Integer, int[]> longest = new HashMap<>();
-    operations.stream()
-        .filter(Operation::isOk)
-        .map(operation -> operation.result(TxnOk.class))
-        .forEach(
-            ok -> {
-              for (int i : ok.txn().reads()) {
-                longest.merge(
-                    ok.txn().key(i),
-                    ok.values(i),
-                    (list, other) -> other.length > list.length ? other : list);
-              }
-            });
-    return longest;
-  }
-
-  private DependencyGraph dependencies(Transactions txns) {
+  private DependencyGraph buildGraph(Transactions transactions) {
     Dependencies dependencies =
-        new Dependencies(
-            txns.size(),
-            models,
-            (key, element) -> {
-              int writer = txns.writer(key, element);
-              return writer != NOBODY && !txns.isRefused(writer) ? writer : NOBODY;
-            });
-    for (int number : txns.successful()) {
-      for (int i : txns.txn(number).reads()) {
-        dependencies.addRead(number, txns.txn(number).key(i), txns.result(number).last(i));
-      }
-    }
-    for (int number = 0; number < txns.size(); number++) {
-      Txn txn = txns.txn(number);
-      for (int i = 0; i < txn.size(); i++) {
-        if (txn.writes(i)) {
-          dependencies.addOrder(txn.key(i), before(txns, txn.key(i), txn.value(i)), txn.value(i));
+        new Dependencies(transactions, models, append -> !append.writer().isAborted());
+    for (Transaction reader : transactions.committed()) {
+      for (KeyAccess access : reader.accesses()) {
+        if (access.isRead()) {
+          dependencies.addRead(reader, access);
         }
       }
     }
+    for (Transaction writer : transactions.all()) {
+      for (KeyAccess access : writer.accesses()) {
+        if (access.isWrite()) {
+          int previous = previousElement(transactions.keyHistory(access.key()), access.value());
+          dependencies.addVersionOrder(access.key(), previous, access.value());
+        }
+      }
+    }
+    OrderEdges.addRequired(transactions, dependencies.graph(), models);
     return dependencies.graph();
   }
 
-  /** The element before another, 0 if it is the first. What nobody read comes after all others. */
-  private static int before(Transactions txns, int key, int element) {
-    int[] order = txns.order(key);
-    int rank = txns.rank(key, element);
-    int before = rank > 0 ? rank - 1 : order.length;
-    return before == 0 ? 0 : order[before - 1];
+  /**
+   * Returns the element that precedes the given one in the version order, or {@link
+   * KeyAccess#NO_VALUE} if there is none. An element that is missing from the longest read can only
+   * have been appended after all elements of that read.
+   */
+  private static int previousElement(KeyHistory history, int element) {
+    List<Write> order = history.versionOrder();
+    int position = history.isOrdered(element) ? history.positionOf(element) : order.size();
+    return position == 0 ? KeyAccess.NO_VALUE : order.get(position - 1).value();
   }
 }

@@ -2,25 +2,38 @@ package dev.glomers.simulation.workload.listappend;
 
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.Setting;
+import dev.glomers.simulation.workload.transaction.Datatype;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.TransactionWorkload;
 import dev.glomers.simulation.workload.transaction.Txn;
+import java.util.List;
 import java.util.Optional;
 
-/** Reads of lists and appends to them. Before its last reads each client appends to a new key. */
+/**
+ * Maelstrom's {@code txn-list-append} workload: transactions that read lists and append to them.
+ */
 public final class ListAppendWorkload extends TransactionWorkload {
   public ListAppendWorkload(Setting setting) {
-    super(setting, Txn.APPEND);
+    super(setting, Datatype.LIST);
   }
 
+  /**
+   * Precedes a client's final reads with a transaction that appends to a new key and reads it back.
+   * That transaction shows whether the client's node still accepts appends.
+   */
   @Override
-  public Optional<Record> nextProbe(int thread, int done) {
-    if (done > 0) {
-      return super.nextProbe(thread, done - 1);
+  public Optional<Record> nextProbe(int thread, int probeCount) {
+    if (probeCount > 0) {
+      return super.nextProbe(thread, probeCount - 1);
     }
-    // No other thread uses this key, so none can interfere.
-    int own = keys.created() + thread;
-    return super.nextProbe(thread, 0)
-        .map(reads -> new Txn(Txn.APPEND, new int[] {own, own}, new int[] {1, 0}));
+    boolean hasFinalReads = super.nextProbe(thread, 0).isPresent();
+    if (!hasFinalReads) {
+      return Optional.empty();
+    }
+    // No other thread uses this key, so the transaction cannot conflict with another.
+    int key = keys.created() + thread;
+    return Optional.of(
+        new Txn(Datatype.LIST, List.of(KeyAccess.write(key, 1), KeyAccess.read(key))));
   }
 
   @Override

@@ -1,154 +1,170 @@
 package dev.glomers.simulation.workload.listappend;
 
-import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
-
+import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.transaction.WriterCheck;
+import dev.glomers.simulation.workload.listappend.ListEvidence.DirtyUpdate;
+import dev.glomers.simulation.workload.listappend.ListEvidence.DuplicateElement;
+import dev.glomers.simulation.workload.listappend.ListEvidence.IncompatibleOrder;
+import dev.glomers.simulation.workload.listappend.ListEvidence.LostAppend;
+import dev.glomers.simulation.workload.listappend.ListEvidence.UnexpectedList;
+import dev.glomers.simulation.workload.listappend.ListEvidence.UnexpectedSuffix;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyHistory;
+import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import dev.glomers.simulation.workload.transaction.Txn;
+import dev.glomers.simulation.workload.transaction.Write;
+import dev.glomers.simulation.workload.transaction.WriterCheck;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 
-/** Checks each read, and pairs of reads, regardless of the order of transactions. */
+/**
+ * Finds the anomalies that show in the contents of the lists, without a dependency graph. Besides
+ * those of {@link WriterCheck}, they are:
+ *
+ * <ul>
+ *   <li>{@code internal}: a read contradicts an earlier read or append of its own transaction.
+ *   <li>{@code duplicate-elements}: a read contains an element twice.
+ *   <li>{@code incompatible-order}: a read is not a prefix of the longest read of the same key.
+ *   <li>{@code lost-append}: a committed append is missing from a read that began after it, and
+ *       from the longest read.
+ *   <li>{@code dirty-update}: a committed append follows an aborted append in a list.
+ * </ul>
+ */
 final class ListCheck {
-  private final Transactions txns;
-  private final boolean recent;
+  private final Transactions transactions;
+  private final ListReads reads;
   private final Findings findings;
-  private final WriterCheck ofReads;
-
-  /** By key: the read of the longest list. */
-  private final Map<Integer, Read> longest = new HashMap<>();
-
-  /** By key: the read that began last. */
-  private final Map<Integer, Read> last = new HashMap<>();
 
   /**
-   * @param recent whether reads must have what had been appended before them; if not, that holds in
-   *     the end alone
+   * Whether every read must contain the appends that completed before it began. If the models allow
+   * stale reads, only the final reads of the run must contain them.
    */
-  ListCheck(Transactions txns, boolean recent, Findings findings) {
-    this.txns = txns;
-    this.recent = recent;
-    this.findings = findings;
-    this.ofReads = new WriterCheck(txns, findings);
-  }
+  private final boolean forbidsStaleReads;
 
-  /** The list that operation {@code i} of a transaction read of a key. */
-  private record Read(int number, int i, int key, List<Integer> list, Operation by) {}
+  ListCheck(
+      Transactions transactions, ListReads reads, ConsistencyModels models, Findings findings) {
+    this.transactions = transactions;
+    this.reads = reads;
+    this.findings = findings;
+    this.forbidsStaleReads = models.forbids("G-single-realtime");
+  }
 
   void check() {
-    List<Read> reads = new ArrayList<>();
-    for (int number : txns.successful()) {
-      for (int i : txns.txn(number).reads()) {
-        reads.add(read(number, i));
+    transactions.committed().forEach(this::checkReads);
+    transactions.committed().forEach(this::checkReadsArePrefixes);
+    transactions.committed().forEach(this::checkAppendsSurvive);
+    transactions.keyHistories().forEach(this::checkDirtyUpdates);
+  }
+
+  private void checkReads(Transaction reader) {
+    for (int i = 0; i < reader.accesses().size(); i++) {
+      KeyAccess access = reader.accesses().get(i);
+      if (access.isRead()) {
+        Read read = new Read(reader.operation(), access);
+        checkInternal(read, reader.accesses().subList(0, i));
+        WriterCheck.check(transactions, reader, i, findings);
+        checkDuplicates(read);
       }
-    }
-    for (Read read : reads) {
-      longest.merge(
-          read.key, read, (one, other) -> other.list.size() > one.list.size() ? other : one);
-      last.put(read.key, read);
-      checkInternally(read);
-      ofReads.checkWriters(read.number, read.i);
-      if (read.list.stream().distinct().count() < read.list.size()) {
-        ofReads.add("duplicate-elements", read.number, read.i, () -> "no element may be repeated");
-      }
-    }
-    reads.forEach(this::checkPrefix);
-    for (int number : txns.successful()) {
-      checkAppends(number);
-    }
-    for (int key = 0; key < txns.keys(); key++) {
-      checkOrder(key);
     }
   }
 
-  private Read read(int number, int i) {
-    return new Read(
-        number,
-        i,
-        txns.txn(number).key(i),
-        Arrays.stream(txns.result(number).values(i)).boxed().toList(),
-        txns.operation(number));
-  }
-
-  private void checkInternally(Read read) {
-    Txn txn = txns.txn(read.number);
+  /**
+   * Checks a read against the earlier micro-operations of its transaction. If the transaction read
+   * the key before, the list must be that earlier result plus the transaction's appends since.
+   * Otherwise the list must end with the transaction's appends.
+   */
+  private void checkInternal(Read read, List<KeyAccess> earlierAccesses) {
     List<Integer> expected = new ArrayList<>();
-    boolean whole = false;
-    for (int i = read.i - 1; i >= 0 && !whole; i--) {
-      if (txn.key(i) == read.key) {
-        whole = !txn.writes(i);
-        expected.addAll(0, read(read.number, i).list);
+    boolean wasReadBefore = false;
+    for (KeyAccess earlier : earlierAccesses) {
+      if (earlier.key() == read.key()) {
+        if (earlier.isRead()) {
+          wasReadBefore = true;
+          expected.clear();
+        }
+        expected.addAll(earlier.values());
       }
     }
-    int before = read.list.size() - expected.size();
-    if (whole
-        ? !read.list.equals(expected)
-        : before < 0 || !read.list.subList(before, read.list.size()).equals(expected)) {
-      String should = whole ? "be " : "end with ";
+    List<Integer> actual = read.access().values();
+    if (wasReadBefore && !actual.equals(expected)) {
       // Elle misses this if the earlier read returned null, but not if it returned an empty list.
-      ofReads.add(
-          "internal",
-          read.number,
-          read.i,
-          () -> "by the transaction's own earlier operations it should " + should + expected);
+      findings.add("internal", new UnexpectedList(read, expected));
+    } else if (!endsWith(actual, expected)) {
+      findings.add("internal", new UnexpectedSuffix(read, expected));
     }
   }
 
-  private void checkPrefix(Read read) {
-    Read all = longest.getOrDefault(read.key, read);
-    if (!read.list.equals(all.list.subList(0, read.list.size()))) {
-      ofReads.add(
-          "incompatible-order",
-          read.number,
-          read.i,
-          () ->
-              "another read, of which this is no prefix, found %s: %s".formatted(all.list, all.by));
+  private static boolean endsWith(List<Integer> list, List<Integer> suffix) {
+    int start = list.size() - suffix.size();
+    return start >= 0 && list.subList(start, list.size()).equals(suffix);
+  }
+
+  private void checkDuplicates(Read read) {
+    Set<Integer> seen = new HashSet<>();
+    for (int element : read.access().values()) {
+      if (!seen.add(element)) {
+        findings.add("duplicate-elements", new DuplicateElement(read, element));
+        return;
+      }
     }
   }
 
-  /** No successful transaction may have appended to what a refused one had appended. */
-  private void checkOrder(int key) {
-    int refused = NOBODY;
-    for (int element : txns.order(key)) {
-      int writer = txns.writer(key, element);
-      if (txns.isRefused(writer)) {
-        refused = writer;
-      } else if (txns.isOk(writer) && refused != NOBODY) {
-        Operation kept = txns.operation(refused);
+  private void checkReadsArePrefixes(Transaction reader) {
+    for (KeyAccess access : reader.accesses()) {
+      if (access.isRead()) {
+        Read longest = Objects.requireNonNull(reads.longest(access.key()));
+        List<Integer> prefix = longest.access().values().subList(0, access.values().size());
+        if (!access.values().equals(prefix)) {
+          Read read = new Read(reader.operation(), access);
+          findings.add("incompatible-order", new IncompatibleOrder(read, longest));
+        }
+      }
+    }
+  }
+
+  private void checkAppendsSurvive(Transaction writer) {
+    for (KeyAccess access : writer.accesses()) {
+      Read lastRead = reads.last(access.key());
+      if (access.isWrite() && lastRead != null && isLost(writer, access.value(), lastRead)) {
+        Operation operation = writer.operation();
+        findings.add(
+            new Clue("lost-append", operation, lastRead.operation(), access.key(), access.value()),
+            new LostAppend(operation, access.value(), lastRead));
+      }
+    }
+  }
+
+  /** Returns whether the last read must contain an element, but it and the longest read lack it. */
+  private boolean isLost(Transaction writer, int element, Read lastRead) {
+    boolean mustBeVisible =
+        writer.operation().endedBefore(lastRead.operation())
+            && (forbidsStaleReads || lastRead.operation().isFinal());
+    return mustBeVisible
+        && !transactions.keyHistory(lastRead.key()).isOrdered(element)
+        && !lastRead.access().values().contains(element);
+  }
+
+  /** Reports the first committed append that follows each aborted append in a key's list. */
+  private void checkDirtyUpdates(KeyHistory history) {
+    Write aborted = null;
+    for (Write append : history.versionOrder()) {
+      if (append.writer().isAborted()) {
+        aborted = append;
+      } else if (append.writer().isCommitted() && aborted != null) {
         findings.add(
             "dirty-update",
-            () ->
-                "%s; key %d kept what had been appended by a refused transaction: %s"
-                    .formatted(txns.operation(writer), key, kept));
-        refused = NOBODY;
-      }
-    }
-  }
-
-  /** Later reads must have all acknowledged appends. */
-  private void checkAppends(int number) {
-    Txn txn = txns.txn(number);
-    Operation writer = txns.operation(number);
-    for (int i = 0; i < txn.size(); i++) {
-      Read later = last.get(txn.key(i));
-      int element = txn.value(i);
-      if (txn.writes(i)
-          && txns.rank(txn.key(i), element) == 0
-          && later != null
-          && (recent || later.by.isFinal())
-          && writer.endedBefore(later.by)
-          && !later.list.contains(element)) {
-        findings.add(
-            new Clue("lost-append", writer, later.by, later.key, element),
-            () ->
-                "%s; element %d is in no list that was read of key %d; the last one was %s, by %s"
-                    .formatted(writer, element, later.key, later.list, later.by));
+            new DirtyUpdate(
+                append.writer().operation(),
+                append.key(),
+                aborted.value(),
+                aborted.writer().operation()));
+        aborted = null;
       }
     }
   }

@@ -1,102 +1,56 @@
 package dev.glomers.simulation.workload.transaction;
 
-import static dev.glomers.simulation.workload.transaction.DependencyGraph.Kind.READ_WRITE;
-import static dev.glomers.simulation.workload.transaction.DependencyGraph.Kind.REAL_TIME;
-import static dev.glomers.simulation.workload.transaction.DependencyGraph.Kind.SESSION;
-import static dev.glomers.simulation.workload.transaction.DependencyGraph.Kind.WRITE_READ;
-import static dev.glomers.simulation.workload.transaction.DependencyGraph.Kind.WRITE_WRITE;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.REAL_TIME;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.RW;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.SESSION;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.WR;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.WW;
 
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Step;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
- * Finds the cycles of dependencies that the models forbid. They have the names of Adya and of
- * Jepsen's elle, which adds {@code -item} to some:
+ * Reports the cycles in a dependency graph that the consistency models forbid. The anomalies have
+ * the names that Adya and Elle give them:
  *
  * <ul>
- *   <li>{@code G0}: a cycle of write dependencies; {@code G1c}: with read dependencies too;
- *   <li>{@code G-single}: with one antidependency; {@code G-nonadjacent}, {@code G2-item}: with
- *       more, of which none or some follow each other;
- *   <li>with {@code -process} or {@code -realtime} only the order in one client, or in real time,
- *       closes the cycle.
+ *   <li>{@code G0} (write cycle): a cycle of ww edges.
+ *   <li>{@code G1c} (circular information flow): a cycle of ww and wr edges, with at least one wr
+ *       edge.
+ *   <li>{@code G-single} (read skew): a cycle with exactly one rw edge. Elle calls it {@code
+ *       G-single-item}.
+ *   <li>{@code G-nonadjacent}: a cycle with several rw edges, no two of which are adjacent. Elle
+ *       calls it {@code G-nonadjacent-item}.
+ *   <li>{@code G2-item} (such as write skew): a cycle with two adjacent rw edges.
  * </ul>
+ *
+ * <p>The name has the suffix {@code -realtime} if the cycle also contains a real-time edge, or
+ * {@code -process} if it contains a session edge.
  */
 public final class CycleCheck {
-  private final Transactions txns;
+  private final Transactions transactions;
   private final DependencyGraph graph;
   private final ConsistencyModels models;
   private final Findings findings;
 
-  /** What orders the transactions besides their reads and writes: nothing if there is no kind. */
-  private final Set<Kind> order = EnumSet.noneOf(Kind.class);
-
-  private final Set<Set<Step>> told = new HashSet<>();
+  /** The edges of each cycle reported so far. Several searches can find the same cycle. */
+  private final Set<Set<Edge>> reportedCycles = new HashSet<>();
 
   public CycleCheck(
-      Transactions txns, DependencyGraph graph, ConsistencyModels models, Findings findings) {
-    this.txns = txns;
+      Transactions transactions,
+      DependencyGraph graph,
+      ConsistencyModels models,
+      Findings findings) {
+    this.transactions = transactions;
     this.graph = graph;
     this.models = models;
     this.findings = findings;
-    if (models.forbids("G0-realtime")) {
-      order.add(REAL_TIME);
-    } else if (models.forbids("G0-process")) {
-      order.add(SESSION);
-    }
-  }
-
-  /** Adds the order that the models ask for: in real time, which implies that in each client. */
-  public void addOrder() {
-    if (order.contains(REAL_TIME)) {
-      addRealTime();
-    } else if (order.contains(SESSION)) {
-      Map<Integer, Integer> lasts = new HashMap<>();
-      for (int number : txns.successful()) {
-        Integer before = lasts.put(txns.process(number), number);
-        if (before != null) {
-          graph.add(before, number, SESSION, 0);
-        }
-      }
-    }
-  }
-
-  private record Bound(int position, int number) {}
-
-  /** Leaves out the edges that follow by transitivity. */
-  private void addRealTime() {
-    List<Integer> ended = new ArrayList<>();
-    List<Bound> events = new ArrayList<>();
-    for (int number = 0; number < txns.size(); number++) {
-      Operation txn = txns.operation(number);
-      events.add(new Bound(txn.invocation(), number));
-      if (txn.isOk()) {
-        events.add(new Bound(txn.completion(), number));
-      }
-    }
-    events.sort(Comparator.comparingInt(Bound::position));
-    for (Bound event : events) {
-      Operation txn = txns.operation(event.number);
-      if (event.position == txn.invocation()) {
-        ended.forEach(before -> graph.add(before, event.number, REAL_TIME, 0));
-      } else {
-        ended.removeIf(before -> txns.operation(before).endedBefore(txn));
-        ended.add(event.number);
-      }
-    }
   }
 
   public void check() {
@@ -104,91 +58,87 @@ public final class CycleCheck {
       findings.skip(SkippedCheck.Simple.NO_ISOLATION_MODEL);
       return;
     }
-    Set<Kind> all = EnumSet.of(WRITE_READ, WRITE_WRITE);
-    all.addAll(order);
+    Optional<Edge.Type> orderType = OrderEdges.requiredType(models);
+    Set<Edge.Type> relevantTypes = EnumSet.of(WW, WR);
+    orderType.ifPresent(relevantTypes::add);
     if (models.forbids("G-single")) {
-      all.add(READ_WRITE);
+      relevantTypes.add(RW);
     }
-    if (graph.hasCycles(all)) {
-      check("", Set.of());
-      if (!order.isEmpty()) {
-        check(order.contains(SESSION) ? "-process" : "-realtime", order);
-      }
-    }
-  }
-
-  private void check(String suffix, Set<Kind> order) {
-    Set<Kind> rest = EnumSet.of(WRITE_WRITE);
-    rest.addAll(order);
-    report("G0" + suffix, () -> graph.cycles(WRITE_WRITE, rest));
-    rest.add(WRITE_READ);
-    report("G1c" + suffix, () -> graph.cycles(WRITE_READ, rest));
-    report("G-single" + suffix, () -> graph.cycles(READ_WRITE, rest));
-    report("G-nonadjacent" + suffix, () -> graph.cyclesApart(READ_WRITE, rest));
-    rest.add(READ_WRITE);
-    report("G2-item" + suffix, () -> graph.cycles(READ_WRITE, rest));
-  }
-
-  private void report(String kind, Supplier<List<List<Step>>> cycles) {
-    if (!models.forbids(kind)) {
+    // The graph of a correct node has no cycle, so one pass replaces all the searches below.
+    if (!graph.hasCycle(relevantTypes)) {
       return;
     }
-    for (List<Step> cycle : cycles.get()) {
-      if (told.add(Set.copyOf(cycle))) {
-        findings.add(
-            name(cycle),
-            () ->
-                shortened(cycle).stream()
-                    .map(this::describe)
-                    .collect(Collectors.joining("; but ")));
+    searchAllShapes("", Set.of());
+    orderType.ifPresent(
+        type -> searchAllShapes(type == SESSION ? "-process" : "-realtime", Set.of(type)));
+  }
+
+  /**
+   * Searches for each of the five shapes of cycle that the models forbid.
+   *
+   * @param suffix the suffix of the anomalies' names
+   * @param orderTypes the session or real-time edges that a cycle may contain as well
+   */
+  private void searchAllShapes(String suffix, Set<Edge.Type> orderTypes) {
+    Set<Edge.Type> allowedTypes = EnumSet.of(WW);
+    allowedTypes.addAll(orderTypes);
+    if (models.forbids("G0" + suffix)) {
+      report(CycleSearch.find(graph, WW, allowedTypes));
+    }
+    allowedTypes.add(WR);
+    if (models.forbids("G1c" + suffix)) {
+      report(CycleSearch.find(graph, WR, allowedTypes));
+    }
+    if (models.forbids("G-single" + suffix)) {
+      report(CycleSearch.find(graph, RW, allowedTypes));
+    }
+    if (models.forbids("G-nonadjacent" + suffix)) {
+      report(CycleSearch.findWithNonadjacentRw(graph, allowedTypes));
+    }
+    allowedTypes.add(RW);
+    if (models.forbids("G2-item" + suffix)) {
+      report(CycleSearch.find(graph, RW, allowedTypes));
+    }
+  }
+
+  private void report(List<List<Edge>> cycles) {
+    for (List<Edge> cycle : cycles) {
+      if (reportedCycles.add(Set.copyOf(cycle))) {
+        // A search can return a cycle of a simpler shape than it asked for, so classify it again.
+        findings.add(shapeOf(cycle) + suffixOf(cycle), Cycle.of(cycle, transactions));
       }
     }
   }
 
-  private static String name(List<Step> cycle) {
-    long antidependencies = count(cycle, READ_WRITE);
-    String name = count(cycle, WRITE_READ) > 0 ? "G1c" : "G0";
-    if (antidependencies > 0) {
-      name = antidependencies == 1 ? "G-single" : areApart(cycle) ? "G-nonadjacent" : "G2-item";
+  private static String shapeOf(List<Edge> cycle) {
+    long rwCount = count(cycle, RW);
+    if (rwCount == 0) {
+      return count(cycle, WR) == 0 ? "G0" : "G1c";
     }
+    if (rwCount == 1) {
+      return "G-single";
+    }
+    return hasAdjacentRwEdges(cycle) ? "G2-item" : "G-nonadjacent";
+  }
+
+  private static String suffixOf(List<Edge> cycle) {
     if (count(cycle, REAL_TIME) > 0) {
-      return name + "-realtime";
+      return "-realtime";
     }
-    return count(cycle, SESSION) > 0 ? name + "-process" : name;
+    return count(cycle, SESSION) > 0 ? "-process" : "";
   }
 
-  private static long count(List<Step> cycle, Kind kind) {
-    return cycle.stream().filter(step -> step.kind() == kind).count();
+  private static long count(List<Edge> cycle, Edge.Type type) {
+    return cycle.stream().filter(edge -> edge.type() == type).count();
   }
 
-  /** Whether no two antidependencies follow each other. */
-  private static boolean areApart(List<Step> cycle) {
-    Step before = cycle.get(cycle.size() - 1);
-    for (Step step : cycle) {
-      if (before.kind() == READ_WRITE && step.kind() == READ_WRITE) {
-        return false;
-      }
-      before = step;
-    }
-    return true;
-  }
-
-  /** Real-time order is transitive: joins adjacent real-time steps into one. */
-  private static List<Step> shortened(List<Step> cycle) {
-    List<Step> steps = new ArrayList<>();
-    for (Step step : cycle) {
-      Step before = steps.isEmpty() ? null : steps.get(steps.size() - 1);
-      if (before != null && before.kind() == REAL_TIME && step.kind() == REAL_TIME) {
-        steps.set(steps.size() - 1, new Step(before.from(), step.to(), REAL_TIME, 0));
-      } else {
-        steps.add(step);
+  private static boolean hasAdjacentRwEdges(List<Edge> cycle) {
+    for (int i = 0; i < cycle.size(); i++) {
+      Edge next = cycle.get((i + 1) % cycle.size());
+      if (cycle.get(i).type() == RW && next.type() == RW) {
+        return true;
       }
     }
-    return steps;
-  }
-
-  private String describe(Step step) {
-    return "(%s) %s (%s)"
-        .formatted(txns.operation(step.from()), step.words(), txns.operation(step.to()));
+    return false;
   }
 }

@@ -1,72 +1,84 @@
 package dev.glomers.simulation.workload.transaction;
 
-import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
-
 import dev.glomers.simulation.workload.ConsistencyModels;
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntBinaryOperator;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Infers which transaction depends on which, from their reads and the order of their writes. */
+/**
+ * Builds the ww, wr and rw edges of a {@link DependencyGraph} from facts about reads and about the
+ * order of versions. Add all reads first: an rw edge is derived only from the reads that are known
+ * when a fact about the version order is added.
+ */
 public final class Dependencies {
+  private final Transactions transactions;
+  private final Predicate<Write> isIncluded;
   private final DependencyGraph graph;
-  private final IntBinaryOperator writers;
 
-  /** Whether a cycle with antidependencies is forbidden; if not, they are left out. */
-  private final boolean antidependencies;
+  /** Whether to build rw edges. They are omitted if the models forbid no cycle that has one. */
+  private final boolean needsRwEdges;
 
-  private final Map<KeyValue, List<Integer>> readers = new HashMap<>();
-
-  /** A value of a key; 0 before the first. */
-  public record KeyValue(int key, int value) {}
+  /** The transactions that read each version. The map stays empty if no rw edges are needed. */
+  private final Map<KeyValue, List<Transaction>> readersByVersion = new HashMap<>();
 
   /**
-   * @param size the number of transactions
-   * @param writers the writer of a key's value, if it counts, or {@link Transactions#NOBODY}
+   * Creates a builder whose graph has no edges yet.
+   *
+   * @param isIncluded selects the writes that give rise to edges; all other writes are ignored
    */
-  public Dependencies(int size, ConsistencyModels models, IntBinaryOperator writers) {
-    antidependencies = models.forbids("G-single");
-    this.graph = new DependencyGraph(size);
-    this.writers = writers;
-  }
-
-  public boolean hasAntidependencies() {
-    return antidependencies;
+  public Dependencies(
+      Transactions transactions, ConsistencyModels models, Predicate<Write> isIncluded) {
+    this.transactions = transactions;
+    this.isIncluded = isIncluded;
+    this.graph = new DependencyGraph(transactions.all().size());
+    this.needsRwEdges = models.forbids("G-single");
   }
 
   public DependencyGraph graph() {
     return graph;
   }
 
-  /** A transaction found a value, before it wrote to the key itself. */
-  public void addRead(int reader, int key, int value) {
-    add(writers.applyAsInt(key, value), reader, Kind.WRITE_READ, key);
-    if (antidependencies) {
-      readers.computeIfAbsent(new KeyValue(key, value), each -> new ArrayList<>()).add(reader);
+  /** Records a read, and adds a wr edge from the writer of the version that it returned. */
+  public void addRead(Transaction reader, KeyAccess read) {
+    addEdge(writerOf(read.key(), read.value()), reader, Edge.Type.WR, read.key());
+    if (needsRwEdges) {
+      KeyValue version = new KeyValue(read.key(), read.value());
+      readersByVersion.computeIfAbsent(version, unused -> new ArrayList<>()).add(reader);
     }
   }
 
-  /** A value came at some time after another; the first is 0 if there was none yet. */
-  public void addOverwrite(int key, int value, int later) {
-    add(writers.applyAsInt(key, value), writers.applyAsInt(key, later), Kind.WRITE_WRITE, key);
+  /** Adds a ww edge from the writer of a key's earlier value to the writer of its later value. */
+  public void addWriteOrder(int key, int earlierValue, int laterValue) {
+    addEdge(writerOf(key, earlierValue), writerOf(key, laterValue), Edge.Type.WW, key);
   }
 
-  /** The same, and whoever read the first value did not see the second. */
-  public void addOrder(int key, int value, int later) {
-    addOverwrite(key, value, later);
-    if (antidependencies) {
-      readers
-          .getOrDefault(new KeyValue(key, value), List.of())
-          .forEach(reader -> add(reader, writers.applyAsInt(key, later), Kind.READ_WRITE, key));
+  /**
+   * Adds all edges that follow from the order of two versions of a key: a ww edge between their
+   * writers, and an rw edge from each reader of the earlier version to the writer of the later one.
+   *
+   * @param earlierValue may be {@link KeyAccess#NO_VALUE}, the key's initial state
+   */
+  public void addVersionOrder(int key, int earlierValue, int laterValue) {
+    addWriteOrder(key, earlierValue, laterValue);
+    KeyValue earlier = new KeyValue(key, earlierValue);
+    for (Transaction reader : readersByVersion.getOrDefault(earlier, List.of())) {
+      addEdge(reader, writerOf(key, laterValue), Edge.Type.RW, key);
     }
   }
 
-  private void add(int before, int later, Kind kind, int key) {
-    if (before != NOBODY && later != NOBODY) {
-      graph.add(before, later, kind, key);
+  /** Returns the writer of a value, or null if the value has no write that is included. */
+  private @Nullable Transaction writerOf(int key, int value) {
+    Write write = transactions.writeOf(key, value);
+    return write != null && isIncluded.test(write) ? write.writer() : null;
+  }
+
+  private void addEdge(
+      @Nullable Transaction from, @Nullable Transaction to, Edge.Type type, int key) {
+    if (from != null && to != null) {
+      graph.add(new Edge(from.id(), to.id(), type, key));
     }
   }
 }

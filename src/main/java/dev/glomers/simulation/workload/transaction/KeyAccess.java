@@ -1,35 +1,51 @@
 package dev.glomers.simulation.workload.transaction;
 
-import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
 /**
- * One read or write of a transaction, with its result. Checks visit these again and again: made
- * together, they lie together in memory, where requests and replies lie scattered.
+ * A micro-operation: one read or write of one key within a transaction. An append to a list counts
+ * as a write.
  *
- * @param value what it wrote, or the last value that it found; 0 if there was none
- * @param found all values in its result
- * @param isFirst whether no earlier one of the transaction is about the key
- * @param isOverwritten whether a later one writes the key
+ * @param values for a write, the one value that it writes; for a completed read, the register's
+ *     value or the list's elements. The list is empty if the read returned null or has no result.
  */
-public record KeyAccess(
-    int key, int value, int[] found, boolean writes, boolean isFirst, boolean isOverwritten) {
-  static KeyAccess[] of(Txn txn, @Nullable TxnOk ok) {
-    KeyAccess[] touches = new KeyAccess[txn.size()];
-    for (int i = 0; i < touches.length; i++) {
-      int value = ok == null || txn.writes(i) ? txn.value(i) : ok.last(i);
-      int[] found = ok == null ? Txn.NONE : ok.values(i);
-      touches[i] =
-          new KeyAccess(txn.key(i), value, found, txn.writes(i), txn.isFirst(i), txn.isOverwritten(i));
-    }
-    return touches;
+public record KeyAccess(Kind kind, int key, List<Integer> values) {
+  /** Stands for the initial state of a key, before any write. Written values start at 1. */
+  public static final int NO_VALUE = 0;
+
+  /** Whether a micro-operation reads or writes. */
+  public enum Kind {
+    READ,
+    WRITE
   }
 
-  public boolean isFirstRead() {
-    return !writes && isFirst;
+  /** Returns a read as it appears in a request, without a result. */
+  public static KeyAccess read(int key) {
+    return read(key, List.of());
   }
 
-  public boolean isLastWrite() {
-    return writes && !isOverwritten;
+  /** Returns a completed read that returned the given values. */
+  public static KeyAccess read(int key, List<Integer> values) {
+    return new KeyAccess(Kind.READ, key, values);
+  }
+
+  public static KeyAccess write(int key, int value) {
+    return new KeyAccess(Kind.WRITE, key, List.of(value));
+  }
+
+  public boolean isRead() {
+    return kind == Kind.READ;
+  }
+
+  public boolean isWrite() {
+    return kind == Kind.WRITE;
+  }
+
+  /**
+   * Returns the value that identifies the version that was read or written: the value of a
+   * register, or the last element of a list. A read that returned nothing has {@link #NO_VALUE}.
+   */
+  public int value() {
+    return values.isEmpty() ? NO_VALUE : values.get(values.size() - 1);
   }
 }

@@ -1,42 +1,63 @@
 package dev.glomers.simulation.workload.transaction;
 
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.Operation;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
-/** Finds transactions that read the same of a key and wrote to it: all but one did so in vain. */
+/**
+ * Finds {@code lost-update}: two committed transactions read the same version of a key, and both
+ * then wrote to that key. Neither saw the write of the other.
+ */
 public final class LostUpdateCheck {
   private LostUpdateCheck() {}
 
-  private record Found(int key, @Nullable Object value) {}
+  /** Evidence that the transactions of two reads with the same result both went on to write. */
+  public record LostUpdate(Read first, Read second) implements Evidence {
+    @Override
+    public String summary() {
+      return ("two transactions read %s from key %d and then wrote to it;"
+              + " neither saw the other's write")
+          .formatted(first.result(), first.key());
+    }
 
-  public static void check(Transactions txns, Findings findings) {
-    Map<Found, Operation> updates = new HashMap<>();
-    for (int number : txns.successful()) {
-      Txn txn = txns.txn(number);
-      Operation update = txns.operation(number);
-      for (int i : txn.reads()) {
-        if (beginsUpdate(txn, i)) {
-          Found found = new Found(txn.key(i), txns.result(number).found(i));
-          Operation other = updates.putIfAbsent(found, update);
-          if (other != null) {
-            findings.add(
-                "lost-update",
-                () ->
-                    "both (%s) and (%s) read key %d = %s and wrote to it"
-                        .formatted(other, update, found.key, found.value));
-          }
+    @Override
+    public List<String> details() {
+      return List.of("the first: " + first.operation(), "the second: " + second.operation());
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(first.operation(), second.operation());
+    }
+  }
+
+  public static void check(Transactions transactions, Findings findings) {
+    // Two reads are equal as map keys if they have the same key and the same result.
+    Map<KeyAccess, Read> firstReads = new HashMap<>();
+    for (Transaction transaction : transactions.committed()) {
+      for (KeyAccess access : readsBeforeWrites(transaction.txn())) {
+        Read read = new Read(transaction.operation(), access);
+        Read first = firstReads.putIfAbsent(access, read);
+        if (first != null) {
+          findings.add("lost-update", new LostUpdate(first, read));
         }
       }
     }
   }
 
-  /** Whether it is the first read of a key that is written to later. */
-  private static boolean beginsUpdate(Txn txn, int read) {
-    return txn.isOverwritten(read)
-        && IntStream.range(0, read).noneMatch(i -> txn.key(i) == txn.key(read) && !txn.writes(i));
+  /** Returns a transaction's first read of each key, if the transaction later writes that key. */
+  private static List<KeyAccess> readsBeforeWrites(Txn txn) {
+    Map<Integer, KeyAccess> readsByKey = new LinkedHashMap<>();
+    for (int i = 0; i < txn.accesses().size(); i++) {
+      KeyAccess access = txn.accesses().get(i);
+      if (access.isRead() && txn.isWrittenAfter(i)) {
+        readsByKey.putIfAbsent(access.key(), access);
+      }
+    }
+    return List.copyOf(readsByKey.values());
   }
 }

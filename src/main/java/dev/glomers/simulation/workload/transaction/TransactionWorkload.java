@@ -1,32 +1,40 @@
 package dev.glomers.simulation.workload.transaction;
 
-import dev.glomers.protocol.JsonWriter;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.KeyPool;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
-import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Transactions of one to four (by default) reads and writes. Unlike Maelstrom's workloads of
- * transactions it ends with reads of all keys, by one client of each node.
+ * The base class of the workloads whose clients send random transactions of reads and writes. By
+ * default a transaction has one to four micro-operations.
+ *
+ * <p>At the end of a run, one client of each node reads all keys. Maelstrom's transactional
+ * workloads have no such final reads, so they are sent as {@linkplain Workload#nextProbe probes}.
  */
 public abstract class TransactionWorkload implements Workload {
-  /** The number of keys that a final transaction reads. */
-  private static final int KEYS_AT_ONCE = 64;
+  /** The maximum number of keys that one transaction reads at the end of a run. */
+  private static final int MAX_KEYS_PER_FINAL_READ = 64;
 
+  /** The source of the keys to access and of the values to write. */
   protected final KeyPool keys;
-  protected final ConsistencyModels models;
-  private final Setting setting;
-  private final String write;
 
-  protected TransactionWorkload(Setting setting, String write) {
+  /** The consistency models that the test requires of the transactions. */
+  protected final ConsistencyModels models;
+
+  private final Setting setting;
+  private final Datatype datatype;
+
+  protected TransactionWorkload(Setting setting, Datatype datatype) {
     this.setting = setting;
-    this.write = write;
+    this.datatype = datatype;
     this.keys = new KeyPool(setting);
     this.models = ConsistencyModels.of(setting.test().consistencyModels());
   }
@@ -34,43 +42,46 @@ public abstract class TransactionWorkload implements Workload {
   @Override
   public final Record next(int thread, long nowNanos) {
     int length = 1 + setting.random().nextInt(setting.test().maxTxnLength());
-    int[] drawn = new int[length];
-    int[] values = new int[length];
+    List<KeyAccess> accesses = new ArrayList<>(length);
     for (int i = 0; i < length; i++) {
-      KeyPool.Access access = keys.next();
-      drawn[i] = access.key();
-      values[i] = access.value();
+      KeyPool.Access drawn = keys.next();
+      int key = drawn.key();
+      accesses.add(drawn.isWrite() ? KeyAccess.write(key, drawn.value()) : KeyAccess.read(key));
     }
-    return new Txn(write, drawn, values);
+    return new Txn(datatype, accesses);
   }
 
+  /** Returns a read of the next batch of keys, if the thread is the first client of its node. */
   @Override
-  public Optional<Record> nextProbe(int thread, int done) {
-    int first = done * KEYS_AT_ONCE;
-    int end = Math.min(first + KEYS_AT_ONCE, keys.created());
-    return thread < setting.nodes().size() && first < end
-        ? Optional.of(new Txn(write, IntStream.range(first, end).toArray(), new int[end - first]))
-        : Optional.empty();
+  public Optional<Record> nextProbe(int thread, int probeCount) {
+    int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
+    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keys.created());
+    if (thread >= setting.nodes().size() || firstKey >= endKey) {
+      return Optional.empty();
+    }
+    List<KeyAccess> reads = IntStream.range(firstKey, endKey).mapToObj(KeyAccess::read).toList();
+    return Optional.of(new Txn(datatype, reads));
   }
 
-  private record TxnBody(JsonWriter.Writable txn) {}
+  /** The JSON body of a {@code txn} request. */
+  private record TxnBody(List<List<@Nullable Object>> txn) {}
 
   @Override
   public final Client open(Connection connection) {
-    return operation -> {
-      Txn txn = (Txn) operation;
+    return request -> {
+      Txn txn = (Txn) request;
       return connection
-          .call(new TxnBody(txn.json()), "txn_ok", txn::read)
+          .call(new TxnBody(txn.toJsonArrays()), "txn_ok", reply -> TxnOk.parse(txn, reply))
           .thenApply(
-              ok -> {
-                completed(connection, ok);
-                return ok;
+              result -> {
+                onCommit(connection, result);
+                return result;
               });
     };
   }
 
-  /** Called right after a transaction, before anything else can happen. */
-  protected void completed(Connection connection, TxnOk ok) {}
+  /** Called when a client receives a {@code txn_ok}, before the simulation takes another step. */
+  protected void onCommit(Connection connection, TxnOk result) {}
 
   @Override
   public final boolean reusesClients() {

@@ -2,207 +2,129 @@ package dev.glomers.simulation.workload.transaction;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
-import dev.glomers.protocol.Json;
-import dev.glomers.protocol.JsonReader;
-import dev.glomers.protocol.JsonWriter;
-import dev.glomers.protocol.Message;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Schema;
-import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.IntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction of reads and writes of keys; every write of a key has a different value.
- *
- * @param write the protocol's name for a write: {@link #WRITE} or {@link #APPEND}
- * @param keys the key of each operation
- * @param values the value that each writes; 0 if it reads
+ * A transaction as Maelstrom's {@code txn} request states it: a list of micro-operations to execute
+ * in order. The reads have no results yet, except in the transaction that a {@link TxnOk} holds.
  */
-@SuppressWarnings("ArrayRecordComponent") // Many and never compared.
-public record Txn(String write, int[] keys, int[] values) implements JepsenForm {
-  /** The write of a register, which holds the value that was written last. */
-  public static final String WRITE = "w";
-
-  /** The write of a list, which holds all values in the order in which they were written. */
-  public static final String APPEND = "append";
-
-  static final int[] NONE = {};
-
-  /** Results share these, which spares a checker a look at each. */
-  private static final int[][] SMALL =
-      IntStream.range(0, 64).mapToObj(value -> new int[] {value}).toArray(int[][]::new);
-
-  public int size() {
-    return keys.length;
-  }
-
-  public int key(int i) {
-    return keys[i];
-  }
-
-  public int value(int i) {
-    return values[i];
-  }
-
-  public boolean writes(int i) {
-    return values[i] > 0;
-  }
-
-  /** Whether it writes, and no later operation writes the same key. */
-  public boolean writesLast(int i) {
-    return writes(i) && !isOverwritten(i);
-  }
-
-  /** Whether a later operation writes the same key. */
-  boolean isOverwritten(int i) {
-    for (int j = i + 1; j < keys.length; j++) {
-      if (keys[j] == keys[i] && writes(j)) {
+public record Txn(Datatype datatype, List<KeyAccess> accesses) implements JepsenForm {
+  /** Returns whether a later micro-operation writes the key of the one at {@code index}. */
+  public boolean isWrittenAfter(int index) {
+    int key = accesses.get(index).key();
+    for (int later = index + 1; later < accesses.size(); later++) {
+      if (accesses.get(later).key() == key && accesses.get(later).isWrite()) {
         return true;
       }
     }
     return false;
   }
 
-  /** The operations that read. */
-  public int[] reads() {
-    return IntStream.range(0, size()).filter(i -> !writes(i)).toArray();
-  }
-
-  /** Whether no earlier operation is about the same key. */
-  boolean isFirst(int i) {
-    for (int j = 0; j < i; j++) {
-      if (keys[j] == keys[i]) {
-        return false;
+  /** Returns the last micro-operation before {@code index} with the same key, if there is one. */
+  public Optional<KeyAccess> previousAccess(int index) {
+    int key = accesses.get(index).key();
+    for (int earlier = index - 1; earlier >= 0; earlier--) {
+      if (accesses.get(earlier).key() == key) {
+        return Optional.of(accesses.get(earlier));
       }
     }
-    return true;
-  }
-
-  private String name(int i) {
-    return writes(i) ? write : "r";
-  }
-
-  /** The transaction in the request. */
-  JsonWriter.Writable json() {
-    return new JsonWriter.Writable() {
-      @Override
-      protected void writeTo(JsonWriter out) {
-        out.put('[');
-        for (int i = 0; i < keys.length; i++) {
-          (i == 0 ? out : out.put(',')).put('[').string(name(i)).put(',').number(keys[i]).put(',');
-          (writes(i) ? out.number(values[i]) : out.value(Json.NULL)).put(']');
-        }
-        out.put(']');
-      }
-    };
+    return Optional.empty();
   }
 
   /**
-   * Reads a reply.
-   *
-   * @throws IllegalArgumentException if it is not exactly the completed transaction
+   * Returns whether the micro-operation at {@code index} is an external read: a read that is the
+   * transaction's first access to its key, and so observes only the writes of other transactions.
    */
-  TxnOk read(Message reply) {
-    return Schema.read(reply, "txn", this::read);
-  }
-
-  private TxnOk read(JsonReader in) throws IOException {
-    int[][] found = new int[keys.length][];
-    in.startArray();
-    for (int i = 0; i < keys.length; i++) {
-      expect(in.nextElement(), "an operation is missing");
-      in.startArray();
-      expect(in.nextElement() && in.string().equals(name(i)), "another kind of operation");
-      expect(in.nextElement() && in.int32() == keys[i], "another key");
-      expect(in.nextElement(), "an operation without a value");
-      if (writes(i)) {
-        expect(in.int32() == values[i], "another value written");
-        found[i] = only(values[i]);
-      } else if (write.equals(APPEND)) {
-        IntStream.Builder list = IntStream.builder();
-        Schema.list(in, element -> list.add(in.int32()));
-        found[i] = list.build().toArray();
-      } else {
-        found[i] = in.isNull() ? NONE : only(in.int32());
-      }
-      expect(!in.nextElement(), "an operation of more than three elements");
-    }
-    expect(!in.nextElement(), "an operation too many");
-    return new TxnOk(this, found);
-  }
-
-  private static int[] only(int value) {
-    return value >= 0 && value < SMALL.length ? SMALL[value] : new int[] {value};
-  }
-
-  private static void expect(boolean fits, String otherwise) {
-    if (!fits) {
-      throw new IllegalArgumentException(otherwise);
-    }
+  public boolean isExternalRead(int index) {
+    return accesses.get(index).isRead() && previousAccess(index).isEmpty();
   }
 
   /**
-   * The result of a transaction.
-   *
-   * @param values what each operation found or wrote: of a register at most one value
+   * Returns whether the micro-operation at {@code index} is a final write: the transaction's last
+   * write to its key. Earlier writes to that key are called intermediate.
    */
-  @SuppressWarnings("ArrayRecordComponent") // Many and never compared.
-  public record TxnOk(Txn txn, int[][] values) {
-    public int[] values(int i) {
-      return values[i];
-    }
+  public boolean isFinalWrite(int index) {
+    return accesses.get(index).isWrite() && !isWrittenAfter(index);
+  }
 
-    /** The last value that an operation found or wrote; 0 if there was none. */
-    public int last(int i) {
-      return values[i].length == 0 ? 0 : values[i][values[i].length - 1];
-    }
+  /** Returns the micro-operations as the arrays {@code [name, key, value]} of the JSON request. */
+  List<List<@Nullable Object>> toJsonArrays() {
+    return toTriples(name -> name);
+  }
 
-    /** What an operation found or wrote, in the form of a Jepsen history. */
-    public @Nullable Object found(int i) {
-      if (values[i].length == 0) {
-        return null;
-      }
-      return txn.write.equals(APPEND) && !txn.writes(i)
-          ? Arrays.stream(values[i]).boxed().toList()
-          : last(i);
-    }
+  /**
+   * The JSON form of a request in the trace format.
+   *
+   * @param write the protocol's name for a write: {@code w} or {@code append}
+   * @param keys the key of each micro-operation
+   * @param values the value that each micro-operation writes, or 0 for a read
+   */
+  record TraceForm(String write, List<Integer> keys, List<Integer> values) {}
 
-    @Override
-    public String toString() {
-      return txn.words(i -> "=" + found(i));
-    }
+  /** Returns the object that represents this request when a trace is written as JSON. */
+  @JsonValue
+  TraceForm toTraceForm() {
+    return new TraceForm(
+        datatype.writeName(),
+        accesses.stream().map(KeyAccess::key).toList(),
+        accesses.stream().map(KeyAccess::value).toList());
   }
 
   @Override
   public Object invoked() {
-    return jepsen(i -> writes(i) ? values[i] : null);
+    return toTriples(name -> newKeyword(name));
   }
 
   @Override
   public Object completed(Object result) {
-    return jepsen(((TxnOk) result)::found);
+    return ((TxnOk) result).completed().invoked();
   }
 
-  private List<List<@Nullable Object>> jepsen(IntFunction<@Nullable Object> found) {
-    return IntStream.range(0, keys.length)
-        .mapToObj(i -> Arrays.asList(newKeyword(name(i)), keys[i], found.apply(i)))
-        .toList();
+  private List<List<@Nullable Object>> toTriples(Function<String, Object> encodeName) {
+    List<List<@Nullable Object>> triples = new ArrayList<>();
+    for (KeyAccess access : accesses) {
+      Object name = encodeName.apply(datatype.nameOf(access));
+      triples.add(Arrays.asList(name, access.key(), datatype.valueOf(access)));
+    }
+    return triples;
   }
 
+  /** Returns the micro-operations without the results of reads, such as {@code [r 1, w 2=5]}. */
   @Override
   public String toString() {
-    return words(i -> writes(i) ? "=" + values[i] : "");
+    return format(KeyAccess::isWrite);
   }
 
-  /** The operations, each with its key and what is to follow that. */
-  private String words(IntFunction<String> after) {
-    return IntStream.range(0, keys.length)
-        .mapToObj(i -> name(i) + " " + keys[i] + after.apply(i))
-        .collect(Collectors.joining(", ", "[", "]"));
+  /** Lists the micro-operations, with values only for those that match {@code showsValue}. */
+  String format(Predicate<KeyAccess> showsValue) {
+    List<String> parts = new ArrayList<>();
+    for (KeyAccess access : accesses) {
+      String value = showsValue.test(access) ? "=" + datatype.valueOf(access) : "";
+      parts.add(datatype.nameOf(access) + " " + access.key() + value);
+    }
+    return parts.toString();
+  }
+
+  // TRANSITIONAL: accesses().stream().mapToInt(KeyAccess::key)
+  public int[] keys() {
+    return accesses.stream().mapToInt(KeyAccess::key).toArray();
+  }
+
+  // TRANSITIONAL: accesses().size()
+  public int size() {
+    return accesses.size();
+  }
+
+  // TRANSITIONAL: accesses().get(index).isWrite()
+  public boolean writes(int index) {
+    return accesses.get(index).isWrite();
   }
 }

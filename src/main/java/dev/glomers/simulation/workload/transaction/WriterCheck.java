@@ -1,56 +1,51 @@
 package dev.glomers.simulation.workload.transaction;
 
 import dev.glomers.simulation.workload.Findings;
-import java.util.Arrays;
-import java.util.function.Supplier;
+import dev.glomers.simulation.workload.transaction.ReadEvidence.AbortedRead;
+import dev.glomers.simulation.workload.transaction.ReadEvidence.FutureRead;
+import dev.glomers.simulation.workload.transaction.ReadEvidence.IntermediateRead;
+import dev.glomers.simulation.workload.transaction.ReadEvidence.NeverWritten;
 
-/** What is wrong with single reads of registers or lists, regardless of the order of writes. */
-public record WriterCheck(Transactions txns, Findings findings) {
-  /** Checks who wrote what operation {@code i} of a transaction found. */
-  public void checkWriters(int reader, int i) {
-    KeyAccess[] touches = txns.touches(reader);
-    int key = touches[i].key();
-    for (int value : touches[i].found()) {
-      int writer = txns.writer(key, value);
-      if (writer == Transactions.NOBODY) {
-        add("never-written", reader, i, () -> "nobody wrote " + value);
-      } else if (txns.isRefused(writer)) {
-        String words = "%d was written by a refused transaction: %s";
-        add("G1a", reader, i, () -> words.formatted(value, txns.operation(writer)));
-      } else if (writer == reader
-          && Arrays.stream(touches, i, touches.length)
-              .anyMatch(later -> later.writes() && later.key() == key && later.value() == value)) {
-        // Elle looks for it in lists alone.
-        boolean hidden = txns.txn(reader).write().equals(Txn.WRITE);
-        add("future-read", hidden, reader, i, () -> "it wrote %d later".formatted(value));
+/**
+ * Checks that each value that a read returned comes from a write that the read may see. It finds:
+ *
+ * <ul>
+ *   <li>{@code never-written}: no transaction wrote the value to that key.
+ *   <li>{@code G1a} (aborted read): the transaction that wrote the value aborted.
+ *   <li>{@code G1b} (intermediate read): another transaction wrote the value, and later wrote to
+ *       the same key again. For a list, this applies to the last element.
+ *   <li>{@code future-read}: the reading transaction itself writes the value, after the read.
+ * </ul>
+ */
+public final class WriterCheck {
+  private WriterCheck() {}
+
+  /** Checks the read at {@code index} among the micro-operations of a committed transaction. */
+  public static void check(
+      Transactions transactions, Transaction reader, int index, Findings findings) {
+    KeyAccess access = reader.accesses().get(index);
+    Read read = new Read(reader.operation(), access);
+    for (int value : access.values()) {
+      Write write = transactions.writeOf(access.key(), value);
+      if (write == null) {
+        findings.add("never-written", new NeverWritten(read, value));
+      } else if (write.writer().isAborted()) {
+        findings.add("G1a", new AbortedRead(read, value, write.writer().operation()));
+      } else if (write.writer().id() == reader.id() && comesAfter(write, index)) {
+        // Elle looks for future reads only in lists.
+        boolean missedByElle = reader.txn().datatype() == Datatype.REGISTER;
+        findings.add("future-read", missedByElle, new FutureRead(read, value));
       }
     }
-    int last = touches[i].value();
-    int writer = txns.writer(key, last);
-    if (writer != reader && txns.isIntermediate(key, last)) {
-      String words = "after %d the same transaction wrote another value: %s";
-      add("G1b", reader, i, () -> words.formatted(last, txns.operation(writer)));
+    Write latest = transactions.writeOf(access.key(), access.value());
+    if (latest != null && latest.isIntermediate() && latest.writer().id() != reader.id()) {
+      findings.add("G1b", new IntermediateRead(read, latest.value(), latest.writer().operation()));
     }
   }
 
-  public void add(String kind, int reader, int i, Supplier<String> but) {
-    add(kind, false, reader, i, but);
-  }
-
-  /**
-   * @param hidden whether elle does not find this one, though perhaps others of its kind
-   * @param but what contradicts the read
-   */
-  public void add(String kind, boolean hidden, int reader, int i, Supplier<String> but) {
-    findings.add(
-        kind,
-        hidden,
-        () ->
-            "%s; it read key %d = %s, but %s"
-                .formatted(
-                    txns.operation(reader),
-                    txns.txn(reader).key(i),
-                    txns.result(reader).found(i),
-                    but.get()));
+  /** Returns whether a write comes after the micro-operation at {@code index} of its writer. */
+  private static boolean comesAfter(Write write, int index) {
+    KeyAccess access = KeyAccess.write(write.key(), write.value());
+    return write.writer().accesses().lastIndexOf(access) > index;
   }
 }

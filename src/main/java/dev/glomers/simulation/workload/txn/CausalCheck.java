@@ -1,243 +1,229 @@
 package dev.glomers.simulation.workload.txn;
 
-import static dev.glomers.simulation.workload.transaction.Transactions.NOBODY;
+import static dev.glomers.simulation.workload.transaction.KeyAccess.NO_VALUE;
 
-import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
-import dev.glomers.simulation.workload.IntMap;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
 import dev.glomers.simulation.workload.transaction.DependencyGraph;
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
+import dev.glomers.simulation.workload.transaction.Edge;
 import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyHistory;
+import dev.glomers.simulation.workload.transaction.KeyValue;
+import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import dev.glomers.simulation.workload.transaction.Txn;
-import java.util.Arrays;
-import java.util.BitSet;
+import dev.glomers.simulation.workload.transaction.Write;
+import dev.glomers.simulation.workload.txn.RegisterEvidence.FracturedRead;
+import dev.glomers.simulation.workload.txn.RegisterEvidence.StaleRead;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
-/** Finds reads of values older than one that comes causally before the read. */
+/**
+ * Finds reads that miss a write which causally precedes them. One transaction causally precedes
+ * another if a path of session edges and wr edges leads from the first to the second. A read misses
+ * a write if it returns a version that is known to be older. The anomaly is the first of these that
+ * applies:
+ *
+ * <ul>
+ *   <li>{@code fractured-read}: the reading transaction saw a write of the transaction whose other
+ *       write it missed.
+ *   <li>{@code read-your-writes}: a missed write comes from the reader's own session.
+ *   <li>{@code causal}: the missed write precedes the read in any other way.
+ * </ul>
+ *
+ * <p>Where the nodes' timestamps do not order two versions of a key, causality may order them:
+ *
+ * <ol>
+ *   <li>A write is newer than every write that causally precedes it.
+ *   <li>The version that a read returns is at least as new as every write that causally precedes
+ *       the read. This rule adds ww edges, so a contradiction shows as a cycle in the graph.
+ * </ol>
+ */
 final class CausalCheck {
-  private static final Set<Kind> CAUSAL = EnumSet.of(Kind.SESSION, Kind.WRITE_READ);
-  private static final BitSet NOTHING = new BitSet();
+  private static final Set<Edge.Type> CAUSAL_EDGES = EnumSet.of(Edge.Type.SESSION, Edge.Type.WR);
 
-  private final Transactions txns;
+  private final Transactions transactions;
+  private final Sessions sessions;
   private final Dependencies dependencies;
   private final Findings findings;
 
-  /** By transaction the number of its session: a client, until its node forgets all. */
-  private final int[] sessions;
+  /**
+   * Maps a version to the values of the same key whose writes causally precede it. Pairs that the
+   * nodes' timestamps already order are omitted.
+   */
+  private final Map<KeyValue, Set<Integer>> causallyOlderValues = new HashMap<>();
 
-  private final int sessionCount;
-
-  /** By key its values, and those of them that no versions put in order. */
-  private final int[][] written;
-
-  private final int[][] unordered;
-
-  /** For values those whose writers come causally before their own, if no versions tell. */
-  private final BitSet[][] older;
-
-  CausalCheck(Transactions txns, Dependencies dependencies, EndState endState, Findings findings) {
-    this.txns = txns;
+  /** Creates a check on a dependency graph that already has its session edges and wr edges. */
+  CausalCheck(
+      Transactions transactions, Sessions sessions, Dependencies dependencies, Findings findings) {
+    this.transactions = transactions;
+    this.sessions = sessions;
     this.dependencies = dependencies;
     this.findings = findings;
-    IntMap<IntMap<Integer>> numbers = new IntMap<>();
-    sessions = new int[txns.size()];
-    boolean anyKilled = endState.anyKilled();
-    int count = 0;
-    for (int number = 0; number < sessions.length; number++) {
-      int memory = anyKilled ? endState.memory(txns.operation(number)) : 0;
-      IntMap<Integer> ofClient =
-          numbers.computeIfAbsent(txns.process(number), any -> new IntMap<>());
-      int next = count;
-      sessions[number] = ofClient.computeIfAbsent(memory, first -> next);
-      count = Math.max(count, sessions[number] + 1);
-    }
-    sessionCount = count;
-    written = new int[txns.keys()][];
-    unordered = new int[txns.keys()][];
-    Arrays.setAll(written, key -> written(key, Integer.MAX_VALUE));
-    Arrays.setAll(unordered, key -> written(key, 0));
-    older = new BitSet[txns.keys()][txns.values() + 1];
-    for (BitSet[] each : older) {
-      Arrays.fill(each, NOTHING);
-    }
   }
 
-  private int[] written(int key, int highestRank) {
-    int[] values = new int[txns.values()];
-    int count = 0;
-    for (int value = 1; value <= values.length; value++) {
-      if (txns.writer(key, value) != NOBODY && txns.rank(key, value) <= highestRank) {
-        values[count++] = value;
+  /**
+   * Visits the transactions in causal order, and checks the reads of each against its causal past.
+   *
+   * @return the number of committed transactions that were checked. Transactions on or after a
+   *     causal cycle have no well-defined past and are skipped; {@link CycleCheck} finds the cycle.
+   */
+  int checkCausality() {
+    DependencyGraph graph = dependencies.graph();
+    // The pasts, by transaction id, of the unvisited successors of the visited transactions.
+    Map<Integer, CausalPast> pendingPasts = new HashMap<>();
+    int checkedCount = 0;
+    for (int id : graph.topologicalOrder(CAUSAL_EDGES)) {
+      Transaction transaction = transactions.all().get(id);
+      CausalPast past = pendingPasts.computeIfAbsent(id, unused -> new CausalPast(sessions));
+      pendingPasts.remove(id);
+
+      transaction.finalWrites().forEach(write -> orderWriteAfterPast(write, past));
+      if (transaction.isCommitted()) {
+        transaction.externalReads().forEach(read -> orderReadAfterPast(read, past));
+        checkReads(transaction, past::contains);
+        checkedCount++;
+      }
+
+      past.add(transaction);
+      for (Edge edge : graph.edgesFrom(id)) {
+        if (CAUSAL_EDGES.contains(edge.type())) {
+          pendingPasts.computeIfAbsent(edge.to(), unused -> new CausalPast(sessions)).addAll(past);
+        }
       }
     }
-    return Arrays.copyOf(values, count);
+    return checkedCount;
   }
 
-  /** Adds the order of each client's transactions. */
-  void addSessions() {
-    int[] last = new int[sessionCount];
-    Arrays.fill(last, NOBODY);
-    for (int number = 0; number < sessions.length; number++) {
-      int before = last[sessions[number]];
-      last[sessions[number]] = number;
-      if (before != NOBODY) {
-        dependencies.graph().add(before, number, Kind.SESSION, 0);
+  /**
+   * Checks only for fractured reads, for models that are weaker than causal consistency: a
+   * transaction must see all writes of each transaction from which it reads.
+   */
+  void checkAtomicVisibility() {
+    for (Transaction reader : transactions.committed()) {
+      checkReads(reader, writer -> readsFrom(reader, writer));
+    }
+  }
+
+  /**
+   * Returns whether a value of the write's key is known to be older than the write. The knowledge
+   * comes from the nodes' timestamps, or from causality once {@link #checkCausality} has run. The
+   * initial state is older than every write.
+   */
+  boolean isOlder(int value, Write write) {
+    if (value == NO_VALUE) {
+      return true;
+    }
+    KeyHistory history = transactions.keyHistory(write.key());
+    if (history.isOrdered(value) && history.isOrdered(write.value())) {
+      return history.positionOf(value) < history.positionOf(write.value());
+    }
+    KeyValue version = new KeyValue(write.key(), write.value());
+    return causallyOlderValues.getOrDefault(version, Set.of()).contains(value);
+  }
+
+  /** Records that a write is newer than the writes to its key in its transaction's causal past. */
+  private void orderWriteAfterPast(KeyAccess write, CausalPast past) {
+    for (Write other : writesNotOrderedWith(write)) {
+      if (past.contains(other.writer())) {
+        KeyValue version = new KeyValue(write.key(), write.value());
+        causallyOlderValues.computeIfAbsent(version, unused -> new HashSet<>()).add(other.value());
+      }
+    }
+  }
+
+  /** Adds ww edges from the writes in a read's causal past to the version that it returned. */
+  private void orderReadAfterPast(KeyAccess read, CausalPast past) {
+    for (Write other : writesNotOrderedWith(read)) {
+      if (past.contains(other.writer()) && !other.isIntermediate() && !other.writer().isAborted()) {
+        dependencies.addWriteOrder(read.key(), other.value(), read.value());
+      }
+    }
+  }
+
+  /** Returns the writes that the nodes' timestamps do not order relative to an accessed version. */
+  private Collection<Write> writesNotOrderedWith(KeyAccess access) {
+    KeyHistory history = transactions.keyHistory(access.key());
+    return history.isOrdered(access.value()) ? history.unorderedWrites() : history.writes();
+  }
+
+  /**
+   * Reports each external read of a transaction that misses a write.
+   *
+   * @param mustBeVisible selects the transactions whose writes the reader must not miss
+   */
+  private void checkReads(Transaction reader, Predicate<Transaction> mustBeVisible) {
+    for (KeyAccess read : reader.externalReads()) {
+      List<Write> missed = new ArrayList<>();
+      for (Write write : possiblyNewerWrites(read)) {
+        Transaction writer = write.writer();
+        if (mustBeVisible.test(writer) && !writer.isAborted() && isOlder(read.value(), write)) {
+          missed.add(write);
+        }
+      }
+      if (!missed.isEmpty()) {
+        missed.sort(Comparator.comparingInt(Write::value));
+        report(reader, read, missed);
       }
     }
   }
 
   /**
-   * Gathers for each transaction all that come causally before it; it may read no value older than
-   * theirs.
-   *
-   * @return the number of transactions checked; those on cycles have no such past
+   * Returns the writes to a read's key, except those that the version order puts at or before the
+   * value that the read returned. Omitting them keeps the check linear for keys with many writes.
    */
-  int check() {
-    DependencyGraph graph = dependencies.graph();
-    int[] order = graph.order(CAUSAL);
-    // Vector clocks: of each session a past has the transactions below some number.
-    int[][] pasts = new int[txns.size()][];
-    int checked = 0;
-    for (int number : order) {
-      int[] past = pasts[number] == null ? new int[sessionCount] : pasts[number];
-      IntPredicate isPast = other -> other < past[sessions[other]];
-      learnOrder(number, isPast);
-      if (txns.isOk(number)) {
-        checkReads(number, isPast);
-        checked++;
-      }
-      past[sessions[number]] = number + 1;
-      graph.forEachAfter(number, CAUSAL, next -> pasts[next] = joined(pasts[next], past));
-      pasts[number] = null;
-    }
-    return checked;
+  private List<Write> possiblyNewerWrites(KeyAccess read) {
+    KeyHistory history = transactions.keyHistory(read.key());
+    List<Write> order = history.versionOrder();
+    int firstNewer = history.isOrdered(read.value()) ? history.positionOf(read.value()) + 1 : 0;
+    List<Write> writes = new ArrayList<>(order.subList(firstNewer, order.size()));
+    writes.addAll(history.unorderedWrites());
+    return writes;
   }
 
-  private static int[] joined(int @Nullable [] known, int[] past) {
-    if (known == null) {
-      return past.clone();
-    }
-    for (int i = 0; i < past.length; i++) {
-      known[i] = Math.max(known[i], past[i]);
-    }
-    return known;
-  }
-
-  /** The same, but only what a transaction reads itself comes before it. */
-  void checkAtomicity() {
-    for (int number : txns.successful()) {
-      checkReads(number, writer -> readsFrom(number, writer));
-    }
-  }
-
-  /** What a transaction writes is later than what comes before it, and what it finds not older. */
-  private void learnOrder(int number, IntPredicate past) {
-    for (KeyAccess touch : txns.touches(number)) {
-      if (touch.isLastWrite() || (touch.isFirstRead() && txns.isOk(number))) {
-        int key = touch.key();
-        // The values whose order with this one no versions tell
-        boolean ordered = unordered[key].length == 0 || txns.rank(key, touch.value()) > 0;
-        for (int other : ordered ? unordered[key] : written[key]) {
-          if (past.test(txns.writer(key, other))) {
-            learnOrder(touch, other);
-          }
-        }
+  /** Reports one anomaly for a read, given the writes that it missed in order of their values. */
+  private void report(Transaction reader, KeyAccess access, List<Write> missed) {
+    Read read = new Read(reader.operation(), access);
+    for (Write write : missed) {
+      if (readsFrom(reader, write.writer())) {
+        findings.add(
+            clue("fractured-read", write, read),
+            new FracturedRead(read, write.value(), write.writer().operation()));
+        return;
       }
     }
+    int session = sessions.sessionOf(reader);
+    boolean missedOwnWrite =
+        missed.stream().anyMatch(write -> sessions.sessionOf(write.writer()) == session);
+    Write example = missed.get(missed.size() - 1);
+    findings.add(
+        clue(missedOwnWrite ? "read-your-writes" : "causal", example, read),
+        new StaleRead(read, example.value(), example.writer().operation()));
   }
 
-  private void learnOrder(KeyAccess touch, int earlier) {
-    int key = touch.key();
-    int value = touch.value();
-    if (touch.writes()) {
-      older[key][value] = older[key][value] == NOTHING ? new BitSet() : older[key][value];
-      older[key][value].set(earlier);
-    } else if (!txns.isIntermediate(key, earlier) && !txns.isRefused(txns.writer(key, earlier))) {
-      dependencies.addOverwrite(key, earlier, value);
-    }
+  private static Clue clue(String kind, Write missed, Read read) {
+    return new Clue(
+        kind, missed.writer().operation(), read.operation(), missed.key(), missed.value());
   }
 
-  private boolean isOrdered(int key, int value, int other) {
-    return txns.rank(key, value) > 0 && txns.rank(key, other) > 0;
-  }
-
-  /** Whether a value is certainly older than another, by the order of versions or by causality. */
-  boolean isOlder(int key, int value, int other) {
-    return isOrdered(key, value, other)
-        ? txns.rank(key, value) < txns.rank(key, other)
-        : value > 0 && older[key][other].get(value);
-  }
-
-  private void checkReads(int reader, IntPredicate isPast) {
-    KeyAccess[] touches = txns.touches(reader);
-    for (int i = 0; i < touches.length; i++) {
-      int key = touches[i].key();
-      int value = touches[i].value();
-      if (touches[i].isFirstRead() && missesAny(key, value, isPast)) {
-        reportMissed(
-            reader,
-            i,
-            Arrays.stream(written[key])
-                .filter(other -> isMissed(key, value, other, isPast))
-                .boxed()
-                .toList());
-      }
-    }
-  }
-
-  /** Only a value after this one in the order can be missed, or one that is not in the order. */
-  private boolean missesAny(int key, int value, IntPredicate isPast) {
-    int[] order = txns.order(key);
-    for (int i = txns.rank(key, value); i < order.length; i++) {
-      if (isMissed(key, value, order[i], isPast)) {
-        return true;
-      }
-    }
-    for (int other : unordered[key]) {
-      if (isMissed(key, value, other, isPast)) {
+  /** Returns whether any read of {@code reader} returned a value that {@code writer} wrote. */
+  private boolean readsFrom(Transaction reader, Transaction writer) {
+    for (KeyAccess access : reader.accesses()) {
+      Write write = transactions.writeOf(access.key(), access.value());
+      if (access.isRead() && write != null && write.writer().id() == writer.id()) {
         return true;
       }
     }
     return false;
-  }
-
-  /** Whether a value comes causally before a read that found a value which is certainly older. */
-  private boolean isMissed(int key, int value, int other, IntPredicate isPast) {
-    int writer = txns.writer(key, other);
-    return isPast.test(writer)
-        && (value == 0 || (txns.writer(key, value) != NOBODY && isOlder(key, value, other)))
-        && !txns.isRefused(writer);
-  }
-
-  private void reportMissed(int reader, int i, List<Integer> missed) {
-    int key = txns.txn(reader).key(i);
-    Optional<Integer> half =
-        missed.stream().filter(each -> readsFrom(reader, txns.writer(key, each))).findFirst();
-    boolean own =
-        missed.stream().anyMatch(each -> sessions[txns.writer(key, each)] == sessions[reader]);
-    int later = half.orElse(missed.get(missed.size() - 1));
-    String kind = half.isPresent() ? "fractured-read" : own ? "read-your-writes" : "causal";
-    Operation writer = txns.operation(txns.writer(key, later));
-    findings.add(
-        new Clue(kind, writer, txns.operation(reader), key, later),
-        () ->
-            "(%s) read key %d = %s, but it comes after (%s), which wrote the later value %d"
-                .formatted(
-                    txns.operation(reader), key, txns.result(reader).found(i), writer, later));
-  }
-
-  private boolean readsFrom(int reader, int writer) {
-    Txn txn = txns.txn(reader);
-    return Arrays.stream(txn.reads())
-        .anyMatch(i -> txns.writer(txn.key(i), txns.result(reader).last(i)) == writer);
   }
 }

@@ -5,128 +5,128 @@ import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.Dependencies;
-import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyValue;
+import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import dev.glomers.simulation.workload.transaction.Txn;
-import java.util.Arrays;
+import dev.glomers.simulation.workload.transaction.Write;
+import dev.glomers.simulation.workload.txn.RegisterEvidence.Diverged;
+import dev.glomers.simulation.workload.txn.RegisterEvidence.LostWrite;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/** Checks the final reads, and adds the dependencies that follow from them. */
+/**
+ * Checks the final reads, which clients make after the faults have ended and the nodes have had
+ * time to converge. All final reads of a key must return its newest version. The check finds:
+ *
+ * <ul>
+ *   <li>{@code diverged}: two final reads of a key return different values.
+ *   <li>{@code lost-write}: the final reads agree on a version that is known to be older than a
+ *       write which had to survive.
+ * </ul>
+ *
+ * <p>Otherwise the final value must be newer than the key's other surviving writes. The check adds
+ * that order to the dependency graph as ww edges, where a contradiction shows as a cycle.
+ */
 final class FinalReadCheck {
-  private final Transactions txns;
+  private final Transactions transactions;
   private final Dependencies dependencies;
-  private final CausalCheck causality;
+  private final CausalCheck causalCheck;
   private final EndState endState;
   private final Findings findings;
-  private final boolean anyKilled;
 
-  /** Values read at nodes that were not killed afterwards: no kill can have lost them. */
-  private final Set<KeyValue> remembered = new HashSet<>();
+  /** The versions that were read at a node which did not lose its state afterward. */
+  private final Set<KeyValue> versionsAtSurvivors = new HashSet<>();
+
+  /** Maps each key to the first final read that returned each distinct value. */
+  private final SortedMap<Integer, Map<Integer, Read>> finalReadsByKey = new TreeMap<>();
 
   FinalReadCheck(
-      Transactions txns,
+      Transactions transactions,
       Dependencies dependencies,
-      CausalCheck causality,
+      CausalCheck causalCheck,
       EndState endState,
       Findings findings) {
-    this.txns = txns;
+    this.transactions = transactions;
     this.dependencies = dependencies;
-    this.causality = causality;
+    this.causalCheck = causalCheck;
     this.endState = endState;
     this.findings = findings;
-    anyKilled = endState.anyKilled();
   }
 
-  /** At the end all nodes of the core must have the same value of each key, the latest of all. */
   void check() {
-    Map<Integer, Map<Integer, Operation>> found = new TreeMap<>();
+    transactions.committed().forEach(this::collectReads);
+    for (Map<Integer, Read> readsByValue : finalReadsByKey.values()) {
+      List<Read> reads = List.copyOf(readsByValue.values());
+      if (reads.size() > 1) {
+        reportDivergence(reads);
+      } else {
+        checkIsNewest(reads.get(0));
+      }
+    }
+  }
 
-    for (int number : txns.successful()) {
-      if (!anyKilled && !txns.isFinal(number)) {
+  private void collectReads(Transaction reader) {
+    Operation operation = reader.operation();
+    for (KeyAccess access : reader.accesses()) {
+      if (access.isRead() && !endState.forgot(operation)) {
+        versionsAtSurvivors.add(new KeyValue(access.key(), access.value()));
+      }
+      if (access.isRead() && operation.isFinal()) {
+        finalReadsByKey
+            .computeIfAbsent(access.key(), unused -> new LinkedHashMap<>())
+            .putIfAbsent(access.value(), new Read(operation, access));
+      }
+    }
+  }
+
+  private void reportDivergence(List<Read> reads) {
+    // Either node could be the one that is behind, so the diagnosis gets a clue for each.
+    addClue(reads.get(0), reads.get(1));
+    addClue(reads.get(1), reads.get(0));
+    findings.add("diverged", new Diverged(reads));
+  }
+
+  /** Adds the clue that the value which one final read returned did not reach the other read. */
+  private void addClue(Read read, Read otherRead) {
+    Write write = transactions.writeOf(read.key(), read.access().value());
+    if (write != null) {
+      Operation writer = write.writer().operation();
+      findings.note(new Clue("diverged", writer, otherRead.operation(), read.key(), write.value()));
+    }
+  }
+
+  private void checkIsNewest(Read finalRead) {
+    int key = finalRead.key();
+    int finalValue = finalRead.access().value();
+    for (Write write : transactions.keyHistory(key).writes()) {
+      if (write.value() == finalValue || !mustSurvive(write)) {
         continue;
       }
-      Txn txn = txns.txn(number);
-      Operation operation = txns.operation(number);
-      for (int i : txn.reads()) {
-        int value = txns.result(number).last(i);
-        if (!endState.forgot(operation)) {
-          remembered.add(new KeyValue(txn.key(i), value));
-        }
-        if (operation.isFinal()) {
-          found
-              .computeIfAbsent(txn.key(i), key -> new LinkedHashMap<>())
-              .putIfAbsent(value, operation);
-        }
-      }
-    }
-    found.forEach(
-        (key, reads) -> {
-          List<Integer> values = List.copyOf(reads.keySet());
-          List<Operation> by = List.copyOf(reads.values());
-          if (values.size() > 1) {
-            noteAbsence(key, values.get(0), by.get(1));
-            noteAbsence(key, values.get(1), by.get(0));
-            List<String> answers = by.stream().map(read -> "" + answer(read, key)).toList();
-            List<String> nodes = by.stream().map(Operation::node).toList();
-            findings.add(
-                "diverged",
-                () -> "the final reads of key %d found %s: %s".formatted(key, answers, nodes));
-          } else {
-            checkLast(key, values.get(0), by.get(0));
-          }
-        });
-  }
-
-  private void noteAbsence(int key, int value, Operation read) {
-    int writer = txns.writer(key, value);
-    if (writer != Transactions.NOBODY) {
-      findings.note(new Clue("diverged", txns.operation(writer), read, key, value));
-    }
-  }
-
-  private void checkLast(int key, int last, Operation read) {
-    for (int value = 1; value <= txns.values(); value++) {
-      if (value != last && mustLast(key, value)) {
-        if (last == 0 || causality.isOlder(key, last, value)) {
-          Operation writer = txns.operation(txns.writer(key, value));
-          int lost = value;
-          findings.add(
-              new Clue("lost-write", writer, read, key, lost),
-              () ->
-                  "%s; key %d = %d is later than the value that the final reads found, %s"
-                      .formatted(writer, key, lost, answer(read, key)));
-        } else {
-          dependencies.addOverwrite(key, value, last);
-        }
+      if (causalCheck.isOlder(finalValue, write)) {
+        Operation writer = write.writer().operation();
+        findings.add(
+            new Clue("lost-write", writer, finalRead.operation(), key, write.value()),
+            new LostWrite(writer, write.value(), finalRead));
+      } else {
+        dependencies.addWriteOrder(key, write.value(), finalValue);
       }
     }
   }
 
-  /** What the node wrote: here 0 stands for null too. */
-  private static @Nullable Object answer(Operation read, int key) {
-    Txn.TxnOk ok = read.result(Txn.TxnOk.class);
-    return ok.found(
-        Arrays.stream(ok.txn().reads())
-            .filter(i -> ok.txn().key(i) == key)
-            .findFirst()
-            .orElseThrow());
-  }
-
-  /** Whether the final reads must find this value or a later one. */
-  private boolean mustLast(int key, int value) {
-    int number = txns.writer(key, value);
-    return number != Transactions.NOBODY
-        && txns.isOk(number)
-        && (endState.isWhole() || endState.atCore(txns.operation(number)))
-        && !txns.isIntermediate(key, value)
-        && (!anyKilled
-            || !endState.forgot(txns.operation(number))
-            || remembered.contains(new KeyValue(key, value)));
+  /** Returns whether the final reads must return the value of this write or a newer one. */
+  private boolean mustSurvive(Write write) {
+    Operation writer = write.writer().operation();
+    boolean nodeHasRecovered = endState.isWhole() || endState.atCore(writer);
+    boolean outlivedKills =
+        !endState.forgot(writer)
+            || versionsAtSurvivors.contains(new KeyValue(write.key(), write.value()));
+    return write.isInstalled() && nodeHasRecovered && outlivedKills;
   }
 }

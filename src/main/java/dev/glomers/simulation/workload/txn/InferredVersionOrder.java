@@ -1,115 +1,108 @@
 package dev.glomers.simulation.workload.txn;
 
-import dev.glomers.simulation.workload.ConsistencyModels;
-import dev.glomers.simulation.workload.Findings;
+import static dev.glomers.simulation.workload.transaction.KeyAccess.NO_VALUE;
+
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.transaction.Dependencies;
-import dev.glomers.simulation.workload.transaction.Dependencies.KeyValue;
 import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyValue;
+import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
+import dev.glomers.simulation.workload.transaction.Write;
+import dev.glomers.simulation.workload.txn.RegisterEvidence.CyclicVersions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntBinaryOperator;
-import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
 
 /**
- * What elle knows in Maelstrom of the order of a key's values: that nothing comes first, and that
- * what a transaction writes comes after what it had read.
+ * The partial version order that Elle infers from the history alone in a Maelstrom test. It follows
+ * from two rules:
+ *
+ * <ol>
+ *   <li>The initial state of a key precedes every written value.
+ *   <li>Writes follow reads: if a transaction reads a key and then writes it, the value that it
+ *       read precedes the value that it wrote.
+ * </ol>
+ *
+ * <p>If the second rule yields a cycle, the history has the anomaly {@code cyclic-versions}, and
+ * only the first rule is used.
  */
 final class InferredVersionOrder {
-  private final Transactions txns;
+  private final Transactions transactions;
 
-  /** For values the one that their writer had read. */
-  private final Map<KeyValue, KeyValue> before = new LinkedHashMap<>();
+  /** Maps a written version to the version of the same key that its writer had read. */
+  private final Map<KeyValue, KeyValue> predecessors = new LinkedHashMap<>();
 
-  InferredVersionOrder(Transactions txns, Findings findings) {
-    this.txns = txns;
-    for (int number : txns.successful()) {
-      for (KeyAccess read : txns.touches(number)) {
-        if (read.isFirstRead() && read.isOverwritten() && read.value() != 0) {
-          addUpdate(read, txns.touches(number));
+  private final Optional<CyclicVersions> cycle;
+
+  InferredVersionOrder(Transactions transactions) {
+    this.transactions = transactions;
+    transactions.committed().forEach(this::addPredecessors);
+    this.cycle = findCycle();
+  }
+
+  private void addPredecessors(Transaction transaction) {
+    for (KeyAccess read : transaction.externalReads()) {
+      for (KeyAccess write : transaction.finalWrites()) {
+        int key = read.key();
+        if (write.key() == key && read.value() != NO_VALUE && read.value() != write.value()) {
+          predecessors.put(new KeyValue(key, write.value()), new KeyValue(key, read.value()));
         }
       }
     }
-    List<KeyValue> circle = circle();
-    if (!circle.isEmpty()) {
-      findings.add("cyclic-versions", () -> describe(circle));
-      before.clear();
-    }
   }
 
-  private void addUpdate(KeyAccess read, KeyAccess[] touches) {
-    for (KeyAccess write : touches) {
-      if (write.key() == read.key() && write.isLastWrite() && write.value() != read.value()) {
-        before.put(new KeyValue(read.key(), write.value()), new KeyValue(read.key(), read.value()));
+  /** Returns the evidence for {@code cyclic-versions}, if the inferred order has a cycle. */
+  Optional<CyclicVersions> cycle() {
+    return cycle;
+  }
+
+  /** Adds the ww and rw edges that follow from this order. */
+  void addTo(Dependencies dependencies) {
+    if (cycle.isEmpty()) {
+      predecessors.forEach(
+          (later, earlier) ->
+              dependencies.addVersionOrder(later.key(), earlier.value(), later.value()));
+    }
+    for (Transaction writer : transactions.committed()) {
+      for (KeyAccess write : writer.finalWrites()) {
+        dependencies.addVersionOrder(write.key(), NO_VALUE, write.value());
       }
     }
   }
 
   /**
-   * Infers which transaction depends on which.
-   *
-   * @param readers whose reads count
-   * @param writers the writer of a key's value, if it counts
+   * Walks from each version along its predecessors. A walk stops at the first version that any walk
+   * has visited, so the total time is linear. If that visit was its own, the walk found a cycle.
    */
-  Dependencies infer(ConsistencyModels models, IntPredicate readers, IntBinaryOperator writers) {
-    Dependencies dependencies = new Dependencies(txns.size(), models, writers);
-    for (int number : txns.successful()) {
-      for (KeyAccess read : txns.touches(number)) {
-        if (read.isFirstRead() && readers.test(number)) {
-          dependencies.addRead(number, read.key(), read.value());
-        }
+  private Optional<CyclicVersions> findCycle() {
+    Map<KeyValue, KeyValue> walkStartByVersion = new HashMap<>();
+    for (KeyValue start : predecessors.keySet()) {
+      KeyValue version = start;
+      while (version != null && !walkStartByVersion.containsKey(version)) {
+        walkStartByVersion.put(version, start);
+        version = predecessors.get(version);
+      }
+      if (version != null && start.equals(walkStartByVersion.get(version))) {
+        return Optional.of(cycleThrough(version));
       }
     }
-    before.forEach(
-        (later, read) -> dependencies.addOrder(later.key(), read.value(), later.value()));
-    if (dependencies.hasAntidependencies()) {
-      addFirstVersions(dependencies);
-    }
-    return dependencies;
+    return Optional.empty();
   }
 
-  /** Whoever found nothing comes before all who wrote. */
-  private void addFirstVersions(Dependencies dependencies) {
-    for (int number : txns.successful()) {
-      for (KeyAccess write : txns.touches(number)) {
-        if (write.isLastWrite()) {
-          dependencies.addOrder(write.key(), 0, write.value());
-        }
-      }
-    }
-  }
-
-  /** Values of which each was read by the writer of the one before; empty if there are none. */
-  private List<KeyValue> circle() {
-    Map<KeyValue, KeyValue> seenFrom = new HashMap<>();
-    for (KeyValue start : before.keySet()) {
-      @Nullable KeyValue value = start;
-      while (value != null && seenFrom.putIfAbsent(value, start) == null) {
-        value = before.get(value);
-      }
-      if (value != null && start.equals(seenFrom.get(value))) {
-        List<KeyValue> circle = new ArrayList<>();
-        for (KeyValue next = value;
-            next != null && !circle.contains(next);
-            next = before.get(next)) {
-          circle.add(next);
-        }
-        return circle;
-      }
-    }
-    return List.of();
-  }
-
-  private String describe(List<KeyValue> circle) {
-    List<String> writers =
-        circle.stream()
-            .map(each -> "(" + txns.operation(txns.writer(each.key(), each.value())) + ")")
-            .toList();
-    return "of key %d each of these wrote after it had read what the next one wrote: %s"
-        .formatted(circle.get(0).key(), String.join(", ", writers));
+  /** Collects the writers of the versions on the cycle that contains {@code first}. */
+  private CyclicVersions cycleThrough(KeyValue first) {
+    List<Operation> writers = new ArrayList<>();
+    KeyValue version = first;
+    do {
+      Write write = Objects.requireNonNull(transactions.writeOf(version.key(), version.value()));
+      writers.add(write.writer().operation());
+      version = Objects.requireNonNull(predecessors.get(version));
+    } while (!version.equals(first));
+    return new CyclicVersions(first.key(), writers);
   }
 }

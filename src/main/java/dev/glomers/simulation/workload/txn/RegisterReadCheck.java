@@ -1,49 +1,50 @@
 package dev.glomers.simulation.workload.txn;
 
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.transaction.WriterCheck;
 import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import java.util.function.IntPredicate;
+import dev.glomers.simulation.workload.transaction.WriterCheck;
+import dev.glomers.simulation.workload.txn.RegisterEvidence.InternalRead;
+import java.util.List;
+import java.util.Optional;
 
-/** Checks each value that was read, regardless of the order of transactions. */
-record RegisterReadCheck(Transactions txns, WriterCheck findings) {
-  RegisterReadCheck(Transactions txns, Findings findings) {
-    this(txns, new WriterCheck(txns, findings));
-  }
+/**
+ * Checks each read of a register on its own, without a dependency graph. Besides the anomalies of
+ * {@link WriterCheck}, it finds {@code internal}: a read returns a different value than its own
+ * transaction last read from or wrote to that key.
+ */
+final class RegisterReadCheck {
+  private RegisterReadCheck() {}
 
-  /**
-   * @param readers whose reads to check
-   */
-  void check(IntPredicate readers) {
-    for (int number : txns.successful()) {
-      KeyAccess[] touches = txns.touches(number);
-      for (int i = 0; i < touches.length && readers.test(number); i++) {
-        if (!touches[i].writes() && (touches[i].isFirst() || !isRepeated(number, i))) {
-          findings.checkWriters(number, i);
+  /** Checks all reads of the given committed transactions. */
+  static void check(Transactions transactions, List<Transaction> readers, Findings findings) {
+    for (Transaction reader : readers) {
+      for (int i = 0; i < reader.accesses().size(); i++) {
+        if (reader.accesses().get(i).isRead()) {
+          checkRead(transactions, reader, i, findings);
         }
       }
     }
   }
 
-  /** Whether the transaction itself had left this value; it must not have left another. */
-  private boolean isRepeated(int number, int i) {
-    KeyAccess[] touches = txns.touches(number);
-    int before = i - 1;
-    while (touches[before].key() != touches[i].key()) {
-      before--;
+  private static void checkRead(
+      Transactions transactions, Transaction reader, int index, Findings findings) {
+    KeyAccess read = reader.accesses().get(index);
+    Optional<KeyAccess> previous = reader.txn().previousAccess(index);
+    if (previous.isPresent()) {
+      if (previous.get().value() == read.value()) {
+        // The value is the transaction's own, or was checked when the transaction first read it.
+        return;
+      }
+      // Elle accepts a read that returns a value after an earlier read returned null.
+      boolean missedByElle = previous.get().values().isEmpty();
+      findings.add(
+          "internal",
+          missedByElle,
+          new InternalRead(new Read(reader.operation(), read), previous.get()));
     }
-    if (touches[i].value() == touches[before].value()) {
-      return true;
-    }
-    Object expected = txns.result(number).found(before);
-    // For elle a key without a value may have got one since.
-    findings.add(
-        "internal",
-        expected == null,
-        number,
-        i,
-        () -> "earlier in the same transaction the key was " + expected);
-    return false;
+    WriterCheck.check(transactions, reader, index, findings);
   }
 }

@@ -4,21 +4,26 @@ import dev.glomers.runtime.Inspectable;
 import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.Setting;
+import dev.glomers.simulation.workload.transaction.Datatype;
 import dev.glomers.simulation.workload.transaction.TransactionWorkload;
-import dev.glomers.simulation.workload.transaction.Txn;
+import dev.glomers.simulation.workload.transaction.TxnOk;
 
-/** Part 6: registers. After each transaction it inspects the versions that the node has then. */
+/**
+ * Maelstrom's {@code txn-rw-register} workload: transactions that read and write registers. If a
+ * node is {@link Inspectable}, the workload also records the timestamps of the node's versions
+ * after each transaction, which gives the checker the version order.
+ */
 public final class TxnWorkload extends TransactionWorkload {
   private final ObservedVersions versions = new ObservedVersions();
 
   public TxnWorkload(Setting setting) {
-    super(setting, Txn.WRITE);
+    super(setting, Datatype.REGISTER);
   }
 
   @Override
-  protected void completed(Connection connection, Txn.TxnOk ok) {
+  protected void onCommit(Connection connection, TxnOk result) {
     if (connection.peer() instanceof Inspectable node) {
-      versions.look(node, connection.node(), ok);
+      versions.inspectAfterCommit(connection.node(), node, result);
     }
   }
 

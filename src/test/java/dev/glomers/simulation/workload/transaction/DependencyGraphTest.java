@@ -1,9 +1,11 @@
 package dev.glomers.simulation.workload.transaction;
 
+import static dev.glomers.simulation.workload.transaction.Edge.Type.RW;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.SESSION;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.WR;
+import static dev.glomers.simulation.workload.transaction.Edge.Type.WW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Kind;
-import dev.glomers.simulation.workload.transaction.DependencyGraph.Step;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -12,106 +14,111 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** Tests the topological sort of {@link DependencyGraph} and the {@link CycleSearch} on it. */
 class DependencyGraphTest {
-  private static final int SIZE = 30;
-  private static final Set<Kind> KINDS = EnumSet.of(Kind.WRITE_READ, Kind.WRITE_WRITE);
+  private static final int RANDOM_GRAPH_SIZE = 30;
+  private static final Set<Edge.Type> WR_AND_WW = EnumSet.of(WR, WW);
 
   @ParameterizedTest
   @ValueSource(ints = {10, 20, 30, 40, 60, 100})
-  void findsCyclesWhereverThereIsNoOrderAndNothingElse(int edges) {
+  void searchFindsDisjointCyclesExactlyWhenARandomGraphHasNoTopologicalOrder(int edgeCount) {
     for (long seed = 0; seed < 200; seed++) {
-      DependencyGraph graph = random(edges, new SplittableRandom(seed));
-      List<List<Step>> cycles = graph.cycles(Kind.WRITE_READ, KINDS);
-      boolean none =
-          cycles.isEmpty() && graph.cycles(Kind.WRITE_WRITE, Set.of(Kind.WRITE_WRITE)).isEmpty();
-      assertThat(none).isEqualTo(!graph.hasCycles(KINDS));
-      assertThat(cycles).allMatch(DependencyGraphTest::isCycle);
-      assertThat(cycles.stream().flatMap(List::stream).map(Step::from)).doesNotHaveDuplicates();
+      DependencyGraph graph = randomGraph(edgeCount, new SplittableRandom(seed));
+      List<List<Edge>> cyclesWithWr = CycleSearch.find(graph, WR, WR_AND_WW);
+      List<List<Edge>> cyclesOfWw = CycleSearch.find(graph, WW, Set.of(WW));
+      boolean foundCycle = !cyclesWithWr.isEmpty() || !cyclesOfWw.isEmpty();
+      assertThat(foundCycle).isEqualTo(graph.hasCycle(WR_AND_WW));
+      assertThat(cyclesWithWr).allMatch(DependencyGraphTest::isCycleOfWrAndWw);
+      assertThat(cyclesWithWr.stream().flatMap(List::stream).map(Edge::from))
+          .doesNotHaveDuplicates();
     }
   }
 
   @Test
-  void keepsThousandsOfDependencies() {
-    DependencyGraph graph = ring(3000, Kind.WRITE_READ);
-    List<Step> cycle = graph.cycles(Kind.WRITE_READ, KINDS).get(0);
-    assertThat(cycle).hasSize(3000);
-    for (Step step : cycle) {
-      int after = (step.from() + 1) % 3000;
-      assertThat(step).isEqualTo(new Step(step.from(), after, Kind.WRITE_READ, step.from()));
-    }
-    assertThat(graph.order(KINDS)).isEmpty();
-    assertThat(graph.order(Set.of(Kind.SESSION))).hasSize(3000);
+  void searchFindsAVeryLongCycleWithoutOverflowingTheStack() {
+    int size = 100_000;
+    DependencyGraph graph = ring(size, WR);
+    List<Edge> cycle = CycleSearch.find(graph, WR, WR_AND_WW).get(0);
+    assertThat(cycle)
+        .hasSize(size)
+        .allMatch(
+            edge -> edge.equals(new Edge(edge.from(), (edge.from() + 1) % size, WR, edge.from())));
   }
 
   @Test
-  void tellsOfEightCyclesAtMost() {
+  void topologicalOrderOmitsVerticesOnCyclesOfTheGivenEdgeTypes() {
+    DependencyGraph graph = ring(3000, WR);
+    assertThat(graph.topologicalOrder(WR_AND_WW)).isEmpty();
+    assertThat(graph.topologicalOrder(Set.of(SESSION))).hasSize(3000);
+  }
+
+  @Test
+  void searchReturnsAtMostEightCycles() {
     DependencyGraph graph = new DependencyGraph(40);
-    for (int node = 0; node < 40; node += 2) {
-      graph.add(node, node + 1, Kind.WRITE_READ, 0);
-      graph.add(node + 1, node, Kind.WRITE_READ, 0);
+    for (int vertex = 0; vertex < 40; vertex += 2) {
+      graph.add(new Edge(vertex, vertex + 1, WR, 0));
+      graph.add(new Edge(vertex + 1, vertex, WR, 0));
     }
-    assertThat(graph.cycles(Kind.WRITE_READ, KINDS)).hasSize(8);
+    assertThat(CycleSearch.find(graph, WR, WR_AND_WW)).hasSize(8);
   }
 
   @Test
-  void seeksACycleOnlyWhereItMayBegin() {
-    DependencyGraph graph = ring(1000, Kind.WRITE_WRITE);
-    graph.add(900, 899, Kind.READ_WRITE, 5);
-    assertThat(graph.cycles(Kind.READ_WRITE, Set.of(Kind.WRITE_WRITE)))
+  void searchSpendsNoAttemptsOnVerticesThatLackTheRequiredFirstEdge() {
+    DependencyGraph graph = ring(1000, WW);
+    graph.add(new Edge(900, 899, RW, 5));
+    assertThat(CycleSearch.find(graph, RW, Set.of(WW)))
+        .containsExactly(List.of(new Edge(900, 899, RW, 5), new Edge(899, 900, WW, 899)));
+  }
+
+  @Test
+  void nonadjacentSearchIgnoresCyclesWithTwoConsecutiveRwEdges() {
+    DependencyGraph graph = ring(3, RW);
+    assertThat(CycleSearch.find(graph, RW, Set.of(RW))).hasSize(1);
+    assertThat(CycleSearch.findWithNonadjacentRw(graph, WR_AND_WW)).isEmpty();
+    graph.add(new Edge(1, 2, WR, 7));
+    // The rw edges from 2 to 0 and from 0 to 1 are still consecutive.
+    assertThat(CycleSearch.findWithNonadjacentRw(graph, WR_AND_WW)).isEmpty();
+    graph.add(new Edge(2, 0, WW, 8));
+    assertThat(CycleSearch.findWithNonadjacentRw(graph, WR_AND_WW))
         .containsExactly(
-            List.of(
-                new Step(900, 899, Kind.READ_WRITE, 5), new Step(899, 900, Kind.WRITE_WRITE, 899)));
+            List.of(new Edge(0, 1, RW, 0), new Edge(1, 2, WR, 7), new Edge(2, 0, WW, 8)));
   }
 
   @Test
-  void keepsDependenciesOfOneKindApart() {
-    Kind apart = Kind.READ_WRITE;
-    DependencyGraph graph = ring(3, apart);
-    assertThat(graph.cycles(apart, Set.of(apart))).hasSize(1);
-    assertThat(graph.cyclesApart(apart, KINDS)).isEmpty();
-    graph.add(1, 2, Kind.WRITE_READ, 7);
-    // The dependencies from 2 to 0 and from 0 to 1 still follow each other.
-    assertThat(graph.cyclesApart(apart, KINDS)).isEmpty();
-    graph.add(2, 0, Kind.WRITE_WRITE, 8);
-    assertThat(graph.cyclesApart(apart, KINDS))
-        .containsExactly(
-            List.of(
-                new Step(0, 1, apart, 0),
-                new Step(1, 2, Kind.WRITE_READ, 7),
-                new Step(2, 0, Kind.WRITE_WRITE, 8)));
-  }
-
-  @Test
-  void dependsOnNothingThatItIsItself() {
+  void edgeFromATransactionToItselfIsIgnored() {
     DependencyGraph graph = new DependencyGraph(1);
-    graph.add(0, 0, Kind.WRITE_READ, 0);
-    assertThat(graph.cycles(Kind.WRITE_READ, KINDS)).isEmpty();
-    assertThat(graph.order(KINDS)).containsExactly(0);
+    graph.add(new Edge(0, 0, WR, 0));
+    assertThat(CycleSearch.find(graph, WR, WR_AND_WW)).isEmpty();
+    assertThat(graph.topologicalOrder(WR_AND_WW)).containsExactly(0);
   }
 
-  private static DependencyGraph ring(int size, Kind kind) {
+  /** Returns a graph that is one cycle through all vertices. An edge's key is its source vertex. */
+  private static DependencyGraph ring(int size, Edge.Type type) {
     DependencyGraph graph = new DependencyGraph(size);
-    for (int node = 0; node < size; node++) {
-      graph.add(node, (node + 1) % size, kind, node);
+    for (int vertex = 0; vertex < size; vertex++) {
+      graph.add(new Edge(vertex, (vertex + 1) % size, type, vertex));
     }
     return graph;
   }
 
-  private static boolean isCycle(List<Step> steps) {
-    int last = steps.get(steps.size() - 1).to();
-    for (Step step : steps) {
-      if (step.from() != last || !KINDS.contains(step.kind())) {
+  private static boolean isCycleOfWrAndWw(List<Edge> edges) {
+    int vertex = edges.get(edges.size() - 1).to();
+    for (Edge edge : edges) {
+      if (edge.from() != vertex || !WR_AND_WW.contains(edge.type())) {
         return false;
       }
-      last = step.to();
+      vertex = edge.to();
     }
     return true;
   }
 
-  private static DependencyGraph random(int edges, SplittableRandom random) {
-    DependencyGraph graph = new DependencyGraph(SIZE);
-    for (int i = 0; i < edges; i++) {
-      graph.add(random.nextInt(SIZE), random.nextInt(SIZE), Kind.values()[random.nextInt(3)], i);
+  private static DependencyGraph randomGraph(int edgeCount, SplittableRandom random) {
+    List<Edge.Type> types = List.of(SESSION, WR, WW);
+    DependencyGraph graph = new DependencyGraph(RANDOM_GRAPH_SIZE);
+    for (int key = 0; key < edgeCount; key++) {
+      int from = random.nextInt(RANDOM_GRAPH_SIZE);
+      int to = random.nextInt(RANDOM_GRAPH_SIZE);
+      graph.add(new Edge(from, to, types.get(random.nextInt(types.size())), key));
     }
     return graph;
   }

@@ -11,44 +11,47 @@ import dev.glomers.protocol.Message;
 import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
-import dev.glomers.simulation.workload.transaction.Txn.TxnOk;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+/** Tests how {@code txn} requests are generated and formatted, and how replies are parsed. */
 class TxnTest {
-  /** Reads key 7, writes 1 to key 8 and then 2, and reads key 8. */
-  private static final Txn TXN = new Txn(Txn.WRITE, new int[] {7, 8, 8, 8}, new int[] {0, 1, 2, 0});
+  /** A request that reads key 7, writes 1 and then 2 to key 8, and reads key 8. */
+  private static final Txn TXN = TxnNotation.request(Datatype.REGISTER, "r7 w8=1 w8=2 r8");
 
-  private static TxnOk read(Txn asked, String txn) {
+  /** Parses a reply whose {@code txn} field is the given JSON, written with single quotes. */
+  private static TxnOk parseReply(Txn request, String txnField) {
     byte[] text =
         "{'type':'txn_ok','in_reply_to':1,'txn':%s}"
-            .formatted(txn)
+            .formatted(txnField)
             .replace('\'', '"')
             .getBytes(StandardCharsets.UTF_8);
     Message reply = new Message("n0", "c0", "txn_ok", null, 1L, text, 0, text.length, null, null);
-    return asked.read(reply);
+    return TxnOk.parse(request, reply);
   }
 
   @Test
-  void aReplyIsTheTransactionWithWhatWasRead() {
-    assertThat(read(TXN, "[['r',7,5],['w',8,1],['w',8,2],['r',8,2]]"))
+  void registerReplyFillsInTheResultsOfTheReads() {
+    assertThat(parseReply(TXN, "[['r',7,5],['w',8,1],['w',8,2],['r',8,2]]"))
         .hasToString("[r 7=5, w 8=1, w 8=2, r 8=2]");
-    assertThat(read(TXN, "[['r',7,null],['w',8,1],['w',8,2],['r',8,2]]").last(0)).isZero();
+    TxnOk withNull = parseReply(TXN, "[['r',7,null],['w',8,1],['w',8,2],['r',8,2]]");
+    assertThat(withNull.completed().accesses().get(0).value()).isEqualTo(KeyAccess.NO_VALUE);
   }
 
   @Test
-  void aListMayBeNull() {
-    Txn txn = new Txn(Txn.APPEND, new int[] {7, 7, 8}, new int[] {0, 5, 0});
-    assertThat(read(txn, "[['r',7,[3,4]],['append',7,5],['r',8,null]]"))
+  void listReadMayReturnAnArrayOrNullButNotANumber() {
+    Txn request = TxnNotation.request(Datatype.LIST, "r7 a7=5 r8");
+    assertThat(parseReply(request, "[['r',7,[3,4]],['append',7,5],['r',8,null]]"))
         .hasToString("[r 7=[3, 4], append 7=5, r 8=null]");
-    assertThatThrownBy(() -> read(txn, "[['r',7,3],['append',7,5],['r',8,null]]"))
+    assertThatThrownBy(() -> parseReply(request, "[['r',7,3],['append',7,5],['r',8,null]]"))
         .hasMessage("txn: not an array");
   }
 
@@ -59,46 +62,50 @@ class TxnTest {
       textBlock =
           """
           7                                                   | txn: not an array
-          [['r',7,5],['w',8,1],['w',8,2]]                     | an operation is missing
+          [['r',7,5],['w',8,1],['w',8,2]]                     | the reply has fewer micro-operations than the request
           [['r',7,5],['w',8,1],['w',8,2],7]                   | txn: not an array
-          [['r',7,5],['w',8,1],['w',8,2],['r',8,2],['r',8,2]] | an operation too many
-          [['w',7,5],['w',8,1],['w',8,2],['r',8,2]]           | another kind of operation
-          [['r',7,5],['r',8,1],['w',8,2],['r',8,2]]           | another kind of operation
+          [['r',7,5],['w',8,1],['w',8,2],['r',8,2],['r',8,2]] | the reply has more micro-operations than the request
+          [['w',7,5],['w',8,1],['w',8,2],['r',8,2]]           | a micro-operation has a different name than in the request
+          [['r',7,5],['r',8,1],['w',8,2],['r',8,2]]           | a micro-operation has a different name than in the request
           [[7,7,5],['w',8,1],['w',8,2],['r',8,2]]             | txn: not a string
           [['r','7',5],['w',8,1],['w',8,2],['r',8,2]]         | txn: not a 32-bit integer
-          [['r',9,5],['w',8,1],['w',8,2],['r',8,2]]           | another key
+          [['r',9,5],['w',8,1],['w',8,2],['r',8,2]]           | a micro-operation has a different key than in the request
           [['r',7,'5'],['w',8,1],['w',8,2],['r',8,2]]         | txn: not a 32-bit integer
-          [['r',7],['w',8,1],['w',8,2],['r',8,2]]             | an operation without a value
-          [['r',7,5],['w',8,9],['w',8,2],['r',8,2]]           | another value written
-          [['r',7,5,5],['w',8,1],['w',8,2],['r',8,2]]         | an operation of more than three elements
+          [['r',7],['w',8,1],['w',8,2],['r',8,2]]             | a micro-operation has no value
+          [['r',7,5],['w',8,9],['w',8,2],['r',8,2]]           | a write has a different value than in the request
+          [['r',7,5,5],['w',8,1],['w',8,2],['r',8,2]]         | a micro-operation has more than three elements
           """)
-  void nothingElseIsAReply(String txn, String wrong) {
-    assertThatThrownBy(() -> read(TXN, txn))
+  void replyThatDoesNotMatchTheRequestIsRejectedWithTheReason(String txnField, String reason) {
+    assertThatThrownBy(() -> parseReply(TXN, txnField))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(wrong);
+        .hasMessage(reason);
   }
 
   @Test
-  void aRequestNamesWhatToWrite() {
-    assertThat(Json.of(TXN.json()))
+  void requestShowsValuesOnlyForItsWrites() {
+    assertThat(Json.of(TXN.toJsonArrays()))
         .hasToString("[[\"r\",7,null],[\"w\",8,1],[\"w\",8,2],[\"r\",8,null]]");
     assertThat(TXN).hasToString("[r 7, w 8=1, w 8=2, r 8]");
   }
 
   @Test
-  void tellsFirstAndLastOperationsOfAKey() {
-    assertThat(TXN.writesLast(0)).isFalse();
-    assertThat(TXN.writesLast(1)).isFalse();
-    assertThat(TXN.writesLast(2)).isTrue();
-    assertThat(TXN.writesLast(3)).isFalse();
-    assertThat(TXN.reads()).containsExactly(0, 3);
-    assertThat(KeyAccess.of(TXN, null))
-        .extracting(KeyAccess::isFirstRead)
-        .containsExactly(true, false, false, false);
+  void traceShowsARequestAsListsOfKeysAndWrittenValues() {
+    assertThat(Json.of(TXN))
+        .hasToString("{\"write\":\"w\",\"keys\":[7,8,8,8],\"values\":[0,1,2,0]}");
   }
 
   @Test
-  void standsInAHistoryAsJepsenHasIt() {
+  void onlyTheLastWriteToAKeyIsAFinalWrite() {
+    assertThat(IntStream.range(0, 4).filter(TXN::isFinalWrite)).containsExactly(2);
+  }
+
+  @Test
+  void onlyAReadThatIsTheFirstAccessToItsKeyIsAnExternalRead() {
+    assertThat(IntStream.range(0, 4).filter(TXN::isExternalRead)).containsExactly(0);
+  }
+
+  @Test
+  void jepsenHistoryShowsMicroOperationsAsTriplesOfKeywordKeyAndValue() {
     assertThat(TXN.invoked())
         .isEqualTo(
             List.of(
@@ -106,8 +113,8 @@ class TxnTest {
                 List.of(newKeyword("w"), 8, 1),
                 List.of(newKeyword("w"), 8, 2),
                 Arrays.asList(newKeyword("r"), 8, null)));
-    TxnOk found = new TxnOk(TXN, new int[][] {{10}, {1}, {2}, {2}});
-    assertThat(TXN.completed(found))
+    TxnOk result = TxnNotation.result(Datatype.REGISTER, "r7=10 w8=1 w8=2 r8=2");
+    assertThat(TXN.completed(result))
         .isEqualTo(
             List.of(
                 List.of(newKeyword("r"), 7, 10),
@@ -117,23 +124,24 @@ class TxnTest {
   }
 
   @Test
-  void isOfOneToFourOperations() {
+  void workloadGeneratesOneToFourMicroOperationsWithAboutAsManyWritesAsReads() {
     Setting setting =
         new Setting(
             List.of("n0"), OfficialTest.of("txn-list-append").build(), new SplittableRandom(1));
     Workload workload = new ListAppendWorkload(setting);
     Set<Integer> sizes = new TreeSet<>();
     Set<Integer> keys = new TreeSet<>();
-    int writes = 0;
+    int writeCount = 0;
     for (int i = 0; i < 100; i++) {
       Txn txn = (Txn) workload.next(0, 0);
-      sizes.add(txn.size());
-      keys.add(txn.key(0));
-      writes += txn.writes(0) ? 1 : 0;
-      assertThatCode(txn::json).doesNotThrowAnyException();
+      KeyAccess first = txn.accesses().get(0);
+      sizes.add(txn.accesses().size());
+      keys.add(first.key());
+      writeCount += first.isWrite() ? 1 : 0;
+      assertThatCode(txn::toJsonArrays).doesNotThrowAnyException();
     }
     assertThat(sizes).containsExactly(1, 2, 3, 4);
     assertThat(keys).hasSizeGreaterThan(5);
-    assertThat(writes).isBetween(30, 70);
+    assertThat(writeCount).isBetween(30, 70);
   }
 }

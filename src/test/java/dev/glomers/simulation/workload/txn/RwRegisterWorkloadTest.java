@@ -10,53 +10,54 @@ import dev.glomers.protocol.Json;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.BrokenNodes;
 import dev.glomers.simulation.workload.Runs;
+import dev.glomers.simulation.workload.transaction.ReadEvidence.NeverWritten;
 import dev.glomers.simulation.workload.transaction.TxnMessages.Txn;
 import dev.glomers.simulation.workload.transaction.TxnMessages.TxnOk;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
+/** Runs the {@code txn-rw-register} workload in the simulator, on correct and broken nodes. */
 class RwRegisterWorkloadTest {
   @Test
-  void passesReplicasThatMergeTheirStates() {
+  void correctReplicasPassWithAndWithoutPartitions() {
     assertThat(run(Replica::new).anomalies()).isEmpty();
     assertThat(Runs.run("txn-rw-register", 3, 300, Replica::new, "partition").anomalies())
         .isEmpty();
   }
 
   @Test
-  void passesNodesThatCannotBeLookedInto() {
-    NodeFactory closed = BrokenNodes.closed(Replica::new);
-    assertThat(run(closed).anomalies()).isEmpty();
+  void correctReplicasPassWhenTheyDoNotExposeTheirVersions() {
+    NodeFactory opaqueNodes = BrokenNodes.closed(Replica::new);
+    assertThat(run(opaqueNodes).anomalies()).isEmpty();
   }
 
   @Test
-  void readsAndWritesAsMaelstromDoes() {
+  void generatesAsManyTransactionsAndKeysAsMaelstrom() {
     Run run = Runs.run("txn-rw-register", 1, 300, Replica::new);
-    // 3,000 transactions of 2.5 operations, half of them writes, 16 a key, with ten keys in use.
+    // The run has about 3,000 transactions with 2.5 micro-operations each, half of them writes.
+    // A key is replaced after 16 writes, and ten keys are in use at a time.
     assertThat(Runs.figure(run, "transactions")).isBetween(2900L, 3100L);
     assertThat(Runs.figure(run, "keys")).isBetween(220L, 260L);
     assertThat(Runs.figure(run, "causally-checked")).isEqualTo(Runs.figure(run, "transactions"));
   }
 
   @Test
-  void ourSolutionMustKeepMoreThanItsOfficialTestAsksFor() {
+  void builtInSolutionIsCheckedForCausalityWhileOtherNodesGetOnlyTheOfficialModel() {
     Part part = Parts.find().get("6b-txn");
     OfficialTest official = part.tests().get(0).but().timeLimit(1).build();
-    Simulation simulation = Simulation.of(part, official);
-    assertThat(Runs.figure(simulation.run(1), "causally-checked")).isPositive();
-    assertThat(simulation.options()).containsEntry("--consistency-models", "read-uncommitted");
-    NodeFactory nodes = Replica::new;
-    Run ofOthers = Simulation.of(official, nodes).run(1);
-    assertThat(Runs.figure(ofOthers, "causally-checked")).isZero();
+    Simulation builtIn = Simulation.of(part, official);
+    assertThat(Runs.figure(builtIn.run(1), "causally-checked")).isPositive();
+    assertThat(builtIn.options()).containsEntry("--consistency-models", "read-uncommitted");
+    NodeFactory otherNodes = Replica::new;
+    Run otherRun = Simulation.of(official, otherNodes).run(1);
+    assertThat(Runs.figure(otherRun, "causally-checked")).isZero();
   }
 
   @Test
-  void refusesModelsThatNobodyKnows() {
+  void unknownConsistencyModelIsRejected() {
     OfficialTest test =
         OfficialTest.of("txn-rw-register").consistencyModels(List.of("serialisable")).build();
     NodeFactory nodes = Replica::new;
@@ -67,55 +68,53 @@ class RwRegisterWorkloadTest {
   }
 
   @Test
-  void passesWhatAKillTakesWithIt() {
-    assertThat(afterKills(RestartSafeReplica::new)).isEmpty();
+  void losingUnreplicatedWritesInAKillIsNoAnomaly() {
+    // At this low rate, a key stays in use long enough to be accessed before and after a kill.
+    assertThat(Runs.kindsAfterKills("txn-rw-register", 3, 30, RestartSafeReplica::new)).isEmpty();
   }
 
   @Test
-  void leavesOpenWhetherAnUncertainTransactionHappened() {
-    NodeFactory unclear =
-        given ->
-            new Replica(given) {
-              private int count;
+  void transactionWithAnIndefiniteErrorMayOrMayNotTakeEffect() {
+    NodeFactory sometimesCrashing =
+        collaborators ->
+            new Replica(collaborators) {
+              private int txnCount;
 
               @Override
-              TxnOk run(Txn txn) {
-                if (++count % 40 == 0) {
-                  throw new IllegalStateException("not done");
+              TxnOk execute(Txn request) {
+                if (++txnCount % 40 == 0) {
+                  throw new IllegalStateException("crashed before executing the transaction");
                 }
-                TxnOk ok = super.run(txn);
-                if (count % 40 == 20) {
-                  throw new IllegalStateException("done");
+                TxnOk reply = super.execute(request);
+                if (txnCount % 40 == 20) {
+                  throw new IllegalStateException("crashed after executing the transaction");
                 }
-                return ok;
+                return reply;
               }
             };
-    assertThat(run(unclear).anomalies()).isEmpty();
+    assertThat(run(sometimesCrashing).anomalies()).isEmpty();
   }
 
   @Test
-  void tellsWhoSawWhat() {
-    Run run =
-        run(
-            given ->
-                new Replica(given) {
-                  @Override
-                  Json read(String key, Map<String, Json> writes) {
-                    return Json.of(77);
-                  }
-                });
-    assertThat(run.anomalies())
-        .extracting(Anomaly::toString)
-        .anyMatch(
-            words ->
-                words.matches(
-                    "never-written.*: .* invoked \\[.*]: ok, \\[.*]; it read key \\d+ = 77, but"
-                        + " nobody wrote 77"));
-  }
-
-  private static Set<String> afterKills(NodeFactory nodes) {
-    // So few transactions that keys are in use for long.
-    return Runs.kindsAfterKills("txn-rw-register", 3, 30, nodes);
+  void readOfAnInventedValueIsReportedWithThatValue() {
+    NodeFactory inventing =
+        collaborators ->
+            new Replica(collaborators) {
+              @Override
+              Json read(String key, Map<String, Json> ownWrites) {
+                return Json.of(77);
+              }
+            };
+    assertThat(run(inventing).anomalies())
+        .filteredOn(anomaly -> anomaly.kind().equals("never-written"))
+        .isNotEmpty()
+        .allSatisfy(
+            anomaly -> {
+              NeverWritten evidence = (NeverWritten) anomaly.evidence();
+              assertThat(evidence.value()).isEqualTo(77);
+              assertThat(evidence.read().result()).isEqualTo(77);
+              assertThat(evidence.summary()).endsWith("no transaction wrote 77 to that key");
+            });
   }
 
   private static Run run(NodeFactory nodes) {

@@ -1,0 +1,80 @@
+package dev.glomers.simulation.workload.transaction;
+
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Evidence that transactions depend on each other in a cycle, so that no serial order explains
+ * them.
+ *
+ * @param steps the edges of the cycle in order; the last step leads back to the first transaction
+ */
+public record Cycle(List<Step> steps) implements Evidence {
+  /**
+   * An {@link Edge} of the cycle, with client operations in place of transaction ids.
+   *
+   * @param from the transaction that must come first
+   * @param to the transaction that must come later
+   */
+  public record Step(Operation from, Operation to, Edge.Type type, int key) {
+    /** Explains the edge, calling its two transactions by the given labels. */
+    private String explain(String first, String second) {
+      return switch (type) {
+        case WW -> "%s wrote key %d before %s did (ww)".formatted(first, key, second);
+        case WR -> "%s wrote the value that %s read from key %d (wr)".formatted(first, second, key);
+        case RW ->
+            "%s read key %d and did not see the write of %s (rw)".formatted(first, key, second);
+        case SESSION ->
+            "the same client sent %s before %s (session order)".formatted(first, second);
+        case REAL_TIME -> "%s completed before %s began (real time)".formatted(first, second);
+      };
+    }
+  }
+
+  /**
+   * Converts a cycle of the dependency graph. Consecutive real-time edges become one step, because
+   * real-time order is transitive and the transactions between them are irrelevant.
+   */
+  static Cycle of(List<Edge> edges, Transactions transactions) {
+    List<Step> steps = new ArrayList<>();
+    boolean previousIsRealTime = false;
+    for (Edge edge : edges) {
+      Operation from = transactions.all().get(edge.from()).operation();
+      Operation to = transactions.all().get(edge.to()).operation();
+      boolean isRealTime = edge.type() == Edge.Type.REAL_TIME;
+      if (isRealTime && previousIsRealTime) {
+        from = steps.remove(steps.size() - 1).from();
+      }
+      steps.add(new Step(from, to, edge.type(), edge.key()));
+      previousIsRealTime = isRealTime;
+    }
+    return new Cycle(List.copyOf(steps));
+  }
+
+  @Override
+  public String summary() {
+    return ("%d transactions form a cycle in which each must come before the next,"
+            + " so no order explains them")
+        .formatted(steps.size());
+  }
+
+  /** Returns one line for each step, which shows its first transaction and explains the edge. */
+  @Override
+  public List<String> details() {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < steps.size(); i++) {
+      Step step = steps.get(i);
+      String label = "T" + (i + 1);
+      String nextLabel = "T" + ((i + 1) % steps.size() + 1);
+      lines.add("%s: %s; %s".formatted(label, step.from(), step.explain(label, nextLabel)));
+    }
+    return lines;
+  }
+
+  @Override
+  public List<Operation> operations() {
+    return steps.stream().map(Step::from).toList();
+  }
+}
