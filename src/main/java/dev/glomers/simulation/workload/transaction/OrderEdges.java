@@ -67,7 +67,8 @@ public final class OrderEdges {
     }
     events.sort(Comparator.comparingInt(Event::position));
 
-    // The frontier holds the committed transactions that no other committed one follows yet.
+    // The frontier holds the transactions that have committed so far, except those that precede
+    // another of them in real time.
     List<Transaction> frontier = new ArrayList<>();
     for (Event event : events) {
       Transaction current = event.transaction();

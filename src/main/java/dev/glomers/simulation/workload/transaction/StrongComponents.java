@@ -70,7 +70,7 @@ final class StrongComponents {
     return finished;
   }
 
-  /** Puts the unassigned vertices that {@code root} reaches in the reversed graph under it. */
+  /** Adds to a root's component the unassigned vertices that it reaches in the reversed graph. */
   private void assignReachable(DependencyGraph reversed, int root) {
     Deque<Integer> pending = new ArrayDeque<>();
     pending.push(root);

@@ -80,7 +80,7 @@ final class CausalCheck {
    */
   int checkCausality() {
     DependencyGraph graph = dependencies.graph();
-    // The pasts, by transaction id, of the unvisited successors of the visited transactions.
+    // Maps the id of each unvisited transaction to the part of its causal past found so far.
     Map<Integer, CausalPast> pendingPasts = new HashMap<>();
     int checkedCount = 0;
     for (int id : graph.topologicalOrder(CAUSAL_EDGES)) {

@@ -24,12 +24,13 @@ final class RegisterEvidence {
     }
   }
 
-  /** A transaction saw one write of another transaction, but missed its write of another value. */
+  /** A transaction saw one write of another transaction, but missed a second write of it. */
   record FracturedRead(Read read, int missedValue, Operation writer)
       implements ReadEvidence.WithWriter {
     @Override
     public String summary() {
-      return "%s and missed the newer value %d, although the same transaction saw another write by the writer of %d"
+      return ("%s and missed the newer value %d,"
+              + " although the reader saw another write of the transaction that wrote %d")
           .formatted(read, missedValue, missedValue);
     }
   }
@@ -56,7 +57,8 @@ final class RegisterEvidence {
   record CyclicVersions(int key, List<Operation> writers) implements Evidence {
     @Override
     public String summary() {
-      return "%d transactions form a cycle in which each read key %d from the next and then overwrote it"
+      return ("%d transactions form a cycle in which each read key %d from the next"
+              + " and then overwrote it")
           .formatted(writers.size(), key);
     }
 
@@ -80,7 +82,7 @@ final class RegisterEvidence {
     @Override
     public String summary() {
       return "the nodes disagree at the end of the run: "
-          + finalReads.stream().map(Read::toString).collect(Collectors.joining(", but "));
+          + finalReads.stream().map(Read::toString).collect(Collectors.joining(", "));
     }
 
     @Override
@@ -93,7 +95,8 @@ final class RegisterEvidence {
   record LostWrite(Operation writer, int value, Read finalRead) implements Evidence {
     @Override
     public String summary() {
-      return "%s acknowledged the write of %d to key %d, but at the end of the run %s, which is older"
+      return ("%s acknowledged the write of %d to key %d,"
+              + " but the final reads show an older state: %s")
           .formatted(writer.node(), value, finalRead.key(), finalRead);
     }
 

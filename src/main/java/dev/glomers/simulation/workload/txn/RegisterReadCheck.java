@@ -38,7 +38,7 @@ final class RegisterReadCheck {
         // The value is the transaction's own, or was checked when the transaction first read it.
         return;
       }
-      // Elle accepts a read that returns a value after an earlier read returned null.
+      // Elle misses this anomaly if the earlier read returned null.
       boolean missedByElle = previous.get().values().isEmpty();
       findings.add(
           "internal",

@@ -49,7 +49,8 @@ sealed interface VersionViolation extends Evidence {
 
     @Override
     public String summary() {
-      return "%s holds value %s of key %d with timestamp %s, but that value was first seen with timestamp %s"
+      return ("%s holds value %s of key %d with timestamp %s,"
+              + " but that value was first seen with timestamp %s")
           .formatted(node, current.value(), key, current.timestamp(), firstSeen.timestamp());
     }
   }

@@ -76,7 +76,7 @@ class RwRegisterCheckerTest {
 
           two keys agree on the write order         | 0 w1=1 w2=1; 1 w1=2 w2=2; order 1=1,2; order 2=1,2 |
           two keys disagree on the write order      | 0 w1=1 w2=1; 1 w1=2 w2=2; order 1=1,2; order 2=2,1 | G0
-          same, with unwritten values in the order  | 0 w1=1 w2=1; 1 w1=2 w2=2; order 1=1,9,2; order 2=2,9,1 | G0
+          version orders include unwritten values   | 0 w1=1 w2=1; 1 w1=2 w2=2; order 1=1,9,2; order 2=2,9,1 | G0
           two transactions read from each other     | 0 w1=1 r2=1; 1 w2=1 r1=1                     | G1c
           write is ordered before the value it read | 0 w1=1; 1 r1=1 w1=2; order 1=2,1             | G0 G1c
           cycle through a session                   | 0 r1=1; 0 w2=1; 1 w1=1 r2=1                  | G1c-process
@@ -101,17 +101,17 @@ class RwRegisterCheckerTest {
           client reads the older of its two writes    | 0 w1=1; 0 w1=16; 0 r1=1             | read-your-writes G0-process
 
           reader misses a write that its source read     | 0 w1=1; 1 r1=1 w2=1; 2 r2=1; 2 r1            | causal
-          same, within one transaction                   | 0 w1=1; 1 r1=1 w2=1; 2 r2=1 r1               | causal
-          same, source read it in an earlier transaction | 0 w1=1; 1 r1=1; 1 w2=1; 2 r2=1; 2 r1         | causal
+          one transaction sees an effect, not its cause  | 0 w1=1; 1 r1=1 w2=1; 2 r2=1 r1               | causal
+          cause was read earlier in the writing session  | 0 w1=1; 1 r1=1; 1 w2=1; 2 r2=1; 2 r1         | causal
           source read the missed write only afterward    | 0 w1=1; 1 w2=1; 1 r1=1; 2 r2=1; 2 r1         |
           reader misses a later write of its source      | 0 w1=1; 1 r1=1; 0 w1=2; 1 r1=1               |
           reader misses the first of two ancestors       | 0 w1=16; 1 w2=1; 2 r1=16 r2=1 w3=1; 4 r3=1; 4 r1 | causal
           reader misses the second of two ancestors      | 0 w1=16; 1 w2=1; 2 r1=16 r2=1 w3=1; 4 r3=1; 4 r2 | causal
           reader sees all ancestors                      | 0 w1=1; 1 w2=1; 2 r1=1 w3=1; 2 r2=1 w4=1; 4 r4=1 r1=1 r2=1 r3=1 |
           reader goes back to an overwritten value       | 0 w1=16; 1 r1=16 w1=2; 2 r1=2; 2 r1=16       | causal G0 G1c
-          same, overwritten in a later transaction       | 0 w1=16; 1 r1=16; 1 w1=2; 2 r1=2; 2 r1=16    | causal G0 G1c-process
+          reader goes back to what its source once read  | 0 w1=16; 1 r1=16; 1 w1=2; 2 r1=2; 2 r1=16    | causal G0 G1c-process
           reader misses a causally unrelated write       | 0 w1=2; 1 r1=2; 1 w1=1; 2 r1=2               |
-          same as going back, with an intermediate write | 0 w1=1; 1 r1=1; 1 w1=2 w1=3; 2 r1=3; 2 r1=1  | causal G0 G1c-process
+          reader goes back after a double overwrite      | 0 w1=1; 1 r1=1; 1 w1=2 w1=3; 2 r1=3; 2 r1=1  | causal G0 G1c-process
 
           reader sees the first of two writes only      | 0 w1=1 w2=1; 1 r1=1 r2                       | fractured-read
           reader sees the second of two writes only     | 0 w1=1 w2=1; 1 r1 r2=1                       | fractured-read
@@ -186,7 +186,8 @@ class RwRegisterCheckerTest {
         .isEqualTo(new StaleRead(new Read(operation(2), KeyAccess.read(1)), 2, operation(1)));
     assertThat(evidence.summary())
         .isEqualTo(
-            "n0 returned null for key 1, but the same client had already written the newer value 2");
+            "n0 returned null for key 1,"
+                + " but the same client had already written the newer value 2");
   }
 
   @Test
