@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * The output of a {@link Checker}: anomalies, measured figures, and the checks that were skipped.
@@ -53,22 +52,6 @@ public final class Findings {
   public Findings(Predicate<String> isCheckedByMaelstrom, Predicate<String> isAllowed) {
     this.isCheckedByMaelstrom = isCheckedByMaelstrom;
     this.isAllowed = isAllowed;
-  }
-
-  // TRANSITIONAL: pass an Evidence record
-  public void add(String kind, Supplier<String> words) {
-    add(kind, false, words);
-  }
-
-  // TRANSITIONAL: pass an Evidence record
-  public void add(String kind, boolean hidden, Supplier<String> words) {
-    add(kind, hidden, new Evidence.Text(words.get()));
-  }
-
-  // TRANSITIONAL: pass an Evidence record
-  public void add(Clue clue, Supplier<String> words) {
-    note(clue);
-    add(clue.kind(), words);
   }
 
   /** Adds an anomaly that Maelstrom finds too, provided that it looks for this kind. */

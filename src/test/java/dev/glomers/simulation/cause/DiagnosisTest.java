@@ -96,6 +96,6 @@ class DiagnosisTest {
     assertThat(run.anomalies())
         .filteredOn(anomaly -> anomaly.kind().equals("lost-write"))
         .isNotEmpty()
-        .allMatch(anomaly -> anomaly.words().endsWith("found, 0"));
+        .allMatch(anomaly -> anomaly.words().contains("returned 0 for key"));
   }
 }

@@ -112,19 +112,4 @@ public record Txn(Datatype datatype, List<KeyAccess> accesses) implements Jepsen
     }
     return parts.toString();
   }
-
-  // TRANSITIONAL: accesses().stream().mapToInt(KeyAccess::key)
-  public int[] keys() {
-    return accesses.stream().mapToInt(KeyAccess::key).toArray();
-  }
-
-  // TRANSITIONAL: accesses().size()
-  public int size() {
-    return accesses.size();
-  }
-
-  // TRANSITIONAL: accesses().get(index).isWrite()
-  public boolean writes(int index) {
-    return accesses.get(index).isWrite();
-  }
 }
