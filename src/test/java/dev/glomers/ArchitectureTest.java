@@ -74,12 +74,12 @@ class ArchitectureTest {
   private static final String ALLOWED_DEPENDENCIES =
       """
       cli: cli.sweep cli.test limits maelstrom node page part processes report runtime simulation
-          simulation.cause simulation.fault simulation.network simulation.search simulation.workload
-      cli.test: cli.sweep page part processes simulation simulation.cause simulation.network
+          simulation.diagnosis simulation.fault simulation.network simulation.search simulation.workload
+      cli.test: cli.sweep page part processes simulation simulation.diagnosis simulation.network
           simulation.search simulation.workload
-      cli.sweep: page part protocol simulation simulation.cause simulation.fault
+      cli.sweep: page part protocol simulation simulation.diagnosis simulation.fault
           simulation.network simulation.search simulation.workload
-      page: limits part protocol simulation simulation.cause simulation.fault simulation.network
+      page: limits part protocol simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
       limits: gossip part
       report: protocol simulation.network simulation.workload
@@ -95,18 +95,18 @@ class ArchitectureTest {
       gossip.scheduling: gossip.logs gossip.peers runtime
       gossip.peers: gossip.logs runtime
       gossip.logs: protocol runtime
-      simulation.search: part simulation simulation.cause simulation.fault simulation.network
+      simulation.search: part simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
-      simulation.cause: simulation.evidence part protocol simulation simulation.network simulation.workload
+      simulation.diagnosis: simulation.evidence part protocol simulation simulation.network simulation.workload
       simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
-          simulation.workload.set simulation.workload.txn simulation.world
+          simulation.workload.set simulation.workload.rwregister simulation.world
       simulation.fault: part simulation.network simulation.world
       simulation.workload.kafka: part protocol simulation.workload
       simulation.workload.linkv: part protocol simulation.workload
       simulation.workload.listappend: simulation.workload simulation.workload.transaction
       simulation.workload.set: part protocol simulation.workload
-      simulation.workload.txn: protocol runtime simulation.workload
+      simulation.workload.rwregister: protocol runtime simulation.workload
           simulation.workload.transaction
       simulation.workload.transaction: part protocol simulation.workload
       simulation.world: simulation.evidence protocol runtime simulation.network simulation.service simulation.workload

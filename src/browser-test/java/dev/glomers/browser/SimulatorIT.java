@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.impl.driver.Driver;
-import dev.glomers.page.Address;
-import dev.glomers.page.WatchedRun;
+import dev.glomers.page.RunAddress;
+import dev.glomers.page.SimulatedRun;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.JsonLinesTrace;
@@ -65,7 +65,7 @@ class SimulatorIT {
   @MethodSource("addresses")
   void theTraceIsTheSame(String address) throws IOException {
     List<String> lines = new ArrayList<>();
-    WatchedRun run = onTheJvm(address);
+    SimulatedRun run = onTheJvm(address);
     run.simulation().run(run.seed(), new JsonLinesTrace(lines::add));
     assertSame(inNode("trace", address), lines);
   }
@@ -74,7 +74,7 @@ class SimulatorIT {
   @MethodSource("addresses")
   void thePageIsToldTheSame(String address) throws IOException {
     List<String> lines = new ArrayList<>();
-    onTheJvm(address).tell(lines::add);
+    onTheJvm(address).streamTo(lines::add);
     assertSame(inNode("run", address), lines);
   }
 
@@ -94,8 +94,8 @@ class SimulatorIT {
         .contains(words);
   }
 
-  private static WatchedRun onTheJvm(String address) {
-    return WatchedRun.of(Address.parse(address), name -> Parts.find().matching(name).get(0));
+  private static SimulatedRun onTheJvm(String address) {
+    return SimulatedRun.of(RunAddress.parse(address), name -> Parts.find().matching(name).get(0));
   }
 
   private static List<String> inNode(String function, String address) throws IOException {

@@ -1,6 +1,6 @@
 package dev.glomers.browser;
 
-import dev.glomers.page.Page;
+import dev.glomers.page.VisualizerHtml;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
 import java.io.File;
@@ -31,13 +31,13 @@ public final class BuildPage {
 
   public static void main(String... none) throws Exception {
     Map<String, Map<String, String>> parts = new TreeMap<>();
-    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.written()));
+    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.rawProperties()));
     String table = Json.of(new PartTable(parts)).toString();
     try (InputStream in = Objects.requireNonNull(TeaVMTool.class.getResourceAsStream(LOADER))) {
       String loader = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       Files.writeString(
           Path.of("target/glomers.html"),
-          Page.simulating(
+          VisualizerHtml.withSimulator(
               List.copyOf(parts.keySet()),
               compiled(),
               loader + "\nvar config = " + Json.of(table)));

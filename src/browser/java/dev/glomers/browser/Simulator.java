@@ -2,9 +2,9 @@ package dev.glomers.browser;
 
 import com.fasterxml.jackson.core.base.ParserBase;
 import com.fasterxml.jackson.core.io.NumberInput;
-import dev.glomers.page.Address;
-import dev.glomers.page.Viewer;
-import dev.glomers.page.WatchedRun;
+import dev.glomers.page.EventSink;
+import dev.glomers.page.RunAddress;
+import dev.glomers.page.SimulatedRun;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.workload.JepsenForm;
@@ -59,22 +59,22 @@ public final class Simulator {
   /** The lines that {@code --trace} writes, to compare them with the JVM's. */
   @JSExport
   public static void trace(String config, String address, Lines lines) {
-    WatchedRun run = WatchedRun.of(Address.parse(address), PartTable.read(config)::part);
+    SimulatedRun run = SimulatedRun.of(RunAddress.parse(address), PartTable.read(config)::part);
     run.simulation().run(run.seed(), new JsonLinesTrace(line -> lines.take(line)));
   }
 
   /** Tells the run of an address, as the server does; {@code config} is a {@link PartTable}. */
   @JSExport
   public static void run(String config, String address, Lines lines) {
-    Viewer page =
+    EventSink page =
         line -> {
           lines.take(line);
           return true;
         };
     try {
-      WatchedRun.of(Address.parse(address), PartTable.read(config)::part).tell(page);
+      SimulatedRun.of(RunAddress.parse(address), PartTable.read(config)::part).streamTo(page);
     } catch (RuntimeException wrong) {
-      page.failed(wrong);
+      page.sendFailure(wrong);
     }
   }
 }

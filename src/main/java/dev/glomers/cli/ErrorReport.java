@@ -58,7 +58,7 @@ final class ErrorReport {
       return "unexpected argument: " + argument + seeHelp;
     }
     String advice =
-        Spelling.nearest(argument, validNames)
+        Spelling.closestMatch(argument, validNames)
             .or(() -> validNames.stream().filter(name -> name.startsWith(argument)).findFirst())
             .map(name -> "; did you mean " + name + "?")
             .orElse(seeHelp);

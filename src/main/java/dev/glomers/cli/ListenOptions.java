@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.UserError;
-import dev.glomers.page.WatchServer;
+import dev.glomers.page.VisualizerServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -38,11 +38,11 @@ final class ListenOptions {
    * @param runs the source of the runs that the visualizer shows
    * @throws UserError if the address is unknown, belongs to another machine, or is in use
    */
-  WatchServer listen(String html, WatchServer.Runs runs) {
+  VisualizerServer listen(String html, VisualizerServer.RunSource runs) {
     String chosenHost = host == null ? LOOPBACK : host;
     int chosenPort = port == null ? 0 : port;
     try {
-      return new WatchServer(new InetSocketAddress(chosenHost, chosenPort), html, runs);
+      return new VisualizerServer(new InetSocketAddress(chosenHost, chosenPort), html, runs);
     } catch (IOException | IllegalArgumentException e) {
       throw new UserError(
           "cannot listen on " + chosenHost + ":" + chosenPort + ": " + e.getMessage());

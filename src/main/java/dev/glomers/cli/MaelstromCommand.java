@@ -114,7 +114,7 @@ final class MaelstromCommand implements Callable<Integer> {
     Maelstrom installed = maelstrom.find();
     List<Outcome> outcomes = new ArrayList<>();
     for (Part selectedPart : selected) {
-      Path launcher = parts.launcher(selectedPart.name());
+      Path launcher = parts.findOrCreateLauncher(selectedPart.name());
       for (TestCase testCase : TestCase.allOf(selectedPart, UnaryOperator.identity())) {
         outcomes.add(runTest(installed, testCase, launcher));
       }
@@ -140,14 +140,15 @@ final class MaelstromCommand implements Callable<Integer> {
     boolean partitioned = arguments.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
       System.err.println("maelstrom test " + String.join(" ", arguments));
-      MaelstromRun run = installed.test(arguments);
+      MaelstromRun run = installed.startTest(arguments);
       awaitWithProgress(run, testCase);
-      Optional<MaelstromResults> results = run.results();
+      Optional<MaelstromResults> results = run.readResults();
       if (results.isEmpty()) {
         run.lastLines().forEach(System.err::println);
         return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", List.of());
       }
-      boolean inconclusive = partitioned && results.get().valid() && !results.get().cut();
+      boolean inconclusive =
+          partitioned && results.get().valid() && !results.get().partitionsHadEffect();
       if (!inconclusive || attempt >= maxAttempts) {
         return evaluate(testCase, results.get(), partitioned);
       }
@@ -184,19 +185,19 @@ final class MaelstromCommand implements Callable<Integer> {
       verdict = Verdict.OVER_LIMIT;
     } else if (enforceGoals && !overGoal.isEmpty()) {
       verdict = Verdict.OVER_GOAL;
-    } else if (partitioned && !results.cut()) {
+    } else if (partitioned && !results.partitionsHadEffect()) {
       verdict = Verdict.VALID_WITHOUT_PARTITION_EFFECT;
     } else {
       verdict = Verdict.VALID;
     }
 
-    List<String> notes = new ArrayList<>(results.complaints());
+    List<String> notes = new ArrayList<>(results.failedCheckers());
     notes.addAll(overLimit);
     notes.addAll(overGoal);
     if (!results.valid()) {
       notes.add("see " + results.store());
     }
-    String faults = partitioned ? new FaultEffects().add(results.effects()).toString() : "";
+    String faults = partitioned ? new FaultEffects().add(results.faultEffects()).toString() : "";
     return new Outcome(testCase, verdict, figures, faults, notes);
   }
 }

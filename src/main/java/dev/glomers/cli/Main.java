@@ -43,15 +43,15 @@ public final class Main {
     Terminal terminal = Terminal.installFilter();
     try {
       List<String> arguments = new ArrayList<>(List.of(args));
-      Parts.choose(PartsOption.removeFrom(arguments));
+      Parts.setUserDirectory(PartsOption.removeFrom(arguments));
       Parts parts = Parts.find();
       Optional<String> part = nodePart(parts, arguments);
       if (part.isPresent()) {
-        StdioNode.open();
-        parts.select(part.get());
+        StdioNode.startReadingStdin();
+        parts.configureQuarkusForNode(part.get());
         Quarkus.run(NodeApplication.class, Main::exit, args);
       } else {
-        parts.share();
+        parts.configureQuarkusForCommand();
         Quarkus.run(CommandApplication.class, Main::exit, args);
       }
     } catch (ExceptionInInitializerError | RuntimeException failure) {
@@ -82,7 +82,8 @@ public final class Main {
     }
     // The part decides how Quarkus starts, so we cannot ask Quarkus for its profile.
     String profile = System.getProperty("quarkus.profile", System.getenv("QUARKUS_PROFILE"));
-    return Optional.ofNullable(args.size() == 2 ? args.get(1) : profile).flatMap(parts::named);
+    return Optional.ofNullable(args.size() == 2 ? args.get(1) : profile)
+        .flatMap(parts::resolveName);
   }
 
   /** Runs this process as one node of a cluster until its input ends. */

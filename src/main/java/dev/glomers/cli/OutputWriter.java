@@ -50,7 +50,8 @@ final class OutputWriter {
                   .orElse(reportTrace));
     }
     try (OutputFile file = new OutputFile(options.report, suffix)) {
-      file.writer().ifPresent(out -> out.print(recording.end(run, sweep.isOfficial()).report()));
+      file.writer()
+          .ifPresent(out -> out.print(recording.finish(run, sweep.isOfficial()).toHtmlReport()));
     }
     try (OutputFile file = new OutputFile(options.history, suffix)) {
       file.writer().ifPresent(out -> JepsenHistory.write(run.history().orElseThrow(), out));

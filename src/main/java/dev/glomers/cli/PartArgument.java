@@ -68,7 +68,7 @@ final class PartArgument {
             .filter(name -> name.startsWith(lowerCase) || name.endsWith("-" + lowerCase))
             .toList();
     return partialMatches.isEmpty()
-        ? Spelling.nearest(argument, names).stream().toList()
+        ? Spelling.closestMatch(argument, names).stream().toList()
         : partialMatches;
   }
 

@@ -13,23 +13,23 @@ import picocli.CommandLine.ScopeType;
  */
 final class PartsOption {
   @Option(
-      names = Parts.OPTION,
+      names = Parts.DIRECTORY_OPTION,
       paramLabel = "<directory>",
       scope = ScopeType.INHERIT,
       description =
           "A directory that defines your own parts, as files named application-<part>.properties"
               + " (default: the environment variable "
-              + Parts.VARIABLE
+              + Parts.DIRECTORY_VARIABLE
               + ").")
   @Nullable String directory;
 
   /** Removes the option and its value from the arguments. Returns the value, or null if absent. */
   static @Nullable String removeFrom(List<String> arguments) {
     for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
-      if (arguments.get(i).startsWith(Parts.OPTION + "=")) {
-        return arguments.remove(i).substring(Parts.OPTION.length() + 1);
+      if (arguments.get(i).startsWith(Parts.DIRECTORY_OPTION + "=")) {
+        return arguments.remove(i).substring(Parts.DIRECTORY_OPTION.length() + 1);
       }
-      if (arguments.get(i).equals(Parts.OPTION) && i + 1 < arguments.size()) {
+      if (arguments.get(i).equals(Parts.DIRECTORY_OPTION) && i + 1 < arguments.size()) {
         arguments.remove(i);
         return arguments.remove(i);
       }

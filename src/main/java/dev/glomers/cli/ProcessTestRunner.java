@@ -12,9 +12,9 @@ import dev.glomers.page.Recording;
 import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.cause.Cause;
-import dev.glomers.simulation.cause.Causes;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.diagnosis.Diagnosis;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
@@ -98,17 +98,18 @@ final class ProcessTestRunner {
       throws IOException {
     TestCase testCase = sweep.testCase();
     Recording recording = sweep.newRecording(seed);
-    liveRun.show(recording);
+    liveRun.switchTo(recording);
     try (ProcessPlatform platform = program.newPlatform(options.logStderr);
         Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
-      Simulation simulation = Simulation.of(testCase.test(), platform).directed(liveRun::direct);
+      Simulation simulation =
+          Simulation.of(testCase.test(), platform).directed(liveRun::setInterventionHandler);
       Trace visualizer = options.watch ? recording.trace() : Trace.NONE;
       Trace observers = Trace.all(consoleTrace(progress), transcript, visualizer);
       Run run =
           writer.runAndWrite(
               sweep, seed, fileSuffix, files -> simulation.run(seed, Trace.all(observers, files)));
       if (options.watch) {
-        recording.end(run, sweep.isOfficial());
+        recording.finish(run, sweep.isOfficial());
       }
       return run;
     }
@@ -117,7 +118,9 @@ final class ProcessTestRunner {
   private void rememberFailure(Sweep sweep, Program program, Run run) {
     nodesFailedToStart |= run.operations() == 0 && !run.valid();
     List<Cause> causes = sweep.causes();
-    if (firstShrinkableFailure == null && !causes.isEmpty() && !Causes.isPlain(causes.get(0))) {
+    if (firstShrinkableFailure == null
+        && !causes.isEmpty()
+        && !Diagnosis.isSelfEvident(causes.get(0))) {
       firstShrinkableFailure = new ShrinkableFailure(sweep.testCase(), program, run, causes.get(0));
     }
   }

@@ -152,7 +152,7 @@ final class SimulateSession {
     List<String> faults =
         testOptions.isGiven(TestOption.NEMESIS)
             ? testCase.test().nemesis()
-            : testCase.part().withstands();
+            : testCase.part().toleratedFaults();
     return new Swarm(simulation, faults)::of;
   }
 

@@ -4,10 +4,10 @@ import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.TestText;
 import dev.glomers.part.Part;
-import dev.glomers.report.Story;
+import dev.glomers.report.TextTimeline;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Shrinker;
@@ -125,7 +125,7 @@ record SimulatedTest(
   }
 
   private static void printTimeline(Simulation simulation, long seed, PrintWriter out) {
-    Story timeline = new Story();
+    TextTimeline timeline = new TextTimeline();
     simulation.run(seed, timeline);
     List<String> lines = timeline.lines();
     if (lines.size() <= MAX_TIMELINE_LINES) {

@@ -73,7 +73,8 @@ final class TargetOptions {
 
   /** Finds the user's program or, without {@code --bin}, our own node for the part. */
   Program findProgram(Part part) throws IOException {
-    return Program.find(bin == null ? Parts.find().launcher(part.name()) : bin, programArguments());
+    return Program.find(
+        bin == null ? Parts.find().findOrCreateLauncher(part.name()) : bin, programArguments());
   }
 
   /**

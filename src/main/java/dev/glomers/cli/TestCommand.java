@@ -9,8 +9,8 @@ import dev.glomers.cli.test.Program;
 import dev.glomers.cli.test.ShrinkableFailure;
 import dev.glomers.cli.test.WorkloadDetector;
 import dev.glomers.page.LiveRun;
-import dev.glomers.page.Page;
-import dev.glomers.page.WatchServer;
+import dev.glomers.page.VisualizerHtml;
+import dev.glomers.page.VisualizerServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
@@ -85,11 +85,10 @@ final class TestCommand implements Callable<Integer> {
     if (!processOptions.watch) {
       return testAndReport(liveRun).code();
     }
-    try (WatchServer server = listenOptions.listen(Page.live(), liveRun)) {
-      System.err.println("glomers: " + server.address());
+    try (VisualizerServer server = listenOptions.listen(VisualizerHtml.forLiveRun(), liveRun)) {
+      System.err.println("glomers: " + server.url());
       ExitStatus status = testAndReport(liveRun);
-      System.err.println(
-          "glomers: the visualizer stays available until Ctrl-C: " + server.address());
+      System.err.println("glomers: the visualizer stays available until Ctrl-C: " + server.url());
       Quarkus.waitForExit();
       return status.code();
     }

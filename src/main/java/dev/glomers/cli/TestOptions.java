@@ -39,10 +39,10 @@ final class TestOptions implements IModelTransformer {
     if (isFlag(option)) {
       return spec.type(boolean.class).build();
     }
-    spec.paramLabel(option.label()).arity("1").type(String.class);
-    if (option.form() instanceof TestOption.OneOf choices) {
-      spec.completionCandidates(choices.words());
-    } else if (option.form() instanceof TestOption.ListOf) {
+    spec.paramLabel(option.placeholder()).arity("1").type(String.class);
+    if (option.parser() instanceof TestOption.OneOf choices) {
+      spec.completionCandidates(choices.keywords());
+    } else if (option.parser() instanceof TestOption.ListOf) {
       spec.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
     }
     if (option.equals(TestOption.NEMESIS)) {
@@ -52,7 +52,7 @@ final class TestOptions implements IModelTransformer {
   }
 
   private static boolean isFlag(TestOption<?> option) {
-    return option.label().isEmpty();
+    return option.placeholder().isEmpty();
   }
 
   /** Returns the unparsed value of each test option on the command line, keyed by option name. */

@@ -2,10 +2,10 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.UserError;
-import dev.glomers.page.Address;
-import dev.glomers.page.Page;
-import dev.glomers.page.WatchServer;
-import dev.glomers.page.WatchedRun;
+import dev.glomers.page.RunAddress;
+import dev.glomers.page.SimulatedRun;
+import dev.glomers.page.VisualizerHtml;
+import dev.glomers.page.VisualizerServer;
 import dev.glomers.part.Parts;
 import io.quarkus.runtime.Quarkus;
 import java.io.PrintWriter;
@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 
 /**
  * The command {@code glomers watch}, which serves the visualizer for a simulated run. The fragment
- * of the printed URL is the run's {@link Address}: the part, seed, options and injected faults that
- * determine the run.
+ * of the printed URL is the run's {@link RunAddress}: the part, seed, options and injected faults
+ * that determine the run.
  */
 @Command(
     name = "watch",
@@ -86,14 +86,14 @@ final class WatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Address address = address();
+    RunAddress address = address();
     // Build the run now, so that an invalid option is reported in the terminal, not in the browser.
-    WatchedRun run = toRun(address);
+    SimulatedRun run = toRun(address);
     // Copy overridden properties into the URL, so that it shows the same run in any environment.
     run.part().overridden().forEach((name, value) -> address.remove(name).add(name, value));
-    try (WatchServer server = serve(listenOptions)) {
+    try (VisualizerServer server = serve(listenOptions)) {
       PrintWriter out = spec.commandLine().getOut();
-      out.println(server.address() + "#" + address);
+      out.println(server.url() + "#" + address);
       out.flush();
       Quarkus.waitForExit();
       return 0;
@@ -101,17 +101,18 @@ final class WatchCommand implements Callable<Integer> {
   }
 
   /** Starts a server that simulates whichever run the visualizer requests. */
-  static WatchServer serve(ListenOptions options) {
-    return options.listen(Page.served(Parts.find().names()), address -> toRun(address)::tell);
+  static VisualizerServer serve(ListenOptions options) {
+    return options.listen(
+        VisualizerHtml.forServer(Parts.find().names()), address -> toRun(address)::streamTo);
   }
 
-  private static WatchedRun toRun(Address address) {
-    return WatchedRun.of(address, PartArgument::resolveSingle);
+  private static SimulatedRun toRun(RunAddress address) {
+    return SimulatedRun.of(address, PartArgument::resolveSingle);
   }
 
   /** Returns the address of the run to show. Options override the values from a URL or a file. */
-  Address address() {
-    Address address = baseAddress();
+  RunAddress address() {
+    RunAddress address = baseAddress();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
       String name = withoutDashes(option.longestName());
       if (!NON_ADDRESS_OPTIONS.contains(name)) {
@@ -124,19 +125,19 @@ final class WatchCommand implements Callable<Integer> {
     return address;
   }
 
-  private Address baseAddress() {
+  private RunAddress baseAddress() {
     if (replayFile != null) {
       return addressOfFailure(SavedFailure.read(replayFile));
     }
     if (part.name != null && part.name.contains("#")) {
       return addressInUrl(part.name);
     }
-    return Address.of(PartArgument.resolveSingle(part.name).name());
+    return RunAddress.of(PartArgument.resolveSingle(part.name).name());
   }
 
-  private static Address addressOfFailure(SavedFailure saved) {
+  private static RunAddress addressOfFailure(SavedFailure saved) {
     saved.versionWarning(List.of()).ifPresent(warning -> System.err.println("glomers: " + warning));
-    Address address = Address.of(saved.part()).add("seed", Long.toString(saved.seed()));
+    RunAddress address = RunAddress.of(saved.part()).add("seed", Long.toString(saved.seed()));
     saved
         .options()
         .forEach(
@@ -146,9 +147,9 @@ final class WatchCommand implements Callable<Integer> {
     return address;
   }
 
-  private static Address addressInUrl(String url) {
+  private static RunAddress addressInUrl(String url) {
     try {
-      return Address.parse(url.substring(url.indexOf('#') + 1));
+      return RunAddress.parse(url.substring(url.indexOf('#') + 1));
     } catch (IllegalArgumentException e) {
       throw new UserError("invalid percent-encoding in the URL: " + url);
     }

@@ -7,10 +7,10 @@ import dev.glomers.consensus.Messages.Vote;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.Range;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import jakarta.inject.Provider;
@@ -107,8 +107,9 @@ public final class Consensus {
     this.scheduler = scheduler;
     this.storage = storage;
     this.config = config;
-    Range.atLeast(Duration.ZERO, config.interval(), "glomers.consensus.interval");
-    Range.atLeast(Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
+    ConfigChecks.requireAtLeast(Duration.ZERO, config.interval(), "glomers.consensus.interval");
+    ConfigChecks.requireAtLeast(
+        Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
     if (config.durability() != Durability.MEMORY && config.durability() != Durability.DISK) {
       throw new IllegalArgumentException(
           "glomers.durability: consensus supports only memory and disk, not "

@@ -1,6 +1,6 @@
 package dev.glomers.consensus;
 
-import dev.glomers.runtime.RoundTrip;
+import dev.glomers.runtime.TimeoutEstimator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +40,7 @@ final class TimingPolicy {
   private final Duration fastNetworkInterval;
 
   private final Duration maxHeartbeatInterval;
-  private final RoundTrip roundTripEstimator;
+  private final TimeoutEstimator roundTripEstimator;
 
   /** How long a round trip may take, as measured by this node or reported by its leader. */
   private Duration roundTripEstimate = Duration.ZERO;
@@ -55,7 +55,7 @@ final class TimingPolicy {
     // entries on receipt, which saves one interval.
     fastNetworkInterval = nodeCount <= 3 ? interval : this.shortInterval;
     maxHeartbeatInterval = Collections.max(List.of(interval, BASE_HEARTBEAT_INTERVAL));
-    roundTripEstimator = new RoundTrip(interval.dividedBy(10), MAX_ROUND_TRIP);
+    roundTripEstimator = new TimeoutEstimator(interval.dividedBy(10), MAX_ROUND_TRIP);
   }
 
   /** Returns how long the leader collects entries for a follower before it sends them. */
@@ -123,7 +123,8 @@ final class TimingPolicy {
    * assumed to be slow; otherwise candidates would keep interrupting each other's elections.
    */
   Duration electionTimeout() {
-    Duration roundTrip = hasRoundTripEstimate ? roundTripEstimate : RoundTrip.UNKNOWN;
+    Duration roundTrip =
+        hasRoundTripEstimate ? roundTripEstimate : TimeoutEstimator.INITIAL_TIMEOUT;
     return maxHeartbeatInterval.multipliedBy(2).plus(roundTrip);
   }
 
@@ -145,7 +146,7 @@ final class TimingPolicy {
     // A negative sample comes from a reply to an earlier incarnation whose clock was ahead.
     if (!sample.isNegative()) {
       latestRoundTrip = sample;
-      roundTripEstimator.measured(sample);
+      roundTripEstimator.addSample(sample);
       setRoundTripEstimate(Collections.min(List.of(roundTripEstimator.timeout(), MAX_ROUND_TRIP)));
     }
   }

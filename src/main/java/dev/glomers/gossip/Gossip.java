@@ -8,11 +8,11 @@ import dev.glomers.gossip.persistence.DiskJournal;
 import dev.glomers.gossip.persistence.KvPersister;
 import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
-import dev.glomers.runtime.Range;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import jakarta.inject.Provider;
@@ -56,12 +56,13 @@ public final class Gossip {
     this.storage = storage;
     this.config = config;
     String prefix = "glomers.gossip.";
-    Range.atLeast(Duration.ZERO, config.interval(), prefix + "interval");
-    Range.atLeast(Duration.ZERO, config.guard(), prefix + "guard");
-    Range.atLeast(Duration.ZERO, config.ackDelay(), prefix + "ack-delay");
-    Range.atLeast(Duration.ZERO, config.storeDelay(), prefix + "store-delay");
-    Range.atLeast(Duration.ofMillis(1), config.retryInterval(), prefix + "retry-interval");
-    Range.atLeast(Duration.ZERO, config.catchUpDelay(), prefix + "catch-up-delay");
+    ConfigChecks.requireAtLeast(Duration.ZERO, config.interval(), prefix + "interval");
+    ConfigChecks.requireAtLeast(Duration.ZERO, config.guard(), prefix + "guard");
+    ConfigChecks.requireAtLeast(Duration.ZERO, config.ackDelay(), prefix + "ack-delay");
+    ConfigChecks.requireAtLeast(Duration.ZERO, config.storeDelay(), prefix + "store-delay");
+    ConfigChecks.requireAtLeast(
+        Duration.ofMillis(1), config.retryInterval(), prefix + "retry-interval");
+    ConfigChecks.requireAtLeast(Duration.ZERO, config.catchUpDelay(), prefix + "catch-up-delay");
   }
 
   /** Returns how widely an item must be replicated before {@link Replication#add} completes. */

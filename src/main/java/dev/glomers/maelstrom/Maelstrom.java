@@ -48,7 +48,7 @@ public record Maelstrom(Path script) {
   /**
    * Starts {@code maelstrom test} with these arguments, and returns without waiting for the test.
    */
-  public MaelstromRun test(List<String> flags) throws IOException {
+  public MaelstromRun startTest(List<String> flags) throws IOException {
     return new MaelstromRun(processBuilder("test", flags));
   }
 

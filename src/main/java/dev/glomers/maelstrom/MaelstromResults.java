@@ -58,7 +58,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
    * Describes each checker that did not pass the test, by the checker's name and, if its report has
    * one, the reason.
    */
-  public List<String> complaints() {
+  public List<String> failedCheckers() {
     List<String> descriptions = new ArrayList<>();
     if (edn instanceof Map<?, ?> reports) {
       reports.forEach(
@@ -109,7 +109,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
    * Returns the number of partitions and the number of messages that they dropped, under the same
    * keys that the simulator uses to count the effects of faults.
    */
-  public Map<String, Long> effects() {
+  public Map<String, Long> faultEffects() {
     Map<String, Long> effects = new TreeMap<>();
     effects.put("partition: started", (long) partitions);
     if (droppedMessages() > 0) {
@@ -123,7 +123,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
    * partition has an effect if it drops a message. If the nodes send each other no messages at all,
    * it is enough that a partition separated some nodes.
    */
-  public boolean cut() {
+  public boolean partitionsHadEffect() {
     return serverMessageCount("send-count") > 0 ? droppedMessages() > 0 : partitions > 0;
   }
 

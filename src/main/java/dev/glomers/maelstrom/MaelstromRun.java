@@ -110,7 +110,7 @@ public final class MaelstromRun {
   }
 
   /** Reads the results after Maelstrom has exited. Returns empty if Maelstrom wrote no results. */
-  public Optional<MaelstromResults> results() throws IOException {
+  public Optional<MaelstromResults> readResults() throws IOException {
     Optional<Path> store = latestStore();
     if (store.equals(previousStore)
         || !Files.exists(LATEST_STORE_LINK.resolve(MaelstromResults.FILE_NAME))) {

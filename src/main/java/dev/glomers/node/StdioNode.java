@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point of a real node, which runs the configured challenge on stdin and stdout. The main
- * method calls {@link #open} before it starts Quarkus, and {@link #run} afterward.
+ * method calls {@link #startReadingStdin} before it starts Quarkus, and {@link #run} afterward.
  */
 @Singleton
 public final class StdioNode {
@@ -55,7 +55,7 @@ public final class StdioNode {
    * time. Both jobs run on a second core while Quarkus starts, so {@code init} is already decoded
    * when {@link #run} is called.
    */
-  public static void open() {
+  public static void startReadingStdin() {
     // Stdout must carry only messages, so anything that other code prints or logs goes to stderr.
     System.setOut(System.err);
     // Quarkus sets this property too, but possibly after the reader thread has initialized logging.

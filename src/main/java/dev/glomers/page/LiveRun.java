@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * connects late first receives all earlier events of the current run. When the command starts
  * another run, all connected browsers switch to that run.
  */
-public final class LiveRun implements WatchServer.Runs {
+public final class LiveRun implements VisualizerServer.RunSource {
   /** The interval at which each connection checks the recording for new events. */
   private static final long POLL_INTERVAL_NANOS = 50_000_000;
 
@@ -22,21 +22,21 @@ public final class LiveRun implements WatchServer.Runs {
   private volatile Consumer<Intervention> interventionHandler = ignored -> {};
 
   /** Makes all browsers display the run that is being written to this recording. */
-  public void show(Recording recording) {
+  public void switchTo(Recording recording) {
     currentRecording = recording;
   }
 
   /** Sets the handler for the faults and requests that the user injects in the visualizer. */
-  public void direct(Consumer<Intervention> handler) {
+  public void setInterventionHandler(Consumer<Intervention> handler) {
     interventionHandler = handler;
   }
 
   @Override
-  public Consumer<Viewer> open(Address ignored) {
+  public Consumer<EventSink> open(RunAddress ignored) {
     return this::streamUntilDisconnected;
   }
 
-  private void streamUntilDisconnected(Viewer sink) {
+  private void streamUntilDisconnected(EventSink sink) {
     Recording recording = null;
     int sentCount = 0;
     while (sink.keepAlive() && !Thread.interrupted()) {

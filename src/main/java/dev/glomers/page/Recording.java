@@ -3,7 +3,7 @@ package dev.glomers.page;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.Trace;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ public final class Recording {
    * @param official whether the run was the unchanged official test, so that the part's performance
    *     limits apply
    */
-  public Recording end(Run run, boolean official) {
+  public Recording finish(Run run, boolean official) {
     RunSummary summary = new RunSummary(part, official, run);
     title += ": " + summary.verdict();
     visualizerTrace.sendResult(summary, transcript);
@@ -53,9 +53,9 @@ public final class Recording {
   }
 
   /** Returns a self-contained HTML file that consists of the visualizer and this run's events. */
-  public String report() {
+  public String toHtmlReport() {
     byte[] eventLines = (String.join("\n", linesFrom(0)) + "\n").getBytes(StandardCharsets.UTF_8);
-    return Page.withRecording(title, eventLines);
+    return VisualizerHtml.withRecording(title, eventLines);
   }
 
   private synchronized boolean addLine(String line) {

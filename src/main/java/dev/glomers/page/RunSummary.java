@@ -4,8 +4,8 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.cause.Causes;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Diagnosis;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ record RunSummary(Part part, boolean official, Run run) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
     fields.put("sentences", remarks());
-    fields.put("causes", Causes.of(run, transcript, applicableLimits()));
+    fields.put("causes", Diagnosis.findCauses(run, transcript, applicableLimits()));
     fields.put(
         "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
     operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
@@ -74,7 +74,7 @@ record RunSummary(Part part, boolean official, Run run) {
     return run.history().orElseThrow().clues().stream()
         .filter(clue -> clue.kind().equals(kind))
         .findFirst()
-        .map(clue -> Integer.toString(clue.first().invocation()));
+        .map(clue -> Integer.toString(clue.originOperation().invocation()));
   }
 
   /** Returns sentences about the number of anomalies, Maelstrom's verdict, and missed bounds. */
@@ -95,7 +95,7 @@ record RunSummary(Part part, boolean official, Run run) {
       }
     } else {
       measured
-          .overUnappliedLimit(part.limit())
+          .remarkOnUnenforcedLimits(part.limit())
           .ifPresent(remark -> remarks.add("The " + remark + "."));
     }
     return remarks;
@@ -117,7 +117,11 @@ record RunSummary(Part part, boolean official, Run run) {
     List<List<String>> rows = new ArrayList<>();
     for (Figure figure : measured.values().keySet()) {
       rows.add(
-          List.of(figure.toString(), measured.text(figure), limit.text(figure), goal.text(figure)));
+          List.of(
+              figure.toString(),
+              measured.format(figure),
+              limit.format(figure),
+              goal.format(figure)));
     }
     return rows;
   }

@@ -4,7 +4,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
@@ -53,7 +53,7 @@ final class VisualizerTrace implements Trace {
   }
 
   private final long fromNanos;
-  private final Viewer sink;
+  private final EventSink sink;
 
   /** The most recently displayed state of each node, by node ID. */
   private final Map<String, Map<String, Object>> stateByNode = new HashMap<>();
@@ -88,7 +88,7 @@ final class VisualizerTrace implements Trace {
    *
    * @param fromNanos the time of the first event to send; the visualizer already has earlier events
    */
-  VisualizerTrace(long fromNanos, Viewer sink) {
+  VisualizerTrace(long fromNanos, EventSink sink) {
     this.fromNanos = fromNanos;
     this.sink = sink;
   }

@@ -4,21 +4,21 @@
  * stream of JSON events, which {@link dev.glomers.page.VisualizerTrace} produces; begin reading
  * there.
  *
- * <p>{@link dev.glomers.page.Page} assembles the HTML file for each source of events:
+ * <p>{@link dev.glomers.page.VisualizerHtml} assembles the HTML file for each source of events:
  *
  * <ul>
- *   <li>a {@linkplain dev.glomers.page.WatchServer local HTTP server}, which streams a {@linkplain
- *       dev.glomers.page.WatchedRun simulated run} or a {@linkplain dev.glomers.page.LiveRun live
- *       run of real processes};
+ *   <li>a {@linkplain dev.glomers.page.VisualizerServer local HTTP server}, which streams a
+ *       {@linkplain dev.glomers.page.SimulatedRun simulated run} or a {@linkplain
+ *       dev.glomers.page.LiveRun live run of real processes};
  *   <li>a {@linkplain dev.glomers.page.Recording recording} that is embedded in the file;
  *   <li>the simulator itself, compiled to WebAssembly ({@code src/browser}) and embedded in the
  *       file.
  * </ul>
  *
- * <p>The simulator is deterministic, so the {@linkplain dev.glomers.page.Address address of a run}
- * determines every event of that run, and simulated runs are never stored. When the user injects a
- * fault or a request (an <em>intervention</em>), the visualizer adds the intervention to the
- * address and requests a new run, which is identical up to that moment. A live run cannot be
+ * <p>The simulator is deterministic, so the {@linkplain dev.glomers.page.RunAddress address of a
+ * run} determines every event of that run, and simulated runs are never stored. When the user
+ * injects a fault or a request (an <em>intervention</em>), the visualizer adds the intervention to
+ * the address and requests a new run, which is identical up to that moment. A live run cannot be
  * repeated, so its events are recorded.
  */
 package dev.glomers.page;

@@ -39,7 +39,7 @@ final class EnvironmentVariables {
       if (name.startsWith(PREFIX)
           && !COMMON_VARIABLES.contains(name)
           && !NON_PROPERTY_VARIABLES.contains(name)) {
-        Optional<String> closest = Spelling.nearest(name, knownVariables());
+        Optional<String> closest = Spelling.closestMatch(name, knownVariables());
         if (closest.isEmpty()) {
           warnings.println("glomers: " + variable + " matches no property and is ignored");
         } else if (!closest.get().equals(name)) {

@@ -67,9 +67,9 @@ public record Figures(Map<Figure, Double> values) {
   }
 
   /** Formats the value of a figure for display. Returns "" if this set has no value for it. */
-  public String text(Figure figure) {
+  public String format(Figure figure) {
     return find(figure)
-        .map(value -> figure == Figure.AVAILABILITY ? "%.4f".formatted(value) : text(value))
+        .map(value -> figure == Figure.AVAILABILITY ? "%.4f".formatted(value) : format(value))
         .orElse("");
   }
 
@@ -77,7 +77,7 @@ public record Figures(Map<Figure, Double> values) {
    * Formats a number for display, without trailing zeros. A number below 100 is rounded to three
    * significant digits, and a larger number to an integer.
    */
-  public static String text(double value) {
+  public static String format(double value) {
     BigDecimal rounded =
         Math.abs(value) < 100
             ? BigDecimal.valueOf(value).round(THREE_DIGITS)
@@ -89,7 +89,7 @@ public record Figures(Map<Figure, Double> values) {
    * Combines two sets of measurements by keeping the worse value of each figure: the lower
    * availability, and the higher value of every other figure.
    */
-  public Figures worst(Figures other) {
+  public Figures mergeWorst(Figures other) {
     Map<Figure, Double> worst = new EnumMap<>(Figure.class);
     worst.putAll(values);
     other.values.forEach(
@@ -119,7 +119,7 @@ public record Figures(Map<Figure, Double> values) {
    * cannot fail such a test, so the remark only lists the limits that these measurements exceed.
    * Returns empty if they exceed no limit.
    */
-  public Optional<String> overUnappliedLimit(Figures limit) {
+  public Optional<String> remarkOnUnenforcedLimits(Figures limit) {
     List<String> violations = overLimit(limit);
     return violations.isEmpty()
         ? Optional.empty()
@@ -136,7 +136,7 @@ public record Figures(Map<Figure, Double> values) {
           Double measured = values.get(figure);
           if (measured != null && violates.test(measured, bound)) {
             descriptions.add(
-                "%s %s, %s %s".formatted(text(figure), figure, boundName, text(bound)));
+                "%s %s, %s %s".formatted(format(figure), figure, boundName, format(bound)));
           }
         });
     return descriptions;

@@ -92,12 +92,12 @@ public record Part(String name, List<ConfigSource> sources) {
   }
 
   /** Returns the kinds of faults that the part's solution tolerates, such as {@code partition}. */
-  public List<String> withstands() {
+  public List<String> toleratedFaults() {
     return config(PartConfig.class).withstands().stream().map(String::strip).toList();
   }
 
   /** Returns the consistency models that the solution guarantees beyond the official test's. */
-  public List<String> keeps() {
+  public List<String> extraConsistencyModels() {
     return config(PartConfig.class).keeps().orElse(List.of()).stream().map(String::strip).toList();
   }
 
@@ -144,7 +144,7 @@ public record Part(String name, List<ConfigSource> sources) {
    * Returns the value of every {@code glomers.*} property, without expanding expressions such as
    * <code>${glomers.durability}</code>. A property that has no value maps to the empty string.
    */
-  public Map<String, String> written() {
+  public Map<String, String> rawProperties() {
     SmallRyeConfig config = buildValidated(configBuilder());
     Map<String, String> rawValues = new TreeMap<>();
     for (String property : propertyNames()) {

@@ -28,10 +28,13 @@ public final class Parts {
   private static final String FILE_SUFFIX = ".properties";
 
   /** The command-line option that names the directory with the user's parts. */
-  public static final String OPTION = "--parts";
+  public static final String DIRECTORY_OPTION = "--parts";
 
-  /** The environment variable that names the user's directory if {@link #OPTION} is not given. */
-  public static final String VARIABLE = "GLOMERS_PARTS";
+  /**
+   * The environment variable that names the user's directory if {@link #DIRECTORY_OPTION} is not
+   * given.
+   */
+  public static final String DIRECTORY_VARIABLE = "GLOMERS_PARTS";
 
   /**
    * The directory with the user's parts for this process, or null if there is none. The field is
@@ -50,18 +53,22 @@ public final class Parts {
   /**
    * Sets the directory with the user's parts for all later calls of {@link #find}.
    *
-   * @param optionValue the value of {@link #OPTION}, or null to use the variable {@link #VARIABLE};
-   *     if the resulting value is empty, only the built-in parts exist
+   * @param optionValue the value of {@link #DIRECTORY_OPTION}, or null to use the variable {@link
+   *     #DIRECTORY_VARIABLE}; if the resulting value is empty, only the built-in parts exist
    * @throws IllegalArgumentException if the directory does not exist or contains no part
    */
-  public static void choose(@Nullable String optionValue) {
-    String value = optionValue == null ? System.getenv().getOrDefault(VARIABLE, "") : optionValue;
+  public static void setUserDirectory(@Nullable String optionValue) {
+    String value =
+        optionValue == null ? System.getenv().getOrDefault(DIRECTORY_VARIABLE, "") : optionValue;
     Path directory = value.isEmpty() ? null : Path.of(value).toAbsolutePath();
     if (directory != null && (!Files.isDirectory(directory) || namesIn(directory).isEmpty())) {
       throw new IllegalArgumentException(
           "%s: %s must be a directory that contains a file named %s<part>%s"
               .formatted(
-                  optionValue == null ? VARIABLE : OPTION, directory, FILE_PREFIX, FILE_SUFFIX));
+                  optionValue == null ? DIRECTORY_VARIABLE : DIRECTORY_OPTION,
+                  directory,
+                  FILE_PREFIX,
+                  FILE_SUFFIX));
     }
     processUserDirectory = directory;
   }
@@ -96,7 +103,7 @@ public final class Parts {
    * Returns the full name of a part, given either that full name ({@code 3d-broadcast}) or the
    * part's number ({@code 3d}). Returns empty if there is no such part.
    */
-  public Optional<String> named(String nameOrNumber) {
+  public Optional<String> resolveName(String nameOrNumber) {
     // The launchers of nodes pass full names. Trying that case first spares a node's startup the
     // listing of the directories.
     if (Files.isRegularFile(fileOf(nameOrNumber))) {
@@ -114,7 +121,7 @@ public final class Parts {
   public List<Part> matching(String name) {
     return name.equals("all")
         ? names().stream().map(this::get).toList()
-        : named(name).map(this::get).stream().toList();
+        : resolveName(name).map(this::get).stream().toList();
   }
 
   /** Reads the part with this full name, such as {@code 3d-broadcast}. */
@@ -140,9 +147,10 @@ public final class Parts {
    * the build made no launcher for the part, or the user supplied a directory of parts, this method
    * writes a temporary script.
    */
-  public Path launcher(String partName) {
+  public Path findOrCreateLauncher(String partName) {
     if (userDirectory != null) {
-      return installation.createLauncherScript("node", OPTION, userDirectory.toString(), partName);
+      return installation.createLauncherScript(
+          "node", DIRECTORY_OPTION, userDirectory.toString(), partName);
     }
     Path prebuilt = installation.home().resolve("nodes").resolve(partName);
     return Files.exists(prebuilt) ? prebuilt : installation.createLauncherScript("node", partName);
@@ -152,7 +160,7 @@ public final class Parts {
    * Makes Quarkus read the shared configuration files and the part's own file, for a process that
    * runs a node of that part. Must be called before Quarkus starts.
    */
-  public void select(String partName) {
+  public void configureQuarkusForNode(String partName) {
     configureQuarkus(get(partName).sources());
   }
 
@@ -160,7 +168,7 @@ public final class Parts {
    * Makes Quarkus read only the shared configuration files, for a process that runs a command other
    * than {@code node}. Must be called before Quarkus starts.
    */
-  public void share() {
+  public void configureQuarkusForCommand() {
     configureQuarkus(Part.readSources(sharedFiles()));
   }
 

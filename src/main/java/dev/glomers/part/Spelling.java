@@ -14,7 +14,7 @@ public final class Spelling {
    * Returns the candidate with the smallest edit distance from the input, ignoring case. The first
    * candidate wins a tie. Returns empty if every candidate is more than two edits away.
    */
-  public static Optional<String> nearest(String input, Collection<String> candidates) {
+  public static Optional<String> closestMatch(String input, Collection<String> candidates) {
     String lowerCaseInput = input.toLowerCase(Locale.ROOT);
     for (int distance = 0; distance <= MAX_EDIT_DISTANCE; distance++) {
       for (String candidate : candidates) {

@@ -18,17 +18,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the option's value
  * @param name the name without a prefix, such as {@code node-count}
- * @param label the placeholder for the value in the help text, such as {@code <ms>}; empty if the
- *     option is a flag, which takes no value
- * @param form the parser of a value; throws {@link IllegalArgumentException} for malformed text
+ * @param placeholder the placeholder for the value in the help text, such as {@code <ms>}; empty if
+ *     the option is a flag, which takes no value
+ * @param parser the parser of a value; throws {@link IllegalArgumentException} for malformed text
  * @param defaultValue the value in a test that does not set the option, or null if there is none
  * @param validator accepts the parsed values that are in the option's range
  * @param description the help text, shown by {@code --help} and in the visualizer's settings
  */
 public record TestOption<T>(
     String name,
-    String label,
-    Function<String, T> form,
+    String placeholder,
+    Function<String, T> parser,
     @Nullable T defaultValue,
     Predicate<T> validator,
     String description) {
@@ -256,14 +256,14 @@ public record TestOption<T>(
   /**
    * A parser that accepts one of a fixed set of keywords, in any case.
    *
-   * @param words the accepted keywords, in lower case
+   * @param keywords the accepted keywords, in lower case
    */
-  public record OneOf(List<String> words) implements Function<String, String> {
+  public record OneOf(List<String> keywords) implements Function<String, String> {
     @Override
     public String apply(String text) {
       String keyword = text.toLowerCase(Locale.ROOT);
-      if (!words.contains(keyword)) {
-        throw new IllegalArgumentException("expected one of " + String.join(", ", words));
+      if (!keywords.contains(keyword)) {
+        throw new IllegalArgumentException("expected one of " + String.join(", ", keywords));
       }
       return keyword;
     }
@@ -348,9 +348,9 @@ public record TestOption<T>(
    */
   T parse(String text) {
     try {
-      return form.apply(text.strip());
+      return parser.apply(text.strip());
     } catch (NumberFormatException e) {
-      throw invalidValue(form == INTEGER ? "not a 32-bit integer" : "not a number", text);
+      throw invalidValue(parser == INTEGER ? "not a 32-bit integer" : "not a number", text);
     } catch (IllegalArgumentException e) {
       throw invalidValue(String.valueOf(e.getMessage()), text);
     }

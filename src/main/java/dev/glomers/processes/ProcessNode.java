@@ -95,12 +95,12 @@ final class ProcessNode extends ServerNode implements ChildProcess.Listener {
       ready = true;
     } else {
       // An exception thrown here would be swallowed by the future of the reply.
-      world.clock.post(() -> refusedSetUp("init", failure));
+      world.clock.post(() -> onSetUpFailed("init", failure));
     }
   }
 
   @Override
-  public void refusedSetUp(String request, Throwable failure) {
+  public void onSetUpFailed(String request, Throwable failure) {
     abortRun(new ProtocolViolation.SetUpFailed(id(), request, failure, lastStderrLines()));
   }
 

@@ -27,7 +27,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
       Set.of("clock", "slow-disk", "failing-sync", "full-disk", "damaged-record");
 
   /** How long Maelstrom waits for the reply to {@code init}. */
-  public static final Duration PATIENCE = Duration.ofSeconds(10);
+  public static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
 
   private final List<String> command;
   private final boolean echoStderr;

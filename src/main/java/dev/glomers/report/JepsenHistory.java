@@ -77,7 +77,9 @@ public final class JepsenHistory {
         newKeyword("type"), toKeyword(event.isInvocation() ? "invoke" : operation.outcome()));
     fields.put(newKeyword("process"), operation.process());
     fields.put(newKeyword("f"), toKeyword(operation.name()));
-    fields.put(newKeyword("value"), result == null ? form.invoked() : form.completed(result));
+    fields.put(
+        newKeyword("value"),
+        result == null ? form.invocationValue() : form.completionValue(result));
     form.attributes(operation.isFinal())
         .forEach((name, value) -> fields.put(newKeyword(name), value));
     Object error = event.isInvocation() || operation.isCrash() ? null : errorValue(operation);

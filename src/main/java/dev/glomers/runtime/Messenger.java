@@ -78,7 +78,7 @@ public final class Messenger implements MessageBus {
 
   @Override
   public void because(String reason) {
-    transport.because(reason);
+    transport.recordSendReason(reason);
   }
 
   @Override
@@ -192,7 +192,7 @@ public final class Messenger implements MessageBus {
 
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
 
-    private final RoundTrip estimator = new RoundTrip(MIN_MARGIN, MAX_BACKOFF);
+    private final TimeoutEstimator estimator = new TimeoutEstimator(MIN_MARGIN, MAX_BACKOFF);
 
     /** The time of the most recent backoff, or of the first request if there was no backoff yet. */
     private Duration lastBackoffAt;
@@ -206,7 +206,7 @@ public final class Messenger implements MessageBus {
     }
 
     void addSample(Duration rtt) {
-      estimator.measured(rtt);
+      estimator.addSample(rtt);
     }
 
     /**
@@ -216,7 +216,7 @@ public final class Messenger implements MessageBus {
     void backOff(Duration requestSentAt, Duration now) {
       if (requestSentAt.compareTo(lastBackoffAt) >= 0) {
         lastBackoffAt = now;
-        estimator.expired();
+        estimator.backOff();
       }
     }
   }

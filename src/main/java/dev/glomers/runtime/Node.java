@@ -75,13 +75,13 @@ public final class Node {
    * Returns the record class that the handler for a message type expects, or null if the type has
    * no handler. This method may be called on any thread.
    */
-  public @Nullable Class<?> bodyOf(String type) {
+  public @Nullable Class<?> bodyTypeOf(String type) {
     Handler<?> handler = handlers.find(type);
     return handler == null ? null : handler.bodyType();
   }
 
   /** Passes the challenge's invariants to a checker. Does nothing before the challenge starts. */
-  public void invariants(Invariants checker) {
+  public void checkInvariants(Invariants checker) {
     handlers.checkInvariants(checker);
   }
 
@@ -89,7 +89,7 @@ public final class Node {
    * Returns the challenge's state for the visualizer, as {@link Observed#shows} describes it. The
    * map is empty before the challenge starts.
    */
-  public Map<String, Object> shown() {
+  public Map<String, Object> displayedState() {
     return handlers.displayedState();
   }
 

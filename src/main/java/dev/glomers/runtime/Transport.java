@@ -12,5 +12,5 @@ public interface Transport {
   void send(String dest, byte[] line, int length);
 
   /** Records the reason that the challenge passed to {@link MessageBus#because}. */
-  default void because(String reason) {}
+  default void recordSendReason(String reason) {}
 }

@@ -11,10 +11,10 @@ import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Operation.Turn;
+import dev.glomers.simulation.workload.Operation.Phase;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
@@ -85,7 +85,7 @@ final class Clients {
   private RandomGenerator operationRandom;
 
   private List<ClientConnection> setUpConnections = List.of();
-  private Turn phase = Turn.MAIN;
+  private Phase phase = Phase.MAIN;
 
   /** The thread at which the round-robin search for an idle thread begins next. */
   private int nextThread;
@@ -116,7 +116,7 @@ final class Clients {
     RandomGenerator currentOperationRandom = () -> operationRandom.nextLong();
     workload =
         Workloads.named(test.workload())
-            .create(new Setting(world.nodeIds(), test, currentOperationRandom));
+            .create(new WorkloadContext(world.nodeIds(), test, currentOperationRandom));
   }
 
   Workload workload() {
@@ -145,7 +145,7 @@ final class Clients {
     for (ClientConnection connection : setUpConnections) {
       Throwable failure = connection.lastFailure();
       if (failure != null) {
-        servers.node(connection.node()).refusedSetUp(connection.lastRequestType(), failure);
+        servers.node(connection.node()).onSetUpFailed(connection.lastRequestType(), failure);
       }
       if (connection.isIdle()) {
         connection.close();
@@ -178,15 +178,15 @@ final class Clients {
 
   /** Runs the workload's final operations at the given nodes, and waits until they are done. */
   void runFinalOperations(Set<String> nodes) {
-    runClosingPhase(Turn.FINAL, nodes);
+    runClosingPhase(Phase.FINAL, nodes);
   }
 
   /** Runs the extra operations that Maelstrom would not send, and waits until they are done. */
   void runProbes(Set<String> nodes) {
-    runClosingPhase(Turn.PROBE, nodes);
+    runClosingPhase(Phase.PROBE, nodes);
   }
 
-  private void runClosingPhase(Turn closingPhase, Set<String> nodes) {
+  private void runClosingPhase(Phase closingPhase, Set<String> nodes) {
     phase = closingPhase;
     for (WorkerThread thread : threads) {
       if (nodes.contains(thread.node)) {
@@ -205,7 +205,7 @@ final class Clients {
 
   private void scheduleNextOperation() {
     long timeNanos = Math.max(clock.nowNanos(), nextOperationNanos);
-    boolean inMainPhase = phase == Turn.MAIN && timeNanos < mainPhaseEndNanos;
+    boolean inMainPhase = phase == Phase.MAIN && timeNanos < mainPhaseEndNanos;
     if (inMainPhase && !nextOperationScheduled && !idleThreads.isEmpty()) {
       nextOperationScheduled = true;
       clock.at(timeNanos, this::issueNextOperation);
@@ -219,17 +219,17 @@ final class Clients {
     nextOperationNanos = clock.nowNanos() + (long) (intervalRandom.nextDouble() * maxIntervalNanos);
     // An operation that is left out is still generated, so that later operations stay the same.
     operationRandom = world.random().of("operation", number);
-    Record request = workload.next(thread, clock.nowNanos());
+    Record request = workload.nextOperation(thread, clock.nowNanos());
     if (allowedOperations.isEmpty() || allowedOperations.get().contains(number)) {
       issuedOperations.add(number);
-      threads.get(thread).start(request, Turn.MAIN);
+      threads.get(thread).start(request, Phase.MAIN);
     }
     scheduleNextOperation();
   }
 
   /** Picks an idle thread in round-robin order, and advances the rotation. */
   private int chooseThread() {
-    BitSet candidates = workload.candidates(idleThreads);
+    BitSet candidates = workload.selectThreads(idleThreads);
     int thread = candidates.nextSetBit(nextThread);
     // Jepsen's rotation has one extra slot, for the thread of the nemesis.
     nextThread = (nextThread + 1) % (threadCount + 1);
@@ -240,14 +240,14 @@ final class Clients {
   void startManualOperation(String node) {
     int number = manualOperationCount++;
     operationRandom = world.random().of("operation besides", number);
-    Record request = workload.next(0, clock.nowNanos());
+    Record request = workload.nextOperation(0, clock.nowNanos());
     int process = FIRST_MANUAL_PROCESS + number;
-    invoke(openProcess(process, node), process, request, Turn.MAIN, unused -> {});
+    invoke(openProcess(process, node), process, request, Phase.MAIN, unused -> {});
   }
 
   private ClientProcess openProcess(int process, String node) {
     ClientConnection connection = servers.node(node).connectClient(process, workload.timeout());
-    return new ClientProcess(connection, workload.open(connection));
+    return new ClientProcess(connection, workload.openClient(connection));
   }
 
   /** Starts an operation, and records its invocation and completion in the history and trace. */
@@ -256,7 +256,7 @@ final class Clients {
       ClientProcess process,
       int thread,
       Record request,
-      Turn operationPhase,
+      Phase operationPhase,
       Consumer<Operation> onCompletion) {
     ClientConnection connection = process.connection;
     Operation operation =
@@ -289,7 +289,7 @@ final class Clients {
       outcome = Outcome.INFO;
       world.protocolMonitor().report(new ProtocolViolation.MalformedReply(operation, malformed));
     } else if (cause != null) {
-      outcome = workload.failed(operation.request(), RpcException.from(cause));
+      outcome = workload.outcomeOfFailure(operation.request(), RpcException.from(cause));
     }
     history.complete(operation, outcome, result, cause, clock.nowNanos());
     world.trace().completed(clock.nowNanos(), operation);
@@ -321,7 +321,7 @@ final class Clients {
       process = openProcess(number, node);
     }
 
-    void start(Record request, Turn operationPhase) {
+    void start(Record request, Phase operationPhase) {
       idleThreads.clear(number);
       if (connectionToClose != null) {
         connectionToClose.close();
@@ -334,9 +334,9 @@ final class Clients {
     void startClosingOperation(int index) {
       operationRandom = world.random().of("last of " + number, index);
       Optional<Record> next =
-          phase == Turn.PROBE
+          phase == Phase.PROBE
               ? workload.nextProbe(number, index)
-              : workload.nextFinal(number, index, clock.nowNanos());
+              : workload.nextFinalOperation(number, index, clock.nowNanos());
       if (next.isEmpty()) {
         idleThreads.set(number);
         return;
@@ -344,8 +344,8 @@ final class Clients {
       closingIndex = index;
       Record request = next.get();
       // Maelstrom never retries, so a retry counts as a probe.
-      boolean isProbe = phase == Turn.PROBE || retryCount > 0 || workload.isProbe(request);
-      start(request, isProbe ? Turn.PROBE : Turn.FINAL);
+      boolean isProbe = phase == Phase.PROBE || retryCount > 0 || workload.isProbe(request);
+      start(request, isProbe ? Phase.PROBE : Phase.FINAL);
     }
 
     private void onCompletion(Operation operation) {

@@ -75,9 +75,9 @@ final class CommonChecks implements Checker {
   }
 
   private void checkFinalOperations(History history, EndState endState) {
-    if (!endState.converged()) {
+    if (!endState.expectsConvergence()) {
       findings.skip(SkippedCheck.Simple.FAULTS_NEVER_ENDED);
-    } else if (!endState.isWhole()) {
+    } else if (!endState.allNodesRecovered()) {
       findings.skip(SkippedCheck.Simple.MINORITY_NEVER_HEALED);
     }
     if (test.isSlow()) {
@@ -121,7 +121,7 @@ final class CommonChecks implements Checker {
    */
   private void reportNeverSucceeded(
       String type, List<Operation> failures, History history, EndState endState) {
-    if (!endState.converged() || !test.nemesis().isEmpty()) {
+    if (!endState.expectsConvergence() || !test.nemesis().isEmpty()) {
       findings.skip(new SkippedCheck.NoSuccess(type, new SkippedCheck.Faults()));
       return;
     }

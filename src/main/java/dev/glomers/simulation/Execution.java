@@ -142,7 +142,7 @@ final class Execution {
       healAndRecover();
       world.trace().phase(clock.nowNanos(), "last operations");
       clients.runFinalOperations(healedNodes);
-      if (clients.workload().hasFinal()) {
+      if (clients.workload().hasFinalOperations()) {
         counts = messageCounts();
       }
       clients.runProbes(healedNodes);
@@ -172,7 +172,7 @@ final class Execution {
     interventions.undoAll();
     nemesis.heal(healedNodes);
     long recoveryNanos = Math.round(test.get(TestOption.RECOVERY) * NANOS_PER_SECOND);
-    if (clients.workload().hasFinal() || world.network().serverMessageCount() > 0) {
+    if (clients.workload().hasFinalOperations() || world.network().serverMessageCount() > 0) {
       clock.runUntil(clock.nowNanos() + recoveryNanos);
     } else {
       // The nodes never communicated, so they have no state to catch up on. On the real clock it
@@ -231,7 +231,10 @@ final class Execution {
         || world.protocolMonitor().isAnyNodeSilenced()) {
       return MaelstromVerdict.UNKNOWN;
     }
-    return clients.setUpVerdict().and(MaelstromRules.check(test, stats)).and(workload.maelstrom());
+    return clients
+        .setUpVerdict()
+        .and(MaelstromRules.check(test, stats))
+        .and(workload.maelstromVerdict());
   }
 
   /**
@@ -253,7 +256,7 @@ final class Execution {
     anomalies.addAll(fatalAnomalies);
     anomalies.addAll(workload.anomalies());
     anomalies.addAll(common.anomalies());
-    clients.history().mark(workload.clues());
+    clients.history().setClues(workload.clues());
     return new Run(
         world.random().seed(),
         List.copyOf(anomalies),

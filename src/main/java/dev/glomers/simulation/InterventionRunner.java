@@ -9,7 +9,7 @@ import dev.glomers.simulation.fault.Partition;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.Operation.Turn;
+import dev.glomers.simulation.workload.Operation.Phase;
 import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
@@ -169,7 +169,7 @@ final class InterventionRunner {
     body.put("msg_id", Json.of(1));
     Operation operation =
         rawRequests.invoke(
-            NO_PROCESS, NO_THREAD, node, new Asked(bodyText), Turn.MAIN, world.nowNanos());
+            NO_PROCESS, NO_THREAD, node, new Asked(bodyText), Phase.MAIN, world.nowNanos());
     String client = world.allocateClientId();
     world.network().connect(client, reply -> receiveRawReply(reply, operation));
     world.trace().invoked(world.nowNanos(), operation);

@@ -34,7 +34,7 @@ public record Plan(NavigableSet<String> faults, NavigableSet<Integer> operations
   }
 
   /** Returns a copy of the test in which only this plan's faults and operations take place. */
-  public OfficialTest in(OfficialTest test) {
+  public OfficialTest applyTo(OfficialTest test) {
     return test.but()
         .with(TestOption.FAULTS, List.copyOf(faults))
         .with(TestOption.OPERATIONS, List.copyOf(operations))

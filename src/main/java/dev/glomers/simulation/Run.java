@@ -155,7 +155,7 @@ public record Run(
   /** Returns the {@link #figures} as one line of text, with a name and a value for each. */
   public String counted() {
     return figures.entrySet().stream()
-        .map(figure -> figure.getKey() + " " + Figures.text(figure.getValue().doubleValue()))
+        .map(figure -> figure.getKey() + " " + Figures.format(figure.getValue().doubleValue()))
         .collect(Collectors.joining(", "));
   }
 

@@ -179,7 +179,7 @@ public class ServerNode {
     }
 
     @Override
-    public void refusedSetUp(String requestType, Throwable failure) {
+    public void onSetUpFailed(String requestType, Throwable failure) {
       ServerNode.this.refusedSetUp(failure);
     }
 

@@ -70,7 +70,7 @@ public final class Simulation {
    */
   public static Simulation of(Part part, OfficialTest test) {
     return of(test, Wiring.nodeFactory(part))
-        .modifiedCopy(copy -> copy.extraConsistencyModels = part.keeps());
+        .modifiedCopy(copy -> copy.extraConsistencyModels = part.extraConsistencyModels());
   }
 
   /** Creates a simulation whose nodes run the challenges that a factory creates. */
@@ -122,7 +122,7 @@ public final class Simulation {
 
   /** Returns a copy in which only the faults and operations that the plan lists take place. */
   public Simulation only(Plan plan) {
-    return copyWith(plan.in(test));
+    return copyWith(plan.applyTo(test));
   }
 
   /**

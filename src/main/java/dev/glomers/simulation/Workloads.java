@@ -10,9 +10,9 @@ import dev.glomers.simulation.workload.Workload;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
+import dev.glomers.simulation.workload.rwregister.RwRegisterWorkload;
 import dev.glomers.simulation.workload.set.BroadcastWorkload;
 import dev.glomers.simulation.workload.set.SetWorkload;
-import dev.glomers.simulation.workload.txn.TxnWorkload;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
@@ -29,7 +29,7 @@ final class Workloads {
           entry("g-set", SetWorkload::new),
           entry("g-counter", setting -> new CounterWorkload(setting, true)),
           entry("pn-counter", setting -> new CounterWorkload(setting, false)),
-          entry("txn-rw-register", TxnWorkload::new),
+          entry("txn-rw-register", RwRegisterWorkload::new),
           entry("txn-list-append", ListAppendWorkload::new),
           entry("unique-ids", setting -> new UniqueIdsWorkload()));
 
@@ -45,7 +45,7 @@ final class Workloads {
     if (factory == null) {
       Set<String> names = new TreeSet<>(BY_NAME.keySet());
       String hint =
-          Spelling.nearest(name, names)
+          Spelling.closestMatch(name, names)
               .map(suggestion -> "; did you mean " + suggestion + "?")
               .orElse("; the workloads are " + String.join(", ", names));
       throw new NoSuchElementException("glomers.part.workload: no workload " + name + hint);

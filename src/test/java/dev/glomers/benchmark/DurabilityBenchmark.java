@@ -110,7 +110,7 @@ public final class DurabilityBenchmark {
   /** As many clients as that, each of which sends as soon as it is answered. */
   private Load load(String durability, int clients) throws IOException {
     try (NodeProcess node = node(durability)) {
-      node.ask(send(0));
+      node.call(send(0));
       long began = System.nanoTime();
       Pump pump = new Pump(node, clients);
       pump.run(() -> System.nanoTime() - began < WARM_UP);
@@ -146,7 +146,7 @@ public final class DurabilityBenchmark {
     }
 
     private void next() throws IOException {
-      int id = (int) node.request(send(++sent));
+      int id = (int) node.send(send(++sent));
       if (id >= begun.length) {
         begun = Arrays.copyOf(begun, 2 * id);
       }
@@ -155,7 +155,7 @@ public final class DurabilityBenchmark {
 
     void run(BooleanSupplier goesOn) throws IOException {
       while (goesOn.getAsBoolean()) {
-        Message reply = node.reply();
+        Message reply = node.readMessage();
         if (reply == null || reply.inReplyTo() == null || !"send_ok".equals(reply.type())) {
           throw new IOException("expected send_ok, not " + reply);
         }
@@ -164,7 +164,7 @@ public final class DurabilityBenchmark {
         }
         latencies[count++] = System.nanoTime() - begun[reply.inReplyTo().intValue()];
         next();
-        if (!node.isReady()) {
+        if (!node.hasOutput()) {
           node.flush();
         }
       }
@@ -177,7 +177,7 @@ public final class DurabilityBenchmark {
     }
     start("an empty journal");
     try (NodeProcess node = node("disk")) {
-      node.ask(send(0));
+      node.call(send(0));
       Pump pump = new Pump(node, 1000);
       pump.run(() -> pump.count < ENTRIES);
     }
@@ -190,9 +190,9 @@ public final class DurabilityBenchmark {
     double megabytes = Files.exists(journal) ? Files.size(journal) / 1e6 : 0;
     long began = System.nanoTime();
     try (NodeProcess node = node("disk")) {
-      node.ask("\"type\":\"poll\",\"offsets\":{\"0\":" + (ENTRIES / 10 - 3) + "}");
+      node.call("\"type\":\"poll\",\"offsets\":{\"0\":" + (ENTRIES / 10 - 3) + "}");
       double first = since(began);
-      node.ask(send(0));
+      node.call(send(0));
       double second = since(began);
       System.out.printf(
           "a start from %s (%.0f MB): %.2f s to the first poll, %.2f s to the first send,"

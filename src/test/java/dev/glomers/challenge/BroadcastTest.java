@@ -324,6 +324,6 @@ class BroadcastTest {
             .killing(Victims.ONE)
             .recovering(
                 faults.contains("latency") ? CONVERGENCE_TIME.multipliedBy(2) : CONVERGENCE_TIME);
-    assertThat(Tests.invalid(simulation, SEEDS)).isEmpty();
+    assertThat(Tests.invalidRuns(simulation, SEEDS)).isEmpty();
   }
 }

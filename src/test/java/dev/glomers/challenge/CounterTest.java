@@ -93,7 +93,7 @@ class CounterTest {
 
   /** Delivers messages between the node and the store until the node sends no more. */
   private void exchangeMessages() {
-    for (List<String> sent = node.sent(); !sent.isEmpty(); sent = node.sent()) {
+    for (List<String> sent = node.drainSent(); !sent.isEmpty(); sent = node.drainSent()) {
       for (String line : sent) {
         if (line.contains("'dest':'seq-kv'")) {
           sentToStore.add(line.replaceAll(".*'type':'|'msg_id':\\d+,|}}|,'create.*", ""));

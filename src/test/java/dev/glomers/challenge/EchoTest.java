@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the replies of the echo node of challenge 1. */
 class EchoTest {
-  private final TestNode node = new TestNode(new TestScheduler()).started(new Echo());
+  private final TestNode node = new TestNode(new TestScheduler()).start(new Echo());
 
   @ParameterizedTest
   @ValueSource(
@@ -24,7 +24,7 @@ class EchoTest {
       })
   void replyContainsAnyJsonPayloadUnchanged(String payload) {
     node.receive("c1", "'type':'echo','msg_id':2,'echo':" + payload);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .containsExactly(
             "{'src':'n1','dest':'c1','body':{'type':'echo_ok','in_reply_to':2,'echo':%s}}"
                 .formatted(payload));
@@ -33,6 +33,9 @@ class EchoTest {
   @Test
   void requestWithoutAPayloadIsRejectedAsMalformed() {
     node.receive("c1", "'type':'echo','msg_id':2");
-    assertThat(node.sent()).singleElement().asString().contains("'code':12,'text':'echo: missing'");
+    assertThat(node.drainSent())
+        .singleElement()
+        .asString()
+        .contains("'code':12,'text':'echo: missing'");
   }
 }

@@ -46,7 +46,7 @@ class DeploymentFilesTest {
     JsonNode job = workflow(file).at("/jobs/" + jobName);
     Parts parts = Parts.find();
     assertThat(job.at("/strategy/matrix/part"))
-        .map(part -> parts.named(part.asText()).orElseThrow())
+        .map(part -> parts.resolveName(part.asText()).orElseThrow())
         .containsExactlyInAnyOrderElementsOf(parts.names());
     assertThat(commands(job)).contains(command.formatted("${{ matrix.part }}"));
   }

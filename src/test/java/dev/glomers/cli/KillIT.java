@@ -96,7 +96,7 @@ class KillIT {
           // Read only some replies of the last burst, so that the kill can hit writes in progress.
           int repliesToAwait = burstsLeft > 0 ? size : random.nextInt(size);
           for (int i = 0; i < repliesToAwait; i++) {
-            recordAck(client, Objects.requireNonNull(node.reply()));
+            recordAck(client, Objects.requireNonNull(node.readMessage()));
           }
         }
         node.kill().forEach(reply -> recordAck(client, reply));
@@ -110,11 +110,11 @@ class KillIT {
 
   private void sendWrite(NodeProcess node, Client client) throws IOException {
     lastValue++;
-    valuesByRequestId.put(node.request(client.writeRequest(lastValue)), lastValue);
+    valuesByRequestId.put(node.send(client.writeRequest(lastValue)), lastValue);
   }
 
   private static void readAndCheck(NodeProcess node, Client client) throws IOException {
-    List<Message> replies = node.ask(client.readRequest());
+    List<Message> replies = node.call(client.readRequest());
     client.checkRead(replies.get(replies.size() - 1));
   }
 
@@ -253,7 +253,7 @@ class KillIT {
     ProcessBuilder command = node("lin-kv");
     command.environment().remove("GLOMERS_DATA_DIR");
     try (NodeProcess node = new NodeProcess(command, initId, initClient)) {
-      List<Message> replies = node.ask(request);
+      List<Message> replies = node.call(request);
       return replies.get(replies.size() - 1);
     }
   }
@@ -269,7 +269,7 @@ class KillIT {
     try (NodeProcess node = new NodeProcess(node("5a-kafka", withFileSizeLimit))) {
       while (rejectedSends < 10) {
         sendWrite(node, client);
-        for (Message reply : node.ask(client.readRequest())) {
+        for (Message reply : node.call(client.readRequest())) {
           if ("error".equals(reply.type())) {
             assertThat(reply.body(ErrorBody.class).code())
                 .isEqualTo(ErrorCode.TEMPORARILY_UNAVAILABLE.code());
@@ -289,7 +289,7 @@ class KillIT {
       readAndCheck(node, client);
       sendWrite(node, client);
       node.flush();
-      recordAck(client, Objects.requireNonNull(node.reply()));
+      recordAck(client, Objects.requireNonNull(node.readMessage()));
     }
   }
 }

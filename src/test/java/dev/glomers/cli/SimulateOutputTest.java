@@ -64,11 +64,11 @@ class SimulateOutputTest {
         .containsSubsequence(
             run.get("test").asText(),
             run.get("valid").asBoolean() ? "valid" : "invalid",
-            Figures.text(run.get("msgs_per_op").asDouble()),
-            Figures.text(run.at("/latency_ns/p50").asLong() / 1e6),
-            Figures.text(run.at("/latency_ns/max").asLong() / 1e6),
-            Figures.text(run.at("/figures/worst-lag-ms").asDouble()),
-            Figures.text(run.get("all_msgs_per_op").asDouble()),
+            Figures.format(run.get("msgs_per_op").asDouble()),
+            Figures.format(run.at("/latency_ns/p50").asLong() / 1e6),
+            Figures.format(run.at("/latency_ns/max").asLong() / 1e6),
+            Figures.format(run.at("/figures/worst-lag-ms").asDouble()),
+            Figures.format(run.get("all_msgs_per_op").asDouble()),
             "%.4f".formatted(run.get("availability").asDouble()));
   }
 

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.Recording;
-import dev.glomers.page.WatchServer;
+import dev.glomers.page.VisualizerServer;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Tests;
 import java.io.IOException;
@@ -29,23 +29,23 @@ class WatchServerTest extends WatchServerFixture {
   @ParameterizedTest
   @ValueSource(strings = {"", "run?part=1", "0123456789abcdef0123456789abcdef/"})
   void requestWithoutTheAccessTokenGets404(String path) {
-    URI withoutToken = URI.create(server.address()).resolve("/" + path);
+    URI withoutToken = URI.create(server.url()).resolve("/" + path);
     assertThat(get(withoutToken).statusCode()).isEqualTo(404);
   }
 
   @Test
   void serverListensOnlyOnLoopbackByDefault() {
-    assertThat(server.address()).startsWith("http://127.0.0.1:");
+    assertThat(server.url()).startsWith("http://127.0.0.1:");
     assertThat(server.socketAddress().getAddress().isLoopbackAddress()).isTrue();
   }
 
   @Test
   void wildcardHostListensOnAllInterfacesButPrintsALoopbackUrl() {
-    try (WatchServer wildcardServer =
+    try (VisualizerServer wildcardServer =
         listenOptions("--host", "0.0.0.0").listen("page", new LiveRun())) {
       assertThat(wildcardServer.socketAddress().getAddress().isAnyLocalAddress()).isTrue();
-      assertThat(wildcardServer.address()).startsWith("http://127.0.0.1:");
-      assertThat(get(URI.create(wildcardServer.address())).body()).isEqualTo("page");
+      assertThat(wildcardServer.url()).startsWith("http://127.0.0.1:");
+      assertThat(get(URI.create(wildcardServer.url())).body()).isEqualTo("page");
     }
   }
 
@@ -63,7 +63,7 @@ class WatchServerTest extends WatchServerFixture {
    */
   @Test
   void accessDependsOnTheTokenAndNotOnTheHostOrOriginHeader() throws IOException {
-    String pathWithToken = URI.create(server.address()).getPath();
+    String pathWithToken = URI.create(server.url()).getPath();
     assertThat(responseToForeignHost(pathWithToken))
         .startsWith("HTTP/1.1 200")
         .doesNotContainIgnoringCase("Access-Control-Allow");
@@ -106,14 +106,14 @@ class WatchServerTest extends WatchServerFixture {
       throws IOException, InterruptedException {
     LiveRun live = new LiveRun();
     List<String> injected = new ArrayList<>();
-    live.direct(intervention -> injected.add(intervention.toString()));
+    live.setInterventionHandler(intervention -> injected.add(intervention.toString()));
     Recording recording =
         new Recording(Parts.find().ofWorkload("echo"), Tests.of("echo", 1, 1, 1, 1), 1, "again");
-    live.show(recording);
+    live.switchTo(recording);
     recording.trace().changed(1, "n0", "started");
-    try (WatchServer liveServer = listenOptions().listen("", live)) {
+    try (VisualizerServer liveServer = listenOptions().listen("", live)) {
       HttpRequest injectKill =
-          HttpRequest.newBuilder(URI.create(liveServer.address() + "do"))
+          HttpRequest.newBuilder(URI.create(liveServer.url() + "do"))
               .POST(BodyPublishers.ofString("kill n0"))
               .build();
       assertThat(CLIENT.send(injectKill, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
@@ -122,7 +122,7 @@ class WatchServerTest extends WatchServerFixture {
               .POST(BodyPublishers.ofString("x".repeat((1 << 20) + 1)))
               .build();
       assertThat(CLIENT.send(oversized, BodyHandlers.ofString()).body()).contains("1048576 bytes");
-      HttpRequest run = HttpRequest.newBuilder(URI.create(liveServer.address() + "run")).build();
+      HttpRequest run = HttpRequest.newBuilder(URI.create(liveServer.url() + "run")).build();
       Stream<String> lines = CLIENT.send(run, BodyHandlers.ofLines()).body();
       assertThat(lines.filter(line -> !line.isEmpty()).skip(1).findFirst())
           .contains("[\"started\",1,\"n0\"]");

@@ -56,7 +56,7 @@ class ConsensusSimulationTest {
     String[] nemesis = faults == null ? new String[0] : faults.split(",", -1);
     OfficialTest test = Tests.of("pn-counter", nodes, 20, latencyMillis, nemesis);
     Simulation simulation = Simulation.of(test, nodeFactory(durability, interval));
-    List<Run> invalid = Tests.invalid(simulation, SEEDS);
+    List<Run> invalid = Tests.invalidRuns(simulation, SEEDS);
     assertThat(invalid).isEmpty();
   }
 }

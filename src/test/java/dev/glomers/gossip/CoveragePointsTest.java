@@ -29,7 +29,7 @@ class CoveragePointsTest {
   private static List<String> reached(GossipCluster cluster, int node) {
     TestInvariants invariants = new TestInvariants();
     cluster.node(node).claim(invariants);
-    return invariants.reached();
+    return invariants.reachedCoveragePoints();
   }
 
   @Test

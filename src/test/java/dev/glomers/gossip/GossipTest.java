@@ -39,7 +39,7 @@ class GossipTest {
   /** Starts gossip on the test node. The future completes once recovery has finished. */
   private CompletableFuture<Replication> start(Gossip gossip) {
     CompletableFuture<Replication> started = new CompletableFuture<>();
-    node.started(
+    node.start(
         (cluster, on) ->
             gossip.start(
                 cluster,
@@ -91,19 +91,19 @@ class GossipTest {
   void recoveryContactsTheConfiguredKeyValueStore(String store) {
     assertThat(start(gossip(store, "stored"))).isNotDone();
     scheduler.advance(Duration.ZERO);
-    assertThat(node.sent()).singleElement().asString().contains("'dest':'" + store + "'");
+    assertThat(node.drainSent()).singleElement().asString().contains("'dest':'" + store + "'");
   }
 
   @Test
   void startedNodeShowsItsLogLengthsToVisualizer() {
     start(gossip("memory", "received")).join().add(Json.of(1));
-    assertThat(node.node().shown()).containsKey("has");
+    assertThat(node.node().displayedState()).containsKey("has");
   }
 
   @Test
   void nodeShowsNoStateUntilRecoveryCompletes() {
     assertThat(start(gossip("lin-kv", "stored"))).isNotDone();
-    assertThat(node.node().shown()).isEmpty();
+    assertThat(node.node().displayedState()).isEmpty();
   }
 
   @ParameterizedTest
@@ -130,8 +130,8 @@ class GossipTest {
     for (int turn = 0; turn < 3; turn++) {
       cluster.node(1).claim(invariants);
     }
-    assertThat(invariants.peers()).containsExactly("n0", "n2", "n3");
-    assertThat(invariants.grown())
+    assertThat(invariants.reportedPeers()).containsExactly("n0", "n2", "n3");
+    assertThat(invariants.monotonicValues())
         .isEqualTo(Map.of("the number of items and stability notices held", 1L));
   }
 

@@ -92,7 +92,7 @@ class ReplicationPersistenceTest extends ScriptedPeers {
   void invariantsIncludeCoveragePointsOfApplicationAndPersister() {
     TestInvariants invariants = new TestInvariants();
     startMeshNode().invariants(invariants);
-    assertThat(invariants.reached())
+    assertThat(invariants.reachedCoveragePoints())
         .contains("a coverage point of the application", "a coverage point of the persister");
   }
 }

@@ -132,7 +132,7 @@ abstract class ScriptedPeers {
     return new Replication(
         bus,
         time,
-        Configs.with(GossipConfig.class, GossipCluster.config(topology, 100, acknowledge)),
+        Configs.withOverrides(GossipConfig.class, GossipCluster.config(topology, 100, acknowledge)),
         persistBeforeSending,
         cluster,
         new Incarnations("n1.1"),

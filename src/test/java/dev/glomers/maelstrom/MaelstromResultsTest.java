@@ -49,7 +49,7 @@ class MaelstromResultsTest {
             """);
     assertThat(results.valid()).isFalse();
     assertThat(results.unknown()).isFalse();
-    assertThat(results.complaints()).singleElement().asString().contains("workload", "G1a");
+    assertThat(results.failedCheckers()).singleElement().asString().contains("workload", "G1a");
   }
 
   @Test
@@ -62,15 +62,15 @@ class MaelstromResultsTest {
   @Test
   void partitionCountsAsEffectiveOnlyIfItDroppedAMessage() throws IOException {
     String edn = "{:net {:servers {:send-count 10 :recv-count %d}} :valid? true}";
-    assertThat(readResults(edn.formatted(9), 1).cut()).isTrue();
-    assertThat(readResults(edn.formatted(10), 1).cut()).isFalse();
+    assertThat(readResults(edn.formatted(9), 1).partitionsHadEffect()).isTrue();
+    assertThat(readResults(edn.formatted(10), 1).partitionsHadEffect()).isFalse();
   }
 
   @Test
   void anyPartitionCountsAsEffectiveIfNodesExchangeNoMessages() throws IOException {
     String edn = "{:net {:servers {:send-count 0 :recv-count 0}} :valid? true}";
-    assertThat(readResults(edn, 1).cut()).isTrue();
-    assertThat(readResults(edn, 0).cut()).isFalse();
+    assertThat(readResults(edn, 1).partitionsHadEffect()).isTrue();
+    assertThat(readResults(edn, 0).partitionsHadEffect()).isFalse();
   }
 
   private MaelstromResults readResults(String edn) throws IOException {

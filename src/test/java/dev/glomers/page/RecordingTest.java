@@ -25,7 +25,7 @@ class RecordingTest {
   @Test
   void htmlReportIsSelfContainedAndLoadsNoExternalResources() {
     runAndRecord(Simulation.of(PART, TEST));
-    assertThat(recording.report())
+    assertThat(recording.toHtmlReport())
         .startsWith("<!DOCTYPE html>")
         .contains("<title>3c-broadcast, seed 1: ", BuildVersion.text(), "default-src 'none'")
         .doesNotContain(" src=", "@import", "url(", "connect-src", "{style}", "{given}");
@@ -51,7 +51,9 @@ class RecordingTest {
                   throw new IllegalStateException(markup);
                 }));
     assertThat(recording.linesFrom(0)).anyMatch(line -> line.contains(markup));
-    assertThat(recording.report()).contains(": invalid</title>").doesNotContain("<script>alert");
+    assertThat(recording.toHtmlReport())
+        .contains(": invalid</title>")
+        .doesNotContain("<script>alert");
   }
 
   @Test
@@ -75,7 +77,7 @@ class RecordingTest {
 
   private Run runAndRecord(Simulation simulation) {
     Run run = simulation.run(1, recording.trace());
-    recording.end(run, false);
+    recording.finish(run, false);
     return run;
   }
 

@@ -130,7 +130,7 @@ class PartTest {
         file, (hasByteOrderMark ? "\ufeff" : "") + text.replace("\n", " \t\r\n"), charset);
     Part part = new Part("a part", Part.readSources(List.of(file)));
     assertThat(part.challenge()).isEqualTo("broadcast");
-    assertThat(part.withstands()).containsExactly("loss", "pause");
+    assertThat(part.toleratedFaults()).containsExactly("loss", "pause");
     assertThat(part.tests())
         .containsExactly(
             OfficialTest.of("broadcast")

@@ -14,15 +14,15 @@ class PartsTest {
 
   @Test
   void partIsFoundByItsFullNameOrItsNumber() {
-    assertThat(parts.named("3d-broadcast")).hasValue("3d-broadcast");
-    assertThat(parts.named("3d")).hasValue("3d-broadcast");
-    assertThat(parts.named("pn-counter")).hasValue("pn-counter");
+    assertThat(parts.resolveName("3d-broadcast")).hasValue("3d-broadcast");
+    assertThat(parts.resolveName("3d")).hasValue("3d-broadcast");
+    assertThat(parts.resolveName("pn-counter")).hasValue("pn-counter");
   }
 
   @Test
   void incompleteNamesAndRelativePathsMatchNoPart() {
     for (String name : new String[] {"", "3", "d", "3d-", "3d-broad", "../3d-broadcast", "pn"}) {
-      assertThat(parts.named(name)).as(name).isEmpty();
+      assertThat(parts.resolveName(name)).as(name).isEmpty();
     }
   }
 
@@ -46,7 +46,7 @@ class PartsTest {
   @Test
   void userDirectoryWithoutAnyPartFileIsRejected(@TempDir Path userDirectory) throws IOException {
     Files.writeString(userDirectory.resolve("mine.properties"), "");
-    assertThatThrownBy(() -> Parts.choose(userDirectory.toString()))
+    assertThatThrownBy(() -> Parts.setUserDirectory(userDirectory.toString()))
         .hasMessageContainingAll(
             "--parts", userDirectory.toString(), "application-<part>.properties");
   }

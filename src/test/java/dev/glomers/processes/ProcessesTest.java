@@ -1,6 +1,6 @@
 package dev.glomers.processes;
 
-import static dev.glomers.processes.ProcessPlatform.PATIENCE;
+import static dev.glomers.processes.ProcessPlatform.INIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
@@ -44,7 +44,7 @@ class ProcessesTest {
             switch (behavior) {
               case IGNORES_INIT -> Duration.ofSeconds(1);
               case WRITES_65_MIB_LINE -> Duration.ofMinutes(1);
-              default -> PATIENCE;
+              default -> INIT_TIMEOUT;
             })) {
       return Simulation.of(test, platform).run(1, trace);
     } finally {
@@ -190,13 +190,13 @@ class ProcessesTest {
     Recording recording = new Recording(Parts.find().ofWorkload("echo"), ECHO, 1, "again");
     Run run = run(Behavior.ECHOES_HTML, ECHO, recording.trace());
     assertThat(run.anomalies()).extracting(Anomaly::kind).contains("wrong-echo");
-    assertThat(recording.end(run, false).report()).doesNotContain("<script>alert");
+    assertThat(recording.finish(run, false).toHtmlReport()).doesNotContain("<script>alert");
   }
 
   @Test
   void fileThatIsNotExecutableFailsWithItsPath() throws IOException {
     Path program = Files.createFile(directory.resolve("program"));
-    try (ProcessPlatform platform = new ProcessPlatform(program, List.of(), false, PATIENCE)) {
+    try (ProcessPlatform platform = new ProcessPlatform(program, List.of(), false, INIT_TIMEOUT)) {
       Simulation simulation = Simulation.of(ECHO, platform);
       assertThatThrownBy(() -> simulation.run(1))
           .hasRootCauseInstanceOf(IOException.class)
@@ -209,7 +209,7 @@ class ProcessesTest {
   void clockAndDiskFaultsAreRejectedForRealProcesses(String fault) throws IOException {
     OfficialTest test = ECHO.but().nemesis(List.of(fault)).build();
     try (ProcessPlatform platform =
-        new ProcessPlatform(EchoProgram.program(), List.of(), false, PATIENCE)) {
+        new ProcessPlatform(EchoProgram.program(), List.of(), false, INIT_TIMEOUT)) {
       assertThatThrownBy(() -> Simulation.of(test, platform))
           .hasMessageContaining(fault + " is none of");
     }

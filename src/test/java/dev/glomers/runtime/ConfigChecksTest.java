@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 class ConfigChecksTest {
   @Test
   void valueBelowTheMinimumIsRejectedWithThePropertysName() {
-    assertThatCode(() -> Range.atLeast(3, 3, "glomers.x")).doesNotThrowAnyException();
-    assertThatThrownBy(() -> Range.atLeast(3, 2, "glomers.x"))
+    assertThatCode(() -> ConfigChecks.requireAtLeast(3, 3, "glomers.x")).doesNotThrowAnyException();
+    assertThatThrownBy(() -> ConfigChecks.requireAtLeast(3, 2, "glomers.x"))
         .hasMessage("glomers.x: too small: 2 (allowed: at least 3)");
   }
 }

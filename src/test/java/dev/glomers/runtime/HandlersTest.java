@@ -13,7 +13,7 @@ class HandlersTest {
   private final CompletableFuture<List<Integer>> receiver = new CompletableFuture<>();
   private final TestNode node =
       new TestNode(new TestScheduler())
-          .started(
+          .start(
               (cluster, on) ->
                   on.message(Note.class, receiver, (notes, src, note) -> notes.add(note.number())));
 
@@ -47,7 +47,7 @@ class HandlersTest {
           }
         });
     assertThat(notes).containsExactly(1, 3);
-    assertThat(node.logged()).singleElement().asString().contains("IllegalStateException: two");
+    assertThat(node.drainLog()).singleElement().asString().contains("IllegalStateException: two");
     assertThat(node.node().pendingRequestCount()).isZero();
   }
 

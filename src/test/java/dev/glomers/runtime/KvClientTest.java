@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class KvClientTest {
   private final TestScheduler scheduler = new TestScheduler();
-  private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
+  private final TestNode node = new TestNode(scheduler).start((cluster, on) -> {});
   private final KvClient kv = new KvClient("lin-kv", node.bus(), scheduler);
   private int lastRepliedMsgId;
 
@@ -29,7 +29,7 @@ class KvClientTest {
 
   /** Asserts that exactly one new request was sent, and returns its fields after the msg_id. */
   private String takeSentFields() {
-    List<String> lines = node.sent();
+    List<String> lines = node.drainSent();
     assertThat(lines).hasSize(1);
     return lines.get(0).replaceAll(".*'msg_id':\\d+,|}}$", "");
   }
@@ -114,7 +114,7 @@ class KvClientTest {
   @Test
   void updateCreatesAMissingKey() {
     CompletionStage<Long> update = kv.update("k", Long.class, value -> value.orElse(0L) + 10);
-    node.sent();
+    node.drainSent();
     reply("'type':'error','code':20,'text':'key does not exist'");
     assertThat(takeSentFields())
         .isEqualTo("'key':'k','from':null,'to':10,'create_if_not_exists':true");
@@ -130,7 +130,7 @@ class KvClientTest {
       reply("'type':'read_ok','value':" + current);
       assertThat(takeSentFields()).contains("'from':" + current + ",'to':" + (current + 10));
       reply("'type':'error','code':22,'text':'the current value differs'");
-      assertThat(node.sent()).isEmpty();
+      assertThat(node.drainSent()).isEmpty();
       scheduler.advance(Duration.ofSeconds(1));
     }
     reply("'type':'read_ok','value':20");
@@ -155,7 +155,7 @@ class KvClientTest {
   void untilAnsweredResendsARequestAndAcceptsALateReplyToAnEarlierAttempt() {
     CompletionStage<Optional<Long>> read = kv.untilAnswered().read("k", Long.class);
     scheduler.advance(Duration.ofSeconds(10));
-    assertThat(node.sent()).hasSize(4).allMatch(line -> line.contains("'type':'read'"));
+    assertThat(node.drainSent()).hasSize(4).allMatch(line -> line.contains("'type':'read'"));
     assertThat(outcome(read)).isEqualTo("pending");
     skipRequest();
     reply("'type':'read_ok','value':5");
@@ -163,7 +163,7 @@ class KvClientTest {
     reply("'type':'read_ok','value':6");
     scheduler.advance(Duration.ofMinutes(1));
     assertThat(outcome(read)).isEqualTo("Optional[5]");
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -183,7 +183,7 @@ class KvClientTest {
     reply("'type':'write_ok'");
     assertThat(outcome(write)).isEqualTo("null");
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(node.sent()).hasSize(1);
+    assertThat(node.drainSent()).hasSize(1);
   }
 
   @Test
@@ -195,7 +195,7 @@ class KvClientTest {
     reply("'type':'error','code':22,'text':'current value 3 is not 1'");
     assertThat(outcome(cas)).isEqualTo("error 22");
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(node.sent()).hasSize(2);
+    assertThat(node.drainSent()).hasSize(2);
   }
 
   @Test

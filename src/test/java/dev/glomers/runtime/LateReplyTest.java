@@ -39,7 +39,7 @@ class LateReplyTest {
   record FetchOk() {}
 
   private void startNode() {
-    node.started(
+    node.start(
         (cluster, on) -> {
           on.request(Ping.class, ping -> new PingOk());
           on.request(SlowPing.class, ping -> slowReply);
@@ -52,7 +52,7 @@ class LateReplyTest {
 
   /** Returns whether the node has sent anything since the sent messages were last drained. */
   private boolean drainAndCheckForReply() {
-    return !node.sent().isEmpty();
+    return !node.drainSent().isEmpty();
   }
 
   private void receivePing() {
@@ -97,12 +97,12 @@ class LateReplyTest {
     startNode();
     advanceMillis(10_000);
     receivePing(scheduler.now().minusSeconds(6));
-    assertThat(node.logged()).singleElement().asString().contains("withheld a reply", "6000 ms");
+    assertThat(node.drainLog()).singleElement().asString().contains("withheld a reply", "6000 ms");
   }
 
   @Test
   void lateReplyIsSentIfTheChallengeAllowsLateReplies() {
-    node.started(
+    node.start(
         new Challenge() {
           @Override
           public void start(Cluster cluster, Handlers on) {
@@ -168,7 +168,7 @@ class LateReplyTest {
   @Test
   void replyIsWithheldIfTheRequestFollowsABufferedPeerMessageOfUnknownLatency() {
     CompletableFuture<String> receiver = new CompletableFuture<>();
-    node.started(
+    node.start(
         (cluster, on) -> {
           on.request(Ping.class, ping -> new PingOk());
           on.message(UntimedGossip.class, receiver, (target, src, gossip) -> {});
@@ -184,7 +184,7 @@ class LateReplyTest {
     advanceMillis(10_000);
     node.receive("n2", "'type':'timed_gossip','latency_millis':1");
     startNode();
-    node.sent();
+    node.drainSent();
     receivePing();
     assertThat(drainAndCheckForReply()).isFalse();
   }
@@ -196,7 +196,7 @@ class LateReplyTest {
     receivePing();
     advanceMillis(3_000);
     node.receive("n2", "'type':'timed_gossip','latency_millis':9000");
-    node.sent();
+    node.drainSent();
     receivePing();
     assertThat(drainAndCheckForReply()).isTrue();
   }
@@ -222,7 +222,7 @@ class LateReplyTest {
     startNode();
     advanceMillis(10_000);
     node.bus().request("seq-kv", new Fetch(), FetchOk.class);
-    node.sent();
+    node.drainSent();
     advanceMillis(millis);
     node.receive("seq-kv", "'type':'fetch_ok','in_reply_to':1");
     receivePing();

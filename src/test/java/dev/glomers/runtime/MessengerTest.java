@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests a node's outgoing RPCs: how replies are matched to requests, and how timeouts adapt. */
 class MessengerTest {
   private final TestScheduler scheduler = new TestScheduler();
-  private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
+  private final TestNode node = new TestNode(scheduler).start((cluster, on) -> {});
 
   /** The result of each finished request: the reply's payload, or an error code and its text. */
   private final List<String> outcomes = new ArrayList<>();
@@ -62,7 +62,7 @@ class MessengerTest {
   void outOfOrderRepliesAreMatchedToRequestsByMsgId() {
     sendRequest();
     sendRequest();
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .containsExactly(
             "{'src':'n1','dest':'n2','body':{'type':'echo','msg_id':1,'payload':0}}",
             "{'src':'n1','dest':'n2','body':{'type':'echo','msg_id':2,'payload':0}}");
@@ -75,7 +75,7 @@ class MessengerTest {
   void replyCancelsTheRequestsTimeoutTimer() {
     sendRequest();
     receiveReply("'type':'echo_ok','in_reply_to':1,'payload':0");
-    assertThat(scheduler.pending()).isZero();
+    assertThat(scheduler.pendingTaskCount()).isZero();
   }
 
   @Test
@@ -189,7 +189,7 @@ class MessengerTest {
   void replyThatArrivesAMinuteAfterTheTimeoutDoesNotUpdateTheEstimate() {
     sendRequest();
     scheduler.advance(Duration.ofSeconds(61));
-    assertThat(scheduler.pending()).isZero();
+    assertThat(scheduler.pendingTaskCount()).isZero();
     receiveReplyTo(1);
     assertNextRequestTimesOutAfter(2000);
   }
@@ -201,7 +201,7 @@ class MessengerTest {
     receiveReply("'type':'echo_ok','in_reply_to':1,'payload':2");
     receiveReply("'type':'echo_ok','in_reply_to':77,'payload':3");
     assertThat(outcomes).containsExactly("1");
-    node.sent();
-    assertThat(node.logged()).isEmpty();
+    node.drainSent();
+    assertThat(node.drainLog()).isEmpty();
   }
 }

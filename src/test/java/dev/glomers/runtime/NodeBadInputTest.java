@@ -30,12 +30,12 @@ class NodeBadInputTest {
         "{'src':'c1','dest':'n1','body':{'in_reply_to':1}}"
       })
   void badLineThatCannotBeRepliedToIsLoggedAndTheNodeKeepsServing(String line) {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive(line);
-    assertThat(node.sent()).isEmpty();
-    assertThat(node.logged()).singleElement().asString().startsWith("n1: ").hasLineCount(1);
+    assertThat(node.drainSent()).isEmpty();
+    assertThat(node.drainLog()).singleElement().asString().startsWith("n1: ").hasLineCount(1);
     node.receive("c1", echoRequest(2));
-    assertThat(node.sent()).containsExactly(echoReply(2));
+    assertThat(node.drainSent()).containsExactly(echoReply(2));
   }
 
   @ParameterizedTest
@@ -48,36 +48,36 @@ class NodeBadInputTest {
         "{'src':'c1','dest':'n1','body':{'type':'echo','msg_id':3}} trailing"
       })
   void badLineWithASenderAndAMsgIdGetsAMalformedRequestError(String line) {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive(line);
-    assertThat(node.sent()).singleElement().asString().contains("'in_reply_to':3,'code':12");
-    assertThat(node.logged()).hasSize(1);
+    assertThat(node.drainSent()).singleElement().asString().contains("'in_reply_to':3,'code':12");
+    assertThat(node.drainLog()).hasSize(1);
   }
 
   @Test
   void hugeBadMessageIsAbbreviatedInTheLog() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'type':'unknown','payload':'" + "x".repeat(20 << 20) + "'");
-    assertThat(node.logged()).singleElement().asString().hasSizeLessThan(300);
+    assertThat(node.drainLog()).singleElement().asString().hasSizeLessThan(300);
   }
 
   @Test
   void badMessageThatContainsLineBreaksIsLoggedAsOneLine() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'type':'unknown\\nn2: a forged log line'");
-    assertThat(node.logged()).singleElement().asString().hasLineCount(1);
+    assertThat(node.drainLog()).singleElement().asString().hasLineCount(1);
   }
 
   @Test
   void lineWithInvalidUtf8IsLoggedAsNotJson() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     byte[] line =
         "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"?\"}}"
             .getBytes(StandardCharsets.US_ASCII);
     // Replaces the question mark with a byte that never occurs in UTF-8.
     line[line.length - 4] = (byte) 0xc0;
     node.receive(line);
-    assertThat(node.sent()).isEmpty();
-    assertThat(node.logged()).singleElement().asString().contains("not JSON");
+    assertThat(node.drainSent()).isEmpty();
+    assertThat(node.drainLog()).singleElement().asString().contains("not JSON");
   }
 }

@@ -31,7 +31,7 @@ class NodeInitTest {
   void clientRequestBeforeInitFailsAsTemporarilyUnavailable() {
     node.host(challenge);
     node.receive("c1", echoRequest(5));
-    assertThat(node.sent()).containsExactly(errorReply(5, 11, "not initialized yet"));
+    assertThat(node.drainSent()).containsExactly(errorReply(5, 11, "not initialized yet"));
   }
 
   @Test
@@ -39,13 +39,13 @@ class NodeInitTest {
     node.host(challenge);
     node.receive("n2", "'type':'gossip','number':1");
     node.receive("n3", "'type':'gossip','number':2");
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
     assertThat(receivedGossip).isEmpty();
 
     node.receive("c0", INIT);
     assertThat(receivedGossip).containsExactly(1, 2);
-    assertThat(node.sent()).containsExactly(INIT_OK);
-    assertThat(node.logged()).isEmpty();
+    assertThat(node.drainSent()).containsExactly(INIT_OK);
+    assertThat(node.drainLog()).isEmpty();
   }
 
   @Test
@@ -53,7 +53,7 @@ class NodeInitTest {
     node.host(challenge);
     node.receive("n2", "'type':'echo','msg_id':9,'payload':0");
     node.receive("c0", INIT);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .containsExactly(
             INIT_OK,
             "{'src':'n1','dest':'n2','body':{'type':'echo_ok','in_reply_to':9,'payload':0}}");
@@ -62,21 +62,21 @@ class NodeInitTest {
   @Test
   void errorReplyBeforeInitUsesTheRequestsDestinationAsItsSource() {
     node.receive("{'src':'c1','dest':'n1','body':{'msg_id':5}}");
-    assertThat(node.sent()).containsExactly(errorReply(5, 12, "body.type: missing"));
+    assertThat(node.drainSent()).containsExactly(errorReply(5, 12, "body.type: missing"));
   }
 
   @Test
   void repeatedIdenticalInitIsAcknowledgedAgain() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c0", INIT);
-    assertThat(node.sent()).containsExactly(INIT_OK);
+    assertThat(node.drainSent()).containsExactly(INIT_OK);
   }
 
   @Test
   void secondInitWithDifferentMembershipIsRejected() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'type':'init','msg_id':2,'node_id':'n2','node_ids':['n1','n2']");
-    assertThat(node.sent()).containsExactly(errorReply(2, 22, "already initialized as n1"));
+    assertThat(node.drainSent()).containsExactly(errorReply(2, 22, "already initialized as n1"));
   }
 
   @ParameterizedTest
@@ -92,12 +92,12 @@ class NodeInitTest {
   void malformedInitIsRejectedAndALaterValidInitSucceeds(String fields) {
     node.host(ECHO_CHALLENGE);
     node.receive("c1", "'type':'init','msg_id':4," + fields);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .singleElement()
         .asString()
         .contains("'in_reply_to':4,'code':12,'text':'node_id");
     node.receive("c0", INIT);
-    assertThat(node.sent()).containsExactly(INIT_OK);
+    assertThat(node.drainSent()).containsExactly(INIT_OK);
   }
 
   @Test
@@ -111,20 +111,20 @@ class NodeInitTest {
           }
         });
     node.receive("c1", INIT);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .containsExactly(errorReply(1, 13, "java.lang.IllegalStateException: not now"));
     node.receive("c1", echoRequest(2));
-    assertThat(node.sent()).containsExactly(errorReply(2, 11, "not initialized yet"));
+    assertThat(node.drainSent()).containsExactly(errorReply(2, 11, "not initialized yet"));
     node.receive("c0", INIT);
     node.receive("c1", echoRequest(3));
-    assertThat(node.sent()).containsExactly(INIT_OK, echoReply(3));
+    assertThat(node.drainSent()).containsExactly(INIT_OK, echoReply(3));
   }
 
   @Test
   void challengeCanSendMessagesFromItsStartMethod() {
     node.host((cluster, on) -> node.bus().send("n2", new Gossip(1)));
     node.receive("c0", INIT);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .containsExactly("{'src':'n1','dest':'n2','body':{'type':'gossip','number':1}}", INIT_OK);
   }
 }

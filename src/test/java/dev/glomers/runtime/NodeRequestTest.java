@@ -33,77 +33,77 @@ class NodeRequestTest {
 
   @Test
   void messageWithNullInReplyToIsHandledAsARequest() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'type':'echo','msg_id':5,'in_reply_to':null,'payload':[5]");
-    assertThat(node.sent()).containsExactly(echoReply(5));
+    assertThat(node.drainSent()).containsExactly(echoReply(5));
   }
 
   @Test
   void recordReturnedByAHandlerIsSentAsTheReply() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", echoRequest(5));
-    assertThat(node.sent()).containsExactly(echoReply(5));
+    assertThat(node.drainSent()).containsExactly(echoReply(5));
   }
 
   @Test
   void replyIsSentWhenTheHandlersFutureCompletes() {
     CompletableFuture<EchoOk> pendingReply = new CompletableFuture<>();
-    node.started(echoHandledBy(echo -> isFirstRequest(echo) ? pendingReply : reply(echo)));
+    node.start(echoHandledBy(echo -> isFirstRequest(echo) ? pendingReply : reply(echo)));
     node.receive("c1", echoRequest(1));
     node.receive("c1", echoRequest(2));
-    assertThat(node.sent()).containsExactly(echoReply(2));
+    assertThat(node.drainSent()).containsExactly(echoReply(2));
     assertThat(node.node().pendingRequestCount()).isEqualTo(1);
     pendingReply.complete(new EchoOk(Json.of(List.of(1))));
-    assertThat(node.sent()).containsExactly(echoReply(1));
+    assertThat(node.drainSent()).containsExactly(echoReply(1));
     assertThat(node.node().pendingRequestCount()).isZero();
   }
 
   @Test
   void handlerFutureThatNeverCompletesDoesNotBlockOtherRequests() {
-    node.started(
+    node.start(
         echoHandledBy(
             echo -> isFirstRequest(echo) ? new CompletableFuture<EchoOk>() : reply(echo)));
     node.receive("c1", echoRequest(1));
     node.receive("c1", echoRequest(2));
     scheduler.advance(Duration.ofHours(1));
-    assertThat(node.sent()).containsExactly(echoReply(2));
+    assertThat(node.drainSent()).containsExactly(echoReply(2));
   }
 
   @Test
   void rpcExceptionFromAHandlerBecomesAnErrorReplyAndIsNotLogged() {
-    node.started(
+    node.start(
         echoHandledBy(
             echo -> {
               throw new RpcException(ErrorCode.TXN_CONFLICT, "conflict");
             }));
     node.receive("c1", echoRequest(5));
-    assertThat(node.sent()).containsExactly(errorReply(5, 30, "conflict"));
-    assertThat(node.logged()).isEmpty();
+    assertThat(node.drainSent()).containsExactly(errorReply(5, 30, "conflict"));
+    assertThat(node.drainLog()).isEmpty();
   }
 
   @Test
   void rpcExceptionWrappedByChainedStagesKeepsItsErrorCode() {
     CompletionStage<EchoOk> failed =
         CompletableFuture.failedStage(new RpcException(1001, "custom error"));
-    node.started(echoHandledBy(echo -> failed.thenApply(value -> value).thenApply(value -> value)));
+    node.start(echoHandledBy(echo -> failed.thenApply(value -> value).thenApply(value -> value)));
     node.receive("c1", echoRequest(5));
-    assertThat(node.sent()).containsExactly(errorReply(5, 1001, "custom error"));
+    assertThat(node.drainSent()).containsExactly(errorReply(5, 1001, "custom error"));
   }
 
   @Test
   void unexpectedHandlerExceptionBecomesACrashErrorAndOneLogLine() {
-    node.started(
+    node.start(
         echoHandledBy(
             echo -> {
               throw new IllegalStateException("bug");
             }));
     node.receive("c1", echoRequest(5));
     node.receive("c1", echoRequest(6));
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .containsExactly(
             errorReply(5, 13, "java.lang.IllegalStateException: bug"),
             errorReply(6, 13, "java.lang.IllegalStateException: bug"));
-    assertThat(node.logged())
+    assertThat(node.drainLog())
         .hasSize(2)
         .allSatisfy(
             line ->
@@ -114,9 +114,9 @@ class NodeRequestTest {
 
   @Test
   void requestSentToAOneWayHandlerGetsACrashError() {
-    node.started((cluster, on) -> on.message(Gossip.class, (src, gossip) -> {}));
+    node.start((cluster, on) -> on.message(Gossip.class, (src, gossip) -> {}));
     node.receive("c1", "'type':'gossip','msg_id':5,'number':1");
-    assertThat(node.sent()).singleElement().asString().contains("'in_reply_to':5,'code':13");
+    assertThat(node.drainSent()).singleElement().asString().contains("'in_reply_to':5,'code':13");
   }
 
   record NotConvertibleToJson(Thread thread) {}
@@ -124,7 +124,7 @@ class NodeRequestTest {
   @Test
   void replyThatCannotBeEncodedAsJsonBecomesACrashError() {
     NotConvertibleToJson unencodable = new NotConvertibleToJson(Thread.currentThread());
-    node.started(
+    node.start(
         echoHandledBy(
             echo ->
                 isFirstRequest(echo)
@@ -132,24 +132,25 @@ class NodeRequestTest {
                     : CompletableFuture.completedStage(unencodable)));
     node.receive("c1", echoRequest(1));
     node.receive("c1", echoRequest(2));
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .hasSize(2)
         .allSatisfy(line -> assertThat(line).contains("'type':'error'").contains("'code':13"));
   }
 
   @Test
   void requestOfAnUnknownTypeGetsANotSupportedError() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'type':'unknown','msg_id':5");
-    assertThat(node.sent()).containsExactly(errorReply(5, 10, "unsupported message type: unknown"));
+    assertThat(node.drainSent())
+        .containsExactly(errorReply(5, 10, "unsupported message type: unknown"));
   }
 
   @Test
   void requestWithAMissingFieldGetsAnErrorThatNamesTheField() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'type':'echo','msg_id':5");
-    assertThat(node.sent()).containsExactly(errorReply(5, 12, "payload: missing"));
-    assertThat(node.logged())
+    assertThat(node.drainSent()).containsExactly(errorReply(5, 12, "payload: missing"));
+    assertThat(node.drainLog())
         .singleElement()
         .asString()
         .startsWith("n1: payload: missing: c1 -> n1");
@@ -157,9 +158,9 @@ class NodeRequestTest {
 
   @Test
   void unknownFieldsInARequestAreIgnored() {
-    node.started(ECHO_CHALLENGE);
+    node.start(ECHO_CHALLENGE);
     node.receive("c1", "'payload':[5],'new':{'deep':[1]},'msg_id':5,'type':'echo'");
-    assertThat(node.sent()).containsExactly(echoReply(5));
+    assertThat(node.drainSent()).containsExactly(echoReply(5));
   }
 
   @Test
@@ -170,7 +171,7 @@ class NodeRequestTest {
           on.request(Echo.class, EchoProtocol::reply);
         });
     node.receive("c1", INIT);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .singleElement()
         .asString()
         .contains("two handlers for the message type echo");

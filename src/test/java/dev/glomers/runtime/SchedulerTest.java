@@ -39,7 +39,7 @@ class SchedulerTest {
             });
     scheduler.advance(Duration.ofMillis(35));
     assertThat(runTimesMillis).containsExactly(10L);
-    assertThat(scheduler.pending()).isZero();
+    assertThat(scheduler.pendingTaskCount()).isZero();
   }
 
   @Test

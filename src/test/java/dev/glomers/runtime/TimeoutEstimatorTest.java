@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class TimeoutEstimatorTest {
   private static final Duration MIN_MARGIN = Duration.ofMillis(10);
 
-  private final RoundTrip estimator = new RoundTrip(MIN_MARGIN, Duration.ofSeconds(4));
+  private final TimeoutEstimator estimator =
+      new TimeoutEstimator(MIN_MARGIN, Duration.ofSeconds(4));
 
   /** Feeds the estimator one RTT per request, and returns how many exceeded the current timeout. */
   private int simulateRequests(int requestCount, LongSupplier rttMillis) {
@@ -19,23 +20,23 @@ class TimeoutEstimatorTest {
       Duration rtt = Duration.ofMillis(rttMillis.getAsLong());
       if (rtt.compareTo(estimator.timeout()) > 0) {
         timeoutCount++;
-        estimator.expired();
+        estimator.backOff();
       }
-      estimator.measured(rtt);
+      estimator.addSample(rtt);
     }
     return timeoutCount;
   }
 
   @Test
   void timeoutIsOneSecondBeforeTheFirstSample() {
-    assertThat(estimator.smoothed()).isEmpty();
+    assertThat(estimator.smoothedRtt()).isEmpty();
     assertThat(estimator.timeout()).isEqualTo(Duration.ofSeconds(1));
   }
 
   @Test
   void timeoutConvergesToAConstantRttPlusTheMinimumMargin() {
     assertThat(simulateRequests(50, () -> 200)).isZero();
-    assertThat(estimator.smoothed()).contains(Duration.ofMillis(200));
+    assertThat(estimator.smoothedRtt()).contains(Duration.ofMillis(200));
     assertThat(estimator.timeout()).isEqualTo(Duration.ofMillis(210));
   }
 
@@ -61,12 +62,12 @@ class TimeoutEstimatorTest {
   @Test
   void backoffDoublesTheTimeoutUpToALimitAndASampleResetsIt() {
     for (int seconds = 2; seconds <= 4; seconds *= 2) {
-      estimator.expired();
+      estimator.backOff();
       assertThat(estimator.timeout()).isEqualTo(Duration.ofSeconds(seconds));
     }
-    estimator.expired();
+    estimator.backOff();
     assertThat(estimator.timeout()).isEqualTo(Duration.ofSeconds(4));
-    estimator.measured(Duration.ofMillis(100));
+    estimator.addSample(Duration.ofMillis(100));
     assertThat(estimator.timeout()).isEqualTo(Duration.ofMillis(300));
   }
 
@@ -74,7 +75,7 @@ class TimeoutEstimatorTest {
   void backoffLimitDoesNotShortenALongerMeasuredTimeout() {
     simulateRequests(50, () -> 10_000);
     Duration before = estimator.timeout();
-    estimator.expired();
+    estimator.backOff();
     assertThat(estimator.timeout()).isEqualTo(before);
   }
 }

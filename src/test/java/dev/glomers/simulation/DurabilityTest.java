@@ -24,7 +24,7 @@ class DurabilityTest {
     OfficialTest official = DurableParts.get(part).tests().get(0);
     OfficialTest test =
         Tests.of(official.workload(), official.nodeCount(), 20, official.latency(), faults);
-    assertThat(Tests.invalid(Simulation.of(test, nodes), seeds)).isEmpty();
+    assertThat(Tests.invalidRuns(Simulation.of(test, nodes), seeds)).isEmpty();
   }
 
   @ParameterizedTest
@@ -40,7 +40,10 @@ class DurabilityTest {
   @ValueSource(strings = {"3b", "5c", "6c", "pn-counter"})
   void acknowledgedOperationsSurviveWhenEveryIncarnationCompactsTheJournal(String part) {
     assertValid(
-        DurableNodes.of(part, EagerStorage::new), part, 20, KILLS_AND_NETWORK_AND_DISK_FAULTS);
+        DurableNodes.of(part, AlwaysCompactingStorage::new),
+        part,
+        20,
+        KILLS_AND_NETWORK_AND_DISK_FAULTS);
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ class FaultsTest {
   private static final NodeFactory BUSY_NODES =
       collaborators ->
           (cluster, on) -> {
-            Star.nodes(0, 50).create(collaborators).start(cluster, on);
+            StarBroadcast.nodes(0, 50).create(collaborators).start(cluster, on);
             Storage disk = collaborators.storage().get();
             disk.open(cluster.self(), record -> {});
             collaborators

@@ -30,7 +30,8 @@ class FidelityTest {
       double maxMillis) {
     Simulation simulation =
         Simulation.of(
-            Tests.of("broadcast", 25, 100, 100), Star.nodes(leafIntervalMillis, hubIntervalMillis));
+            Tests.of("broadcast", 25, 100, 100),
+            StarBroadcast.nodes(leafIntervalMillis, hubIntervalMillis));
     List<Run> runs = LongStream.range(0, SEEDS).mapToObj(simulation::run).toList();
     assertThat(runs).allMatch(Run::valid);
     assertThat(mean(runs, Run::serverMessagesPerOperation))

@@ -48,14 +48,14 @@ class HealTest {
   @ParameterizedTest
   @ValueSource(strings = {"2", "3c", "3d", "4", "6c"})
   void healedMajorityMakesProgressAndConverges(String part) {
-    assertThat(Tests.invalid(simulation(part, "partition", "pause"), SEEDS)).isEmpty();
+    assertThat(Tests.invalidRuns(simulation(part, "partition", "pause"), SEEDS)).isEmpty();
   }
 
   /** The replicated Kafka log makes an entry visible only after all nodes have responded. */
   @ParameterizedTest
   @CsvSource({"5b, unreached", "5c, unreached"})
   void kafkaLogThatWaitsForUnhealedNodesIsReportedAsInvalid(String part, String kind) {
-    assertThat(Tests.invalid(simulation(part, "partition", "pause"), SEEDS))
+    assertThat(Tests.invalidRuns(simulation(part, "partition", "pause"), SEEDS))
         .isNotEmpty()
         .allSatisfy(run -> assertThat(Tests.anomalyKinds(run)).isSubsetOf(kind, "unseen"));
   }
@@ -63,7 +63,8 @@ class HealTest {
   @Test
   void starBroadcastIsInvalidIfItsHubIsNeverHealed() {
     Simulation star =
-        Simulation.of(Tests.of("broadcast", "pause"), Star.nodes(0, 100)).healing(Heal.CORE);
+        Simulation.of(Tests.of("broadcast", "pause"), StarBroadcast.nodes(0, 100))
+            .healing(Heal.CORE);
     long invalidRunCount =
         LongStream.rangeClosed(1, SEEDS).filter(seed -> !star.run(seed).valid()).count();
     assertThat(invalidRunCount).isPositive();

@@ -203,9 +203,9 @@ class MaelstromRulesTest {
   @Test
   void successOfAnExtraOperationThatMaelstromWouldNotSendDoesNotCount() {
     HandmadeHistory history = new HandmadeHistory(1);
-    history.refused(0, new Read());
-    history.probe();
-    history.ok(0, new Read(), null);
+    history.refuse(0, new Read());
+    history.startProbes();
+    history.succeed(0, new Read(), null);
     assertThat(check(G_SET, history).objections()).containsExactly("no read succeeds");
   }
 
@@ -214,9 +214,9 @@ class MaelstromRulesTest {
   void nineOfTenSuccessesMissAnAvailabilityOfNinetyPercentDueToFloatRounding(
       String requiredAvailability, boolean passes) {
     HandmadeHistory history = new HandmadeHistory(1);
-    history.refused(0, new Read());
+    history.refuse(0, new Read());
     for (int i = 0; i < 9; i++) {
-      history.ok(0, new Read(), null);
+      history.succeed(0, new Read(), null);
     }
     OfficialTest test = G_SET.but().availability(Optional.of(requiredAvailability)).build();
     assertThat(check(test, history).passes()).isEqualTo(passes);

@@ -49,7 +49,7 @@ class PartsSimulationTest {
   void solutionIsValidUnderPartitions(Part part) {
     Simulation simulation = partitioned(part);
     int seeds = Math.min(MAX_PARTITIONED_SEEDS, SEED_BUDGET / part.tests().get(0).nodeCount());
-    assertThat(Tests.invalid(simulation, seeds)).isEmpty();
+    assertThat(Tests.invalidRuns(simulation, seeds)).isEmpty();
   }
 
   /**
@@ -71,7 +71,7 @@ class PartsSimulationTest {
   })
   void solutionIsValidInSwarmSeedsThatOnceFailed(String name, long seed) {
     Part part = Parts.find().matching(name).get(0);
-    Swarm swarm = new Swarm(Simulation.of(part, part.tests().get(0)), part.withstands());
+    Swarm swarm = new Swarm(Simulation.of(part, part.tests().get(0)), part.toleratedFaults());
     assertThat(swarm.of(seed).run(seed).anomalies()).isEmpty();
   }
 
@@ -85,7 +85,7 @@ class PartsSimulationTest {
     OfficialTest test = part.tests().get(0);
     Simulation simulation =
         Simulation.of(part, Tests.of(test.workload(), test.nodeCount(), 100, latency));
-    assertThat(Tests.invalid(simulation, 20)).isEmpty();
+    assertThat(Tests.invalidRuns(simulation, 20)).isEmpty();
   }
 
   @ParameterizedTest

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class RunTest {
   private final Run run =
-      Simulation.of(Tests.of("broadcast", 3, 20, 5, 20), Star.nodes(0, 100)).run(1);
+      Simulation.of(Tests.of("broadcast", 3, 20, 5, 20), StarBroadcast.nodes(0, 100)).run(1);
 
   @Test
   @SuppressWarnings("deprecation") // Users' tests still call these released methods.

@@ -9,9 +9,9 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
-import dev.glomers.runtime.Range;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Store;
 import jakarta.inject.Named;
@@ -124,8 +124,8 @@ public final class Kafka implements Challenge {
 
   public Kafka(
       KafkaConfig config, Gossip gossip, Scheduler scheduler, @Store("lin-kv") KvClient linKv) {
-    Range.atLeast(1, config.maxPollEntries(), "glomers.kafka.max-poll-entries");
-    Range.atLeast(1L, config.offsetBlock(), "glomers.kafka.offset-block");
+    ConfigChecks.requireAtLeast(1, config.maxPollEntries(), "glomers.kafka.max-poll-entries");
+    ConfigChecks.requireAtLeast(1L, config.offsetBlock(), "glomers.kafka.offset-block");
     this.config = config;
     this.gossip = gossip;
     this.scheduler = scheduler;

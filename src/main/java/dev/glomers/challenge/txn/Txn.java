@@ -5,9 +5,9 @@ import dev.glomers.gossip.Gossip;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Inspectable;
-import dev.glomers.runtime.Range;
 import dev.glomers.runtime.Scheduler;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
@@ -124,7 +124,8 @@ public final class Txn implements Challenge, Inspectable {
     this.gossip = gossip;
     this.scheduler = scheduler;
     this.config = config;
-    Range.atLeast(Duration.ZERO, config.catchUpTimeout(), "glomers.txn.catch-up-timeout");
+    ConfigChecks.requireAtLeast(
+        Duration.ZERO, config.catchUpTimeout(), "glomers.txn.catch-up-timeout");
   }
 
   record TxnBody(List<MicroOperation> txn) {

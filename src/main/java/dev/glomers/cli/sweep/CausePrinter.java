@@ -1,6 +1,6 @@
 package dev.glomers.cli.sweep;
 
-import dev.glomers.simulation.cause.Cause;
+import dev.glomers.simulation.diagnosis.Cause;
 import java.io.PrintWriter;
 
 /** Prints the diagnosis of a failure: paragraphs wrapped to 80 columns, and then the evidence. */
@@ -11,7 +11,7 @@ public final class CausePrinter {
   private CausePrinter() {}
 
   static void print(Cause cause, PrintWriter out) {
-    printParagraph("Cause: ", cause.what(), out);
+    printParagraph("Cause: ", cause.observation(), out);
     if (!cause.remedy().isEmpty()) {
       printParagraph("Next:  ", cause.remedy(), out);
     }

@@ -77,9 +77,9 @@ public final class ResultTable {
         compact ? List.of() : rows.stream().map(row -> row.testCase().part().goal()).toList();
     for (Figure figure : compact ? COMPACT_FIGURES : List.of(Figure.values())) {
       String header = compact && figure == Figure.LATENCY_MEDIAN ? "p50 ms" : figure.toString();
-      addColumn(header, Style.NUMBER, rows, row -> row.figures().text(figure));
-      addColumn("limit", Style.NUMBER, limits, limit -> limit.text(figure));
-      addColumn("goal", Style.NUMBER, goals, goal -> goal.text(figure));
+      addColumn(header, Style.NUMBER, rows, row -> row.figures().format(figure));
+      addColumn("limit", Style.NUMBER, limits, limit -> limit.format(figure));
+      addColumn("goal", Style.NUMBER, goals, goal -> goal.format(figure));
     }
     if (!compact) {
       // Availability is the last figure. Its limit is an option of the test, not of the part.

@@ -45,7 +45,8 @@ public record SavedFailure(
   public SavedFailure {
     if (format < FORMAT) {
       options = new LinkedHashMap<>(options);
-      options.computeIfPresent("--latency-dist", (name, kind) -> LatencyDistribution.former(kind));
+      options.computeIfPresent(
+          "--latency-dist", (name, kind) -> LatencyDistribution.nameFromVersion1(kind));
       format = FORMAT;
     }
   }

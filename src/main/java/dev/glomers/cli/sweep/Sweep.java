@@ -4,9 +4,9 @@ import dev.glomers.page.Recording;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.cause.Cause;
-import dev.glomers.simulation.cause.Causes;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.diagnosis.Diagnosis;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.Comparator;
@@ -87,7 +87,7 @@ public final class Sweep {
     }
     passesMaelstrom &= run.passesMaelstrom();
     maelstromObjections.addAll(run.maelstrom().sentences());
-    worstFigures = worstFigures.worst(run.measured());
+    worstFigures = worstFigures.mergeWorst(run.measured());
     faultEffects.add(run.effects());
     skippedChecks.addAll(run.skippedChecks());
     run.situations()
@@ -101,7 +101,7 @@ public final class Sweep {
    * @param transcript the messages and events of that run
    */
   public void diagnose(Run run, Transcript transcript) {
-    causes = Causes.of(run, transcript, limits);
+    causes = Diagnosis.findCauses(run, transcript, limits);
   }
 
   /** Returns the causes that the last call of {@link #diagnose} found; empty before any call. */
@@ -209,7 +209,7 @@ public final class Sweep {
   private String describeFaults() {
     // A partition cannot affect nodes that never send messages to each other.
     boolean nodesAreSilent = worstFigures.find(Figure.MSGS_PER_OP).orElse(1.0) == 0;
-    return faultEffects.onlyPartitions() && nodesAreSilent
+    return faultEffects.onlyHarmlessPartitions() && nodesAreSilent
         ? "partition: no messages"
         : faultEffects.toString();
   }

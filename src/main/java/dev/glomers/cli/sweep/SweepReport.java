@@ -74,7 +74,7 @@ public final class SweepReport {
     if (!sweep.isOfficial()) {
       sweep
           .worstFigures()
-          .overUnappliedLimit(sweep.testCase().part().limit())
+          .remarkOnUnenforcedLimits(sweep.testCase().part().limit())
           .ifPresent(notes::add);
     }
     notes.addAll(sweep.maelstromObjections());

@@ -89,7 +89,7 @@ public final class ChallengeGuide {
    * list if the argument is not a number, or if it names a single part, as {@code 4} does.
    */
   public static List<Part> partsOf(String argument, Parts parts) {
-    if (!argument.matches("\\d+") || parts.named(argument).isPresent()) {
+    if (!argument.matches("\\d+") || parts.resolveName(argument).isPresent()) {
       return List.of();
     }
     return parts.names().stream()

@@ -5,9 +5,9 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.cause.Cause;
-import dev.glomers.simulation.cause.Causes;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.diagnosis.Diagnosis;
+import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.workload.History;
 import java.io.IOException;
 import java.time.Duration;
@@ -203,7 +203,7 @@ public final class ProcessShrinker {
     List<OfficialTest> reductions = new ArrayList<>();
     List<Integer> involved = operationsInAnomaly(failure);
     if (!involved.isEmpty()) {
-      reductions.add(new Plan(plan.faults(), involved).in(test));
+      reductions.add(new Plan(plan.faults(), involved).applyTo(test));
     }
     reductions.add(test.but().nemesis(List.of()).build());
     if (plan.operations().size() > MAX_LISTED_OPERATIONS) {
@@ -213,10 +213,10 @@ public final class ProcessShrinker {
       reductions.add(test.but().timeLimit(half(test.timeLimit())).build());
     } else {
       for (List<Integer> operations : subsets(plan.operations())) {
-        reductions.add(new Plan(plan.faults(), operations).in(test));
+        reductions.add(new Plan(plan.faults(), operations).applyTo(test));
       }
       for (List<String> faults : subsets(plan.faults())) {
-        reductions.add(new Plan(faults, plan.operations()).in(test));
+        reductions.add(new Plan(faults, plan.operations()).applyTo(test));
       }
     }
     reductions.add(test.but().nodeCount(Math.max(1, test.nodeCount() - 1)).build());
@@ -239,7 +239,7 @@ public final class ProcessShrinker {
     List<Integer> numbers = List.copyOf(failure.run.plan().orElseThrow().operations());
     return history.clues().stream()
         .filter(clue -> clue.kind().equals(failure.cause.kind()))
-        .flatMap(clue -> Stream.of(clue.first(), clue.second()))
+        .flatMap(clue -> Stream.of(clue.originOperation(), clue.conflictingOperation()))
         .filter(operation -> !operation.isFinal())
         .map(operation -> numbers.get(history.operations().indexOf(operation)))
         .toList();
@@ -315,7 +315,7 @@ public final class ProcessShrinker {
       // The workload rejects the candidate's options, for example its number of clients.
       return Optional.empty();
     }
-    return Causes.of(run, transcript, Figures.NONE).stream()
+    return Diagnosis.findCauses(run, transcript, Figures.NONE).stream()
         .filter(this::matchesOriginalCause)
         .findFirst()
         .map(cause -> new Reproduction(candidate.test, run, cause));

@@ -96,7 +96,7 @@ public record Program(Path file, List<String> arguments) implements TestRunner {
    * @param logStderr whether to copy the nodes' stderr to our own stderr
    */
   public ProcessPlatform newPlatform(boolean logStderr) throws IOException {
-    return new ProcessPlatform(executable(), arguments, logStderr, ProcessPlatform.PATIENCE);
+    return new ProcessPlatform(executable(), arguments, logStderr, ProcessPlatform.INIT_TIMEOUT);
   }
 
   @Override

@@ -7,7 +7,7 @@ import dev.glomers.cli.test.ProcessShrinker.Reproduction;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.cause.Cause;
+import dev.glomers.simulation.diagnosis.Cause;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +50,7 @@ public record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, 
     out.printf(
         "  which fails in %d of %d runs:%n",
         reproductions.size(), ProcessShrinker.CONFIRMATION_RUNS);
-    CausePrinter.printParagraph("  ", shrunk.cause().what(), out);
+    CausePrinter.printParagraph("  ", shrunk.cause().observation(), out);
     CausePrinter.printEvidence(shrunk.cause(), out);
     String options = optionsDifferingFromPart(shrunk.test()) + " --shrink 0s";
     out.println(

@@ -5,7 +5,7 @@ import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.RoundTrip;
+import dev.glomers.runtime.TimeoutEstimator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class Peer {
    *
    * @param sharedRtt the round-trip estimate over all peers, used until this peer has its own
    */
-  public Peer(String id, Replica replica, RoundTrip sharedRtt) {
+  public Peer(String id, Replica replica, TimeoutEstimator sharedRtt) {
     this.id = id;
     this.replica = replica;
     rtt = new RttEstimator(sharedRtt);

@@ -4,7 +4,7 @@ import static dev.glomers.gossip.peers.Durations.max;
 import static dev.glomers.gossip.peers.Durations.min;
 import static dev.glomers.gossip.peers.Durations.scale;
 
-import dev.glomers.runtime.RoundTrip;
+import dev.glomers.runtime.TimeoutEstimator;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,13 +46,14 @@ public final class RttEstimator {
    * The limit of the failure timeout for a peer without samples. The shared estimate can be much
    * too high for this peer, for example if it was measured while other peers were paused.
    */
-  private static final Duration MAX_UNMEASURED_TIMEOUT = RoundTrip.UNKNOWN.multipliedBy(4);
+  private static final Duration MAX_UNMEASURED_TIMEOUT =
+      TimeoutEstimator.INITIAL_TIMEOUT.multipliedBy(4);
 
   /** The RFC 6298 estimate from this peer's samples. */
-  private final RoundTrip peerEstimate = newEstimate();
+  private final TimeoutEstimator peerEstimate = newEstimate();
 
   /** The RFC 6298 estimate from all peers' samples, which applies until this peer has a sample. */
-  private final RoundTrip sharedEstimate;
+  private final TimeoutEstimator sharedEstimate;
 
   /** The latest {@link #WINDOW_SIZE} samples, oldest first. */
   private final Queue<Duration> samples = new ArrayDeque<>();
@@ -63,13 +64,13 @@ public final class RttEstimator {
   /** The retry timeout that follows from {@link #samples}, or null if there is no sample. */
   private @Nullable Duration retryTimeout;
 
-  RttEstimator(RoundTrip sharedEstimate) {
+  RttEstimator(TimeoutEstimator sharedEstimate) {
     this.sharedEstimate = sharedEstimate;
   }
 
   /** Returns an RFC 6298 estimate without samples, with the gossip engine's margin and backoff. */
-  public static RoundTrip newEstimate() {
-    return new RoundTrip(MIN_MARGIN, MAX_BACKOFF);
+  public static TimeoutEstimator newEstimate() {
+    return new TimeoutEstimator(MIN_MARGIN, MAX_BACKOFF);
   }
 
   void addSample(Duration sample) {
@@ -84,8 +85,8 @@ public final class RttEstimator {
     // paused peer has resumed. In that case a retry should not wait for the slow median.
     Duration optimistic = max(FAST_SAMPLE_FLOOR, withMargin(sorted.get(0)));
     retryTimeout = min(withMargin(median), optimistic);
-    peerEstimate.measured(median);
-    sharedEstimate.measured(median);
+    peerEstimate.addSample(median);
+    sharedEstimate.addSample(median);
   }
 
   private static Duration withMargin(Duration rtt) {
@@ -99,7 +100,7 @@ public final class RttEstimator {
 
   /** Returns whether a round-trip time has been measured to this peer or to any other peer. */
   boolean hasEstimate() {
-    return estimate().smoothed().isPresent();
+    return estimate().smoothedRtt().isPresent();
   }
 
   /** Returns the time within which most replies arrive. After that time, a request is retried. */
@@ -119,10 +120,10 @@ public final class RttEstimator {
 
   /** Doubles the failure timeout, up to a limit, after a request has timed out. */
   void backOff() {
-    estimate().expired();
+    estimate().backOff();
   }
 
-  private RoundTrip estimate() {
+  private TimeoutEstimator estimate() {
     return samples.isEmpty() ? sharedEstimate : peerEstimate;
   }
 }

@@ -5,7 +5,7 @@ import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.RttEstimator;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Invariants;
-import dev.glomers.runtime.RoundTrip;
+import dev.glomers.runtime.TimeoutEstimator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class Membership {
   private final List<Peer> knownPeers = new ArrayList<>();
 
   /** The round-trip estimate over all peers, which applies to a peer without its own samples. */
-  private final RoundTrip sharedRtt = RttEstimator.newEstimate();
+  private final TimeoutEstimator sharedRtt = RttEstimator.newEstimate();
 
   private Role role;
 

@@ -36,7 +36,7 @@ public final class FaultEffects {
    * Returns whether the only faults were partitions, and these dropped no message. That is to be
    * expected if the nodes never send messages to each other.
    */
-  public boolean onlyPartitions() {
+  public boolean onlyHarmlessPartitions() {
     return counts.keySet().equals(Set.of("partition" + STARTED_SUFFIX));
   }
 

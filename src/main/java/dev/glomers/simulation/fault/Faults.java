@@ -120,7 +120,7 @@ public final class Faults {
   private static IllegalArgumentException unsupported(
       String property, String name, List<String> supported) {
     String problem =
-        Spelling.nearest(name, supported)
+        Spelling.closestMatch(name, supported)
             .map(suggestion -> "no fault " + name + "; did you mean " + suggestion + "?")
             .orElse(name + " is none of " + String.join(", ", supported));
     return new IllegalArgumentException(property + ": " + problem);

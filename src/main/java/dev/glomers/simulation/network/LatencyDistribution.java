@@ -11,7 +11,7 @@ public interface LatencyDistribution {
    * Returns the named distribution. As in Maelstrom, its latencies are whole milliseconds.
    *
    * @param name {@code constant}, {@code uniform} (from 0 to twice the mean), {@code exponential},
-   *     or a result of {@link #former}
+   *     or a result of {@link #nameFromVersion1}
    * @throws IllegalArgumentException if the name is unknown
    */
   static LatencyDistribution of(String name, long meanMillis) {
@@ -35,7 +35,7 @@ public interface LatencyDistribution {
    * so that those runs still replay exactly. In version 1, {@code exponential} used the JDK's
    * generator, which is not available when the simulator runs in a browser.
    */
-  static String former(String name) {
+  static String nameFromVersion1(String name) {
     return name.equals("exponential") ? "jdk-exponential" : name;
   }
 

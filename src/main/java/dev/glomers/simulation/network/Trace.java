@@ -105,7 +105,8 @@ public interface Trace {
   /**
    * Reports that a simulated node has finished handling a message or a timer.
    *
-   * @param state computes the {@linkplain Node#shown state that the node exposes for display}
+   * @param state computes the {@linkplain Node#displayedState state that the node exposes for
+   *     display}
    */
   default void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {}
 

@@ -40,7 +40,7 @@ public final class Shrinker {
    */
   public record Failure(OfficialTest test, Run run) {
     static Failure of(OfficialTest test, Run run) {
-      return new Failure(run.plan().orElseThrow().in(test), run);
+      return new Failure(run.plan().orElseThrow().applyTo(test), run);
     }
   }
 

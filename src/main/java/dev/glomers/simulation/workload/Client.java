@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public interface Client {
   /**
    * Starts an operation. The returned stage completes with the result to record in the history, or
-   * fails with an error that {@link Workload#failed} classifies.
+   * fails with an error that {@link Workload#outcomeOfFailure} classifies.
    */
   CompletionStage<? extends @Nullable Object> invoke(Record operation);
 }

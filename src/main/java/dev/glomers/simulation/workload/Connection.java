@@ -19,7 +19,7 @@ public interface Connection {
    * Returns the solution object that the node is running, so that a checker can inspect its state.
    * If the node is down, returns the object of its last incarnation.
    */
-  Challenge peer();
+  Challenge challenge();
 
   /**
    * Sends a request and waits for the reply until the {@linkplain Workload#timeout timeout}.

@@ -112,7 +112,7 @@ public final class ConsistencyModels {
    * through the order of one client's transactions. Causality includes that order, but Elle leaves
    * it out.
    */
-  public ConsistencyModels inSessions() {
+  public ConsistencyModels withSessionOrder() {
     Set<String> extendedKinds = new TreeSet<>(forbiddenKinds);
     if (forbids("causal")) {
       extendedKinds.addAll(forbiddenBy("strong-session-read-committed"));

@@ -53,12 +53,12 @@ final class CounterChecker implements Checker {
     checkBounds(adds, reads, findings);
     if (growOnly) {
       checkMonotonicReads(reads, findings);
-      findings.figure("worst-lag-ms", worstLagNanos(adds, reads) / NANOS_PER_MILLI);
+      findings.addFigure("worst-lag-ms", worstLagNanos(adds, reads) / NANOS_PER_MILLI);
     }
-    findings.figure("sum", sums.certainSum());
-    findings.figure("adds", adds.size());
-    findings.figure("uncertain-adds", sums.uncertainAddCount());
-    findings.figure("final-reads", finalReads.size());
+    findings.addFigure("sum", sums.certainSum());
+    findings.addFigure("adds", adds.size());
+    findings.addFigure("uncertain-adds", sums.uncertainAddCount());
+    findings.addFigure("final-reads", finalReads.size());
     return findings;
   }
 
@@ -80,7 +80,7 @@ final class CounterChecker implements Checker {
       String kind = value(read) < sums.min() ? "lost-add" : "wrong-sum";
       Operation firstAdd = allAdds.stream().filter(Operation::isOk).findFirst().orElse(read);
       boolean missedByMaelstrom = maelstromSums.contains(value(read));
-      findings.note(new Clue(kind, firstAdd, read, sums.certainSum()));
+      findings.addClue(new Clue(kind, firstAdd, read, sums.certainSum()));
       findings.add(kind, missedByMaelstrom, new WrongFinalSum(read, sums));
     }
   }

@@ -14,7 +14,7 @@ public final class CounterWorkload implements Workload {
   private static final int MIN_DELTA = -5;
   private static final int MAX_DELTA = 4;
 
-  private final Setting setting;
+  private final WorkloadContext setting;
   private final boolean growOnly;
 
   /**
@@ -23,14 +23,14 @@ public final class CounterWorkload implements Workload {
    * @param growOnly true for {@code g-counter}, whose adds are never negative, and false for {@code
    *     pn-counter}
    */
-  public CounterWorkload(Setting setting, boolean growOnly) {
+  public CounterWorkload(WorkloadContext setting, boolean growOnly) {
     this.setting = setting;
     this.growOnly = growOnly;
   }
 
   record Add(long delta) implements JepsenForm {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return delta;
     }
   }
@@ -39,7 +39,7 @@ public final class CounterWorkload implements Workload {
 
   record Read() implements JepsenForm {
     @Override
-    public Object completed(Object result) {
+    public Object completionValue(Object result) {
       return ((ReadOk) result).value();
     }
 
@@ -56,7 +56,7 @@ public final class CounterWorkload implements Workload {
    * discarded and the draw is repeated.
    */
   @Override
-  public Record next(int thread, long nowNanos) {
+  public Record nextOperation(int thread, long nowNanos) {
     while (true) {
       if (setting.random().nextBoolean()) {
         return READ;
@@ -69,12 +69,12 @@ public final class CounterWorkload implements Workload {
   }
 
   @Override
-  public boolean hasFinal() {
+  public boolean hasFinalOperations() {
     return true;
   }
 
   @Override
-  public Optional<Record> nextFinal(int thread, int startedCount, long nowNanos) {
+  public Optional<Record> nextFinalOperation(int thread, int startedCount, long nowNanos) {
     return startedCount == 0 ? Optional.of(READ) : Optional.empty();
   }
 
@@ -85,7 +85,7 @@ public final class CounterWorkload implements Workload {
   }
 
   @Override
-  public Client open(Connection connection) {
+  public Client openClient(Connection connection) {
     return operation ->
         operation instanceof Add
             ? connection.call(operation, AddOk.class)
@@ -94,7 +94,7 @@ public final class CounterWorkload implements Workload {
 
   /** Records every failure as an unknown outcome, even a definite error, as Maelstrom does. */
   @Override
-  public Outcome failed(Record operation, RpcException failure) {
+  public Outcome outcomeOfFailure(Record operation, RpcException failure) {
     return Outcome.INFO;
   }
 

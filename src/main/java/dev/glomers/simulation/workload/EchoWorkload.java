@@ -17,24 +17,24 @@ import us.bpsm.edn.Keyword;
 public final class EchoWorkload implements Workload, Checker {
   private static final int DISTINCT_PAYLOADS = 128;
 
-  private final Setting setting;
+  private final WorkloadContext setting;
 
-  public EchoWorkload(Setting setting) {
+  public EchoWorkload(WorkloadContext setting) {
     this.setting = setting;
   }
 
   record Echo(String echo) implements JepsenForm {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return echo;
     }
 
     @Override
-    public Object completed(Object result) {
+    public Object completionValue(Object result) {
       Json echoed = ((EchoOk) result).echo();
       Map<Keyword, @Nullable Object> reply = new LinkedHashMap<>();
       reply.put(newKeyword("type"), "echo_ok");
-      reply.put(newKeyword("echo"), JepsenForm.plain(echoed));
+      reply.put(newKeyword("echo"), JepsenForm.toPlainValue(echoed));
       return reply;
     }
   }
@@ -42,12 +42,12 @@ public final class EchoWorkload implements Workload, Checker {
   record EchoOk(Json echo) {}
 
   @Override
-  public Record next(int thread, long nowNanos) {
+  public Record nextOperation(int thread, long nowNanos) {
     return new Echo("Please echo " + setting.random().nextInt(DISTINCT_PAYLOADS));
   }
 
   @Override
-  public Client open(Connection connection) {
+  public Client openClient(Connection connection) {
     return operation -> connection.call(operation, EchoOk.class);
   }
 
@@ -77,7 +77,7 @@ public final class EchoWorkload implements Workload, Checker {
       Json sent = Json.of(operation.request(Echo.class).echo());
       return !sent.equals(operation.result(EchoOk.class).echo());
     }
-    return operation.isRefused() && endState.life(operation) == 0;
+    return operation.isRefused() && endState.incarnation(operation) == 0;
   }
 
   /** Evidence that a node refused an echo request or replied with a different value. */

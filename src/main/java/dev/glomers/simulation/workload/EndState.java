@@ -23,21 +23,21 @@ public record EndState(
     Map<String, List<Long>> killTimesNanos,
     Set<String> durableNodes) {
   /** Returns whether the faults ended for at least some nodes, which must then have converged. */
-  public boolean converged() {
+  public boolean expectsConvergence() {
     return !core.isEmpty();
   }
 
   /** Returns whether the faults ended for every node. */
-  public boolean isWhole() {
+  public boolean allNodesRecovered() {
     return core.size() == nodes.size();
   }
 
-  public boolean anyKilled() {
+  public boolean anyNodeKilled() {
     return !killTimesNanos.values().stream().allMatch(List::isEmpty);
   }
 
   /** Returns whether an operation was sent to one of the nodes for which the faults ended. */
-  public boolean atCore(Operation operation) {
+  public boolean isAtCoreNode(Operation operation) {
     return core.contains(operation.node());
   }
 
@@ -45,7 +45,7 @@ public record EndState(
    * Returns the incarnation of the node that an operation was sent to, counted from 0: the number
    * of times that the node had been killed when the operation was invoked.
    */
-  public int life(Operation operation) {
+  public int incarnation(Operation operation) {
     int earlierKills = 0;
     for (long killedAtNanos : killTimesOfNode(operation)) {
       if (killedAtNanos <= operation.invokedAtNanos()) {
@@ -59,13 +59,13 @@ public record EndState(
    * Returns how many times an operation's node had lost its state when the operation was invoked. A
    * node without a disk loses its state at every kill, and a node with a disk never does.
    */
-  public int memory(Operation operation) {
-    return durableNodes.contains(operation.node()) ? 0 : life(operation);
+  public int stateLossesBefore(Operation operation) {
+    return durableNodes.contains(operation.node()) ? 0 : incarnation(operation);
   }
 
   /** Returns whether an operation's node has no disk and was killed after the invocation. */
-  public boolean forgot(Operation operation) {
-    boolean killedLater = life(operation) < killTimesOfNode(operation).size();
+  public boolean lostStateAfter(Operation operation) {
+    boolean killedLater = incarnation(operation) < killTimesOfNode(operation).size();
     return killedLater && !durableNodes.contains(operation.node());
   }
 

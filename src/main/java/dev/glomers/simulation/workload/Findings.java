@@ -61,7 +61,7 @@ public final class Findings {
 
   /** Adds an anomaly together with the clue from which its diagnosis starts. */
   public void add(Clue clue, Evidence evidence) {
-    note(clue);
+    addClue(clue);
     add(clue.kind(), evidence);
   }
 
@@ -92,7 +92,7 @@ public final class Findings {
    */
   private void recordMissedByMaelstrom(String kind) {
     if (isCheckedByMaelstrom.test(kind)) {
-      predict(MaelstromVerdict.UNKNOWN);
+      addPrediction(MaelstromVerdict.UNKNOWN);
     }
   }
 
@@ -100,7 +100,7 @@ public final class Findings {
    * Keeps a clue for the diagnosis, unless an anomaly of the clue's kind was already added. Call
    * this before adding the anomaly that the clue belongs to.
    */
-  public void note(Clue clue) {
+  public void addClue(Clue clue) {
     if (!countByKind.containsKey(clue.kind())) {
       clues.add(clue);
     }
@@ -110,7 +110,7 @@ public final class Findings {
    * Merges in the findings of a stricter check than Maelstrom's. All figures and clues are copied,
    * but anomalies are copied only if these findings have none of their kind yet.
    */
-  public void addMissing(Findings stricter) {
+  public void mergeNewKinds(Findings stricter) {
     for (Anomaly anomaly : stricter.anomalies) {
       if (!countByKind.containsKey(anomaly.kind())) {
         anomalies.add(anomaly);
@@ -126,7 +126,7 @@ public final class Findings {
    * Adds a count or a measurement to the report. The name includes the unit, as in {@code
    * worst-lag-ms}. Figures are shown in the order in which they were added.
    */
-  public void figure(String name, Number value) {
+  public void addFigure(String name, Number value) {
     figures.put(name, value);
   }
 
@@ -136,7 +136,7 @@ public final class Findings {
   }
 
   /** Records a fact that affects whether Maelstrom would pass the run, but is not an anomaly. */
-  public void predict(MaelstromVerdict prediction) {
+  public void addPrediction(MaelstromVerdict prediction) {
     verdict = verdict.and(prediction);
   }
 
@@ -144,7 +144,7 @@ public final class Findings {
    * Sets the latency that is compared with the test's latency limits, such as the time for a
    * broadcast to reach all nodes. If it is empty, the limits apply to the latency of operations.
    */
-  public void latency(Optional<Latency> workloadLatency) {
+  public void setLatency(Optional<Latency> workloadLatency) {
     latency = workloadLatency;
   }
 
@@ -154,7 +154,7 @@ public final class Findings {
   }
 
   /** Returns the combination of all predictions about Maelstrom's verdict on the run. */
-  public MaelstromVerdict maelstrom() {
+  public MaelstromVerdict maelstromVerdict() {
     return verdict;
   }
 

@@ -20,13 +20,14 @@ public final class History {
    * clue, and follows the value through the messages that were sent between the two operations.
    *
    * @param kind the kind of the anomaly, or {@link #SLOWEST}
-   * @param first the operation that wrote the value, or that was the first to receive it
-   * @param second the operation whose result lacks the value, or that received the value too
-   *     although it had to be unique
+   * @param originOperation the operation that wrote the value, or that was the first to receive it
+   * @param conflictingOperation the operation whose result lacks the value, or that received the
+   *     value too although it had to be unique
    * @param key the key that the value belongs to, or {@link #NO_KEY} if the workload has no keys
    * @param value the value in question; for a counter, the sum that the read should have included
    */
-  public record Clue(String kind, Operation first, Operation second, int key, long value) {
+  public record Clue(
+      String kind, Operation originOperation, Operation conflictingOperation, int key, long value) {
     public static final int NO_KEY = -1;
 
     /** The kind of a clue that marks no anomaly, but the value that was slowest to propagate. */
@@ -39,7 +40,7 @@ public final class History {
     }
 
     /** Names the value for use in a sentence, such as {@code value 7 of key 2}. */
-    public String subject() {
+    public String describeValue() {
       return "value " + value + (key == NO_KEY ? "" : " of key " + key);
     }
   }
@@ -70,13 +71,13 @@ public final class History {
   }
 
   /** Stores the checker's clues, so that the diagnosis and the visualizer can find them. */
-  public void mark(List<Clue> clues) {
+  public void setClues(List<Clue> clues) {
     this.clues = clues;
   }
 
   /** Records that a client has invoked an operation, and returns the pending operation. */
   public Operation invoke(
-      int process, int thread, String node, Record request, Operation.Turn phase, long timeNanos) {
+      int process, int thread, String node, Record request, Operation.Phase phase, long timeNanos) {
     Operation operation =
         new Operation(process, thread, node, request, phase, timeNanos, nextPosition++);
     operations.add(operation);

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 public interface JepsenForm {
   /** Returns the {@code :value} of the operation's invocation and of an unsuccessful completion. */
-  default @Nullable Object invoked() {
+  default @Nullable Object invocationValue() {
     return null;
   }
 
   /** Returns the {@code :value} of a successful completion that has the given result. */
-  default @Nullable Object completed(Object result) {
-    return invoked();
+  default @Nullable Object completionValue(Object result) {
+    return invocationValue();
   }
 
   /**
@@ -34,7 +34,7 @@ public interface JepsenForm {
   }
 
   /** Converts JSON to plain Java values: numbers, strings, booleans, null, lists and maps. */
-  static @Nullable Object plain(Json json) {
+  static @Nullable Object toPlainValue(Json json) {
     try {
       return AnyJson.MAPPER.readValue(json.toString(), Object.class);
     } catch (JsonProcessingException e) {

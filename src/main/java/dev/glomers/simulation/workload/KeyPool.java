@@ -22,7 +22,7 @@ public final class KeyPool {
   private final RandomGenerator random;
   private int nextFreshKey;
 
-  public KeyPool(Setting setting) {
+  public KeyPool(WorkloadContext setting) {
     this(setting.test().keyCount(), setting.test().maxWritesPerKey(), setting.random());
   }
 
@@ -62,7 +62,7 @@ public final class KeyPool {
   }
 
   /** Returns the number of keys that have been active so far. Keys are numbered from 0. */
-  public int created() {
+  public int usedKeyCount() {
     return nextFreshKey;
   }
 

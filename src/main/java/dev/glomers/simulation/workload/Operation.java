@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Operation {
   /** The phase of a run in which an operation is invoked. */
-  public enum Turn {
+  public enum Phase {
     /** The main phase, which lasts until the test's time limit and in which faults are injected. */
     MAIN,
     /** The final operations, such as a last read from each node, after the faults have ended. */
@@ -36,7 +36,7 @@ public final class Operation {
   private final int thread;
   private final String node;
   private final Record request;
-  private final Turn phase;
+  private final Phase phase;
   private final long invokedAtNanos;
   private final int invocationPosition;
 
@@ -48,7 +48,7 @@ public final class Operation {
       int thread,
       String node,
       Record request,
-      Turn phase,
+      Phase phase,
       long invokedAtNanos,
       int invocationPosition) {
     this.process = process;
@@ -115,12 +115,12 @@ public final class Operation {
 
   /** Returns whether the operation was invoked after the main phase, once the faults had ended. */
   public boolean isFinal() {
-    return phase != Turn.MAIN;
+    return phase != Phase.MAIN;
   }
 
   /** Returns whether Maelstrom's clients would perform this operation too, unlike a probe. */
   public boolean isOfMaelstrom() {
-    return phase != Turn.PROBE;
+    return phase != Phase.PROBE;
   }
 
   public long invokedAtNanos() {

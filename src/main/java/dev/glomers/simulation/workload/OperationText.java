@@ -87,7 +87,7 @@ final class OperationText {
    * a pair of a key and an argument.
    */
   private static Optional<String> jepsenArguments(Record request) {
-    Object value = request instanceof JepsenForm form ? form.invoked() : null;
+    Object value = request instanceof JepsenForm form ? form.invocationValue() : null;
     if (value instanceof String text) {
       return Optional.of(Json.of(text).toString());
     }

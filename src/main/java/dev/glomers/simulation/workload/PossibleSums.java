@@ -41,7 +41,7 @@ record PossibleSums(long certainSum, int uncertainAddCount, long min, BigInteger
    * the faults ended for other nodes but not for the add's node, which may never have passed it on.
    */
   private static boolean isCertain(Operation add, EndState endState) {
-    return add.isOk() && (endState.atCore(add) || !endState.converged());
+    return add.isOk() && (endState.isAtCoreNode(add) || !endState.expectsConvergence());
   }
 
   long max() {

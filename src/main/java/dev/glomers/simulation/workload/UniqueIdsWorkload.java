@@ -17,20 +17,20 @@ public final class UniqueIdsWorkload implements Workload, Checker {
 
   record Generate() implements JepsenForm {
     @Override
-    public @Nullable Object completed(Object result) {
-      return JepsenForm.plain(((GenerateOk) result).id());
+    public @Nullable Object completionValue(Object result) {
+      return JepsenForm.toPlainValue(((GenerateOk) result).id());
     }
   }
 
   record GenerateOk(Json id) {}
 
   @Override
-  public Record next(int thread, long nowNanos) {
+  public Record nextOperation(int thread, long nowNanos) {
     return GENERATE;
   }
 
   @Override
-  public Client open(Connection connection) {
+  public Client openClient(Connection connection) {
     return operation -> connection.call(operation, GenerateOk.class);
   }
 
@@ -62,8 +62,8 @@ public final class UniqueIdsWorkload implements Workload, Checker {
         }
       }
     }
-    findings.predict(idTypes.verdict());
-    findings.figure("ids", firstOperationById.size());
+    findings.addPrediction(idTypes.verdict());
+    findings.addFigure("ids", firstOperationById.size());
     return findings;
   }
 

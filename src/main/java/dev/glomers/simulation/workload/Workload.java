@@ -7,7 +7,8 @@ import java.util.Optional;
 
 /**
  * A Maelstrom workload: a generator of client operations, together with the checker for their
- * results. One instance serves one run, and draws all random numbers from its {@link Setting}.
+ * results. One instance serves one run, and draws all random numbers from its {@link
+ * WorkloadContext}.
  *
  * <p>An operation is a record. Most operations send one request, and the record is that request's
  * body. Every operation except a probe implements {@link JepsenForm}.
@@ -37,7 +38,7 @@ public interface Workload {
    * Returns the subset of the idle threads that may run the next operation of the main phase. This
    * method is called just before that operation is drawn, and may draw random numbers itself.
    */
-  default BitSet candidates(BitSet idleThreads) {
+  default BitSet selectThreads(BitSet idleThreads) {
     return idleThreads;
   }
 
@@ -46,13 +47,13 @@ public interface Workload {
    *
    * @param nowNanos the time since the start of the run
    */
-  Record next(int thread, long nowNanos);
+  Record nextOperation(int thread, long nowNanos);
 
   /** Sends a node the requests that precede the first operation, such as {@code topology}. */
   default void setUp(Connection connection) {}
 
   /** Creates a client that sends its requests over the given connection. */
-  Client open(Connection connection);
+  Client openClient(Connection connection);
 
   /**
    * Returns a thread's next final operation, or empty if the thread has no more. Final operations
@@ -60,7 +61,7 @@ public interface Workload {
    *
    * @param startedCount the number of final operations that the thread has already started
    */
-  default Optional<Record> nextFinal(int thread, int startedCount, long nowNanos) {
+  default Optional<Record> nextFinalOperation(int thread, int startedCount, long nowNanos) {
     return Optional.empty();
   }
 
@@ -74,7 +75,7 @@ public interface Workload {
    * @param startedCount the number of probes that the thread has already started
    */
   default Optional<Record> nextProbe(int thread, int startedCount) {
-    return startedCount == 0 ? Optional.of(next(thread, 0)) : Optional.empty();
+    return startedCount == 0 ? Optional.of(nextOperation(thread, 0)) : Optional.empty();
   }
 
   /** Returns whether a final operation is an extra that Maelstrom's clients do not perform. */
@@ -94,7 +95,7 @@ public interface Workload {
    * Returns whether the workload has final operations. If it has none, Maelstrom ends its run at
    * the time limit without ending the faults.
    */
-  default boolean hasFinal() {
+  default boolean hasFinalOperations() {
     return false;
   }
 
@@ -103,7 +104,7 @@ public interface Workload {
    * after a definite error, and otherwise {@link Outcome#INFO}. A workload may record every failed
    * read as {@code FAIL}, because it does not matter whether a read took effect.
    */
-  default Outcome failed(Record operation, RpcException failure) {
+  default Outcome outcomeOfFailure(Record operation, RpcException failure) {
     return failure.definite() ? Outcome.FAIL : Outcome.INFO;
   }
 
@@ -137,6 +138,6 @@ public interface Workload {
 
   /** Creates a fresh workload for each run. */
   interface Factory {
-    Workload create(Setting setting);
+    Workload create(WorkloadContext setting);
   }
 }

@@ -25,8 +25,8 @@
  *   <li>Implement {@code Workload} and {@code Checker}, and register the workload in {@link
  *       dev.glomers.simulation.Workloads}.
  *   <li>Keep the checks of safety apart from the checks of convergence. If {@link
- *       dev.glomers.simulation.workload.EndState#converged} is false, the faults never ended, and
- *       missing values may still arrive.
+ *       dev.glomers.simulation.workload.EndState#expectsConvergence} is false, the faults never
+ *       ended, and missing values may still arrive.
  *   <li>For each guarantee, add a test with a node that violates it, to show that the checker
  *       detects the violation.
  * </ol>

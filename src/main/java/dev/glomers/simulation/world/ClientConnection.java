@@ -84,7 +84,7 @@ public final class ClientConnection implements Connection {
   }
 
   @Override
-  public Challenge peer() {
+  public Challenge challenge() {
     return nodeChallenge.get();
   }
 

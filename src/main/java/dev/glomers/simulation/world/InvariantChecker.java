@@ -123,7 +123,7 @@ public final class InvariantChecker {
    */
   public void check(String id, Node node, NodeEvent event) {
     checkCount++;
-    node.invariants(new Check(incarnation(id), event));
+    node.checkInvariants(new Check(incarnation(id), event));
     // Checking the simulator takes time linear in the number of nodes, so large clusters check it
     // less often. This keeps the cost per event constant.
     if (checkCount % Math.max(FULL_CHECK_INTERVAL, incarnations.size()) == 0) {

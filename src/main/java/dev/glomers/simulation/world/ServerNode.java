@@ -70,7 +70,7 @@ public abstract class ServerNode {
   protected void initialised(@Nullable Throwable failure) {}
 
   /** Called when a set-up request of the workload, such as {@code topology}, has failed. */
-  public void refusedSetUp(String requestType, Throwable failure) {}
+  public void onSetUpFailed(String requestType, Throwable failure) {}
 
   /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
   protected boolean isReady() {

@@ -158,14 +158,14 @@ public final class SimulatedNode extends ServerNode {
 
   private void handle(Packet packet, Duration arrivalTime) {
     world.delivered(packet);
-    runtime().receive(packet.message(runtime()::bodyOf), arrivalTime);
+    runtime().receive(packet.message(runtime()::bodyTypeOf), arrivalTime);
     checkAndTrace(new MessageReceived(packet));
   }
 
   /** Checks the node's invariants after an event, and reports the node's state to the trace. */
   private void checkAndTrace(NodeEvent event) {
     world.invariantChecker().check(id(), runtime(), event);
-    world.trace().handled(nowNanos(), id(), runtime()::shown);
+    world.trace().handled(nowNanos(), id(), runtime()::displayedState);
   }
 
   /** Returns the runtime that dispatches messages to the challenge of the latest incarnation. */
@@ -198,7 +198,7 @@ public final class SimulatedNode extends ServerNode {
     }
 
     @Override
-    public void because(String reason) {
+    public void recordSendReason(String reason) {
       world.trace().because(reason);
     }
 

@@ -62,9 +62,9 @@ class KafkaOnDiskTest {
 
   /** Delivers a client request, and returns the messages that the node sends immediately. */
   private static List<String> request(TestNode node, String body) {
-    node.sent();
+    node.drainSent();
     node.receive("c1", "'msg_id':2," + body);
-    return node.sent();
+    return node.drainSent();
   }
 
   private static List<String> send(TestNode node) {
@@ -94,11 +94,11 @@ class KafkaOnDiskTest {
     CompletableFuture<Void> opening = new CompletableFuture<>();
     opened = opening;
     TestNode node = startNode();
-    assertThat(node.sent()).singleElement().asString().contains("init_ok");
+    assertThat(node.drainSent()).singleElement().asString().contains("init_ok");
     assertThat(send(node)).isEmpty();
     assertThat(poll(node)).isEmpty();
     opening.complete(null);
-    assertThat(node.sent())
+    assertThat(node.drainSent())
         .satisfiesExactly(
             reply -> assertThat(reply).contains("'offset':1"),
             reply -> assertThat(reply).contains("[[0,7]"));
@@ -128,7 +128,7 @@ class KafkaOnDiskTest {
         .contains("_ok");
     isDiskFull = false;
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(node.sent()).singleElement().asString().contains("'offset':3");
+    assertThat(node.drainSent()).singleElement().asString().contains("'offset':3");
   }
 
   @Test

@@ -38,9 +38,9 @@ class KafkaTest {
    * in_reply_to}.
    */
   private String request(String body) {
-    node.sent();
+    node.drainSent();
     node.receive("c1", "'msg_id':2," + body);
-    List<String> sent = node.sent();
+    List<String> sent = node.drainSent();
     assertThat(sent).hasSize(1);
     return sent.get(0).replaceAll(".*'in_reply_to':2,?(.*)}}$", "$1");
   }
@@ -151,10 +151,10 @@ class KafkaTest {
   @Test
   void nodeReportsItsEntriesToTheVisualizerAndTheInvariantChecker() {
     send("a", "7");
-    assertThat(node.node().shown()).containsEntry("entries", 1);
+    assertThat(node.node().displayedState()).containsEntry("entries", 1);
     TestInvariants invariants = new TestInvariants();
-    node.node().invariants(invariants);
-    assertThat(invariants.items()).contains("a: " + new Entry(0, Json.of(7)));
+    node.node().checkInvariants(invariants);
+    assertThat(invariants.sequenceItems()).contains("a: " + new Entry(0, Json.of(7)));
   }
 
   @ParameterizedTest

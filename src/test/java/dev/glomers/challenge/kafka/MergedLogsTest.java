@@ -206,22 +206,23 @@ class MergedLogsTest {
     first.send("a");
     first.send("b");
     first.logs.checkInvariants(invariants);
-    assertThat(invariants.items()).isEmpty();
-    assertThat(invariants.reached()).containsExactly("a log entry waits until all nodes hold it");
+    assertThat(invariants.sequenceItems()).isEmpty();
+    assertThat(invariants.reachedCoveragePoints())
+        .containsExactly("a log entry waits until all nodes hold it");
     second.receiveFrom(first, 9);
     first.receiveFrom(second, 9);
     first.logs.checkInvariants(invariants);
     first.send("a");
     second.receiveFrom(first, 9);
     first.receiveFrom(second, 9);
-    invariants.reached().clear();
+    invariants.reachedCoveragePoints().clear();
     first.logs.checkInvariants(invariants);
-    assertThat(invariants.items())
+    assertThat(invariants.sequenceItems())
         .containsExactly(
             "a: " + new Entry(0, Json.of(0)),
             "b: " + new Entry(0, Json.of(0)),
             "a: " + new Entry(2, Json.of(0)));
-    assertThat(invariants.reached()).isEmpty();
+    assertThat(invariants.reachedCoveragePoints()).isEmpty();
   }
 
   @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  */
 class OffsetReservationTest {
   private final TestScheduler scheduler = new TestScheduler();
-  private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
+  private final TestNode node = new TestNode(scheduler).start((cluster, on) -> {});
   private final OffsetReservation reservation =
       new OffsetReservation(new KvClient("lin-kv", node.bus(), scheduler), scheduler, 100);
 
@@ -22,7 +22,7 @@ class OffsetReservationTest {
   void noOffsetIsReservedUntilLinKvHasRepliedAtStartup() {
     reservation.start("n1");
     scheduler.advance(Duration.ZERO);
-    assertThat(node.sent()).singleElement().asString().contains("kafka/started/n1");
+    assertThat(node.drainSent()).singleElement().asString().contains("kafka/started/n1");
     assertThat(reservation.isReserved(0)).isFalse();
   }
 
@@ -57,7 +57,7 @@ class OffsetReservationTest {
   /** Starts the reservation as a node that has never run before, which gets offsets 0 to 99. */
   private void startFirstIncarnation() {
     start("{'type':'cas_ok','in_reply_to':1}");
-    node.sent();
+    node.drainSent();
   }
 
   /**
@@ -65,9 +65,9 @@ class OffsetReservationTest {
    * compare-and-set contains the expected fields, and acknowledges it.
    */
   private void serveCeilingUpdate(String readReply, String expectedCas) {
-    assertThat(node.sent()).singleElement().asString().contains("'key':'kafka/ceiling'");
+    assertThat(node.drainSent()).singleElement().asString().contains("'key':'kafka/ceiling'");
     node.receive("lin-kv", readReply + ",'in_reply_to':2");
-    assertThat(node.sent()).singleElement().asString().contains(expectedCas);
+    assertThat(node.drainSent()).singleElement().asString().contains(expectedCas);
     node.receive("lin-kv", "'type':'cas_ok','in_reply_to':3");
   }
 
@@ -87,7 +87,7 @@ class OffsetReservationTest {
     startFirstIncarnation();
     assertThat(reservation.reserve(99).toCompletableFuture()).isDone();
     reservation.reserveAhead(49);
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -127,7 +127,7 @@ class OffsetReservationTest {
     assertThat(first).isDone();
     assertThat(second).isDone();
     assertThat(third).isNotDone();
-    assertThat(node.sent()).singleElement().asString().contains("'key':'kafka/ceiling'");
+    assertThat(node.drainSent()).singleElement().asString().contains("'key':'kafka/ceiling'");
     node.receive("lin-kv", "'type':'read_ok','value':250,'in_reply_to':4");
     node.receive("lin-kv", "'type':'cas_ok','in_reply_to':5");
     assertThat(third).isDone();

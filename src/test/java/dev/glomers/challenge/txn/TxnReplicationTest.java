@@ -220,7 +220,8 @@ class TxnReplicationTest {
     write(cluster, 0, 1, 5);
     TestInvariants invariants = new TestInvariants();
     cluster.node(0).claim(invariants);
-    assertThat(invariants.held()).contains("every applied commit is in the gossip log");
-    assertThat(invariants.broken()).isEmpty();
+    assertThat(invariants.satisfiedConditions())
+        .contains("every applied commit is in the gossip log");
+    assertThat(invariants.violatedConditions()).isEmpty();
   }
 }

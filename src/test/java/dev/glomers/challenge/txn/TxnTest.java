@@ -67,7 +67,7 @@ class TxnTest {
     MessageBus bus = new TestNode(scheduler).bus();
     Gossip gossip =
         Configs.gossip(Map.of()).apply(new Collaborators(bus, scheduler, Configs.NO_STORAGE));
-    TxnConfig config = Configs.with(TxnConfig.class, Map.of("catch-up-timeout", "-1ms"));
+    TxnConfig config = Configs.withOverrides(TxnConfig.class, Map.of("catch-up-timeout", "-1ms"));
     assertThatThrownBy(() -> new Txn(gossip, scheduler, config))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("glomers.txn.catch-up-timeout");

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.cause.Cause;
-import dev.glomers.simulation.cause.Causes;
-import dev.glomers.simulation.cause.Novice;
-import dev.glomers.simulation.cause.Novice.Bug;
-import dev.glomers.simulation.cause.Transcript;
+import dev.glomers.simulation.diagnosis.BeginnerNode;
+import dev.glomers.simulation.diagnosis.BeginnerNode.Bug;
+import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.diagnosis.Diagnosis;
+import dev.glomers.simulation.diagnosis.Transcript;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,8 +33,11 @@ class ProcessShrinkerTest {
       throws Exception {
     Transcript transcript = new Transcript();
     Cause cause =
-        Causes.of(Novice.run(originalBug, TEST, 1, transcript), transcript, Figures.NONE).get(0);
-    TestRunner nodes = (test, seed, trace) -> Novice.run(bugWhileShrinking, test, seed, trace);
+        Diagnosis.findCauses(
+                BeginnerNode.run(originalBug, TEST, 1, transcript), transcript, Figures.NONE)
+            .get(0);
+    TestRunner nodes =
+        (test, seed, trace) -> BeginnerNode.run(bugWhileShrinking, test, seed, trace);
     return ProcessShrinker.shrink(nodes, TEST, 1, cause, Duration.ofHours(1));
   }
 

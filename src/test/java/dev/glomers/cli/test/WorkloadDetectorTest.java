@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.simulation.cause.Novice;
-import dev.glomers.simulation.cause.Novice.Bug;
+import dev.glomers.simulation.diagnosis.BeginnerNode;
+import dev.glomers.simulation.diagnosis.BeginnerNode.Bug;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.Set;
@@ -20,16 +20,16 @@ class WorkloadDetectorTest {
     TestRunner nodes =
         (test, seed, trace) ->
             probedWorkloads.add(test.workload())
-                ? Novice.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, Trace.NONE)
+                ? BeginnerNode.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, Trace.NONE)
                     .with(new Anomaly("no-init", "late"))
-                : Novice.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
+                : BeginnerNode.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
     assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("4"))).hasSize(1);
   }
 
   @Test
   void workloadsWithTheSameRequestTypesAreDistinguishedByTheirReplyValues() throws Exception {
     TestRunner nodes =
-        (test, seed, trace) -> Novice.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
+        (test, seed, trace) -> BeginnerNode.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
     assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("all")))
         .extracting(Part::name)
         .contains("2-unique-ids", "4-g-counter", "6a-txn", "6c-txn")

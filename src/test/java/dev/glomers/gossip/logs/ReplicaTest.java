@@ -188,9 +188,9 @@ class ReplicaTest {
     replica.checkInvariants(invariants);
     replica.addIfNew(new Item("n2.1", 1, B));
     replica.checkInvariants(invariants);
-    assertThat(invariants.items()).containsExactly("n1.1: \"a\"", "n2.1: \"b\"");
-    assertThat(invariants.broken()).isEmpty();
-    assertThat(invariants.grown())
+    assertThat(invariants.sequenceItems()).containsExactly("n1.1: \"a\"", "n2.1: \"b\"");
+    assertThat(invariants.violatedConditions()).isEmpty();
+    assertThat(invariants.monotonicValues())
         .isEqualTo(Map.of("the number of items and stability notices held", 3L));
   }
 
@@ -200,7 +200,7 @@ class ReplicaTest {
     dropping.appendOwn(A);
     dropping.appendOwn(B);
     dropping.checkInvariants(invariants);
-    assertThat(invariants.items()).containsExactly("n1.1: 1", "n1.1: 2");
+    assertThat(invariants.sequenceItems()).containsExactly("n1.1: 1", "n1.1: 2");
   }
 
   @Test
@@ -209,6 +209,6 @@ class ReplicaTest {
     replica.appendOwn(A);
     replica.markStable("n1.1", 2);
     replica.checkInvariants(invariants);
-    assertThat(invariants.broken()).contains("the node holds every stable item");
+    assertThat(invariants.violatedConditions()).contains("the node holds every stable item");
   }
 }

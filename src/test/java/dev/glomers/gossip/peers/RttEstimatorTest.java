@@ -2,7 +2,7 @@ package dev.glomers.gossip.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.runtime.RoundTrip;
+import dev.glomers.runtime.TimeoutEstimator;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -42,7 +42,7 @@ class RttEstimatorTest {
 
   @Test
   void peerWithoutSamplesUsesEstimateSharedByAllPeers() {
-    RoundTrip shared = RttEstimator.newEstimate();
+    TimeoutEstimator shared = RttEstimator.newEstimate();
     new RttEstimator(shared).addSample(ms(100));
     RttEstimator unmeasured = new RttEstimator(shared);
     assertThat(unmeasured.hasEstimate()).isTrue();
@@ -54,7 +54,7 @@ class RttEstimatorTest {
 
   @Test
   void peerWithOwnSamplesIgnoresEstimateSharedByAllPeers() {
-    RoundTrip shared = RttEstimator.newEstimate();
+    TimeoutEstimator shared = RttEstimator.newEstimate();
     new RttEstimator(shared).addSample(ms(4000));
     RttEstimator near = new RttEstimator(shared);
     near.addSample(ms(10));

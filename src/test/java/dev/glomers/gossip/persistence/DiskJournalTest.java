@@ -340,11 +340,12 @@ class DiskJournalTest {
     node.add(1);
     TestInvariants before = new TestInvariants();
     node.journal.coveragePoints(before);
-    assertThat(before.reached()).isEmpty();
+    assertThat(before.reachedCoveragePoints()).isEmpty();
     disk.refuseWrite();
     TestInvariants after = new TestInvariants();
     node.journal.coveragePoints(after);
-    assertThat(after.reached()).containsExactly("a full disk blocks the gossip journal");
+    assertThat(after.reachedCoveragePoints())
+        .containsExactly("a full disk blocks the gossip journal");
   }
 
   @Test

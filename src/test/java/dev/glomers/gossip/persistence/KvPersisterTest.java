@@ -25,7 +25,7 @@ class KvPersisterTest {
   private static final Duration WRITE_DELAY = Duration.ofMillis(5);
 
   private final TestScheduler scheduler = new TestScheduler();
-  private final TestNode node = new TestNode(scheduler).started((cluster, on) -> {});
+  private final TestNode node = new TestNode(scheduler).start((cluster, on) -> {});
   private CompletableFuture<Persister.Recovery> recovery = new CompletableFuture<>();
   private final KvPersister store =
       new KvPersister(
@@ -59,7 +59,7 @@ class KvPersisterTest {
 
   /** Removes the only request sent since the last call, and returns its key and values. */
   private String takeRequest() {
-    List<String> lines = node.sent();
+    List<String> lines = node.drainSent();
     assertThat(lines).hasSize(1);
     return lines.get(0).replaceAll(".*'key':|,'create_if_not_exists':true|}}$", "");
   }
@@ -97,7 +97,7 @@ class KvPersisterTest {
     replyCasOk();
     replica.trackDurability();
     persister = recovery.join().persisterFactory().create(replica, replica::markDurable);
-    node.sent();
+    node.drainSent();
   }
 
   private void add(int item) {
@@ -112,7 +112,7 @@ class KvPersisterTest {
     assertThat(recovery).isNotDone();
     replyCasOk();
     assertRecoveredAs(0);
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -125,7 +125,7 @@ class KvPersisterTest {
     assertRecoveredAs(0);
     replyPreconditionFailed();
     scheduler.advance(Duration.ofMinutes(1));
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -145,12 +145,12 @@ class KvPersisterTest {
   @Test
   void restartRecoversChunksOfAllNodes() {
     startRecoveryAfterRestart();
-    assertThat(node.sent()).last().asString().contains("'type':'read'", "'log/n1/0'");
+    assertThat(node.drainSent()).last().asString().contains("'type':'read'", "'log/n1/0'");
     String ownChunk = chunk(3, "['n1.3',0,['a']]", false);
     replyReadOk(ownChunk);
-    node.sent();
+    node.drainSent();
     replyCasOk();
-    List<String> reads = node.sent();
+    List<String> reads = node.drainSent();
     assertThat(reads).hasSize(2);
     assertThat(reads.get(0)).contains("'log/n2/0'");
     assertThat(reads.get(1)).contains("'log/n3/0'");
@@ -168,7 +168,7 @@ class KvPersisterTest {
   void restartClaimsLastChunkAndPreservesItsItems() {
     startRecoveryAfterRestart();
     replyReadOk(chunk(0, "['n1.0',0,['a']]", true));
-    node.sent();
+    node.drainSent();
     String last = chunk(0, "['n1.0',1,['b']]", false);
     replyReadOk(last);
     assertThat(takeRequest()).isEqualTo(cas("log/n1/1", last, chunk(1, "['n1.0',1,['b']]", false)));
@@ -183,7 +183,7 @@ class KvPersisterTest {
   void restartClaimsNewChunkIfAllChunksAreFull() {
     startRecoveryAfterRestart();
     replyReadOk(chunk(2, "['n1.2',0,['a']]", true));
-    node.sent();
+    node.drainSent();
     replyKeyMissing();
     assertThat(takeRequest()).isEqualTo(cas("log/n1/1", "null", chunk(3, "", false)));
   }
@@ -192,7 +192,7 @@ class KvPersisterTest {
   void failedClaimIsRetriedStartingWithARead() {
     startRecoveryAfterRestart();
     replyReadOk(chunk(0, "", false));
-    node.sent();
+    node.drainSent();
     replyPreconditionFailed();
     scheduler.advance(Duration.ofSeconds(1));
     assertThat(takeRequest()).isEqualTo("'log/n1/0'");
@@ -204,7 +204,7 @@ class KvPersisterTest {
     completeFirstStart();
     add(1);
     add(2);
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
     scheduler.advance(WRITE_DELAY);
     assertThat(takeRequest())
         .isEqualTo(cas("log/n1/0", chunk(0, "", false), chunk(0, "['n1.0',0,[1,2]]", false)));
@@ -212,7 +212,7 @@ class KvPersisterTest {
     replyCasOk();
     assertThat(replica.durableCount()).isEqualTo(2);
     scheduler.advance(WRITE_DELAY);
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -220,11 +220,11 @@ class KvPersisterTest {
     completeFirstStart();
     add(1);
     scheduler.advance(WRITE_DELAY);
-    node.sent();
+    node.drainSent();
     add(2);
     add(3);
     scheduler.advance(WRITE_DELAY);
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
     replyCasOk();
     assertThat(replica.durableCount()).isEqualTo(1);
     scheduler.advance(WRITE_DELAY);
@@ -245,7 +245,7 @@ class KvPersisterTest {
     persister.persist();
     assertThat(replica.durableCount()).isEqualTo(1);
     scheduler.advance(WRITE_DELAY);
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -261,7 +261,7 @@ class KvPersisterTest {
     replyPreconditionFailed();
     assertThat(replica.durableCount()).isEqualTo(1);
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(node.sent()).isEmpty();
+    assertThat(node.drainSent()).isEmpty();
   }
 
   @Test
@@ -276,7 +276,7 @@ class KvPersisterTest {
     persister = recovery.join().persisterFactory().create(restarted, restarted::markDurable);
     IntStream.range(0, 64).forEach(item -> restarted.appendOwn(Json.of(item)));
     persister.persist();
-    node.sent();
+    node.drainSent();
     scheduler.advance(WRITE_DELAY);
     assertThat(takeRequest()).contains("['n1.0',0,['a']]", "['n1.1',0,[0,1,", "63]]],'full':true");
     replyCasOk();

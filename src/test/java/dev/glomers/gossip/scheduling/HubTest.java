@@ -23,7 +23,7 @@ class HubTest {
   private final Hub hub =
       new Hub(
           "n1",
-          Configs.with(GossipConfig.class, GossipCluster.config(Topology.STAR, 100)),
+          Configs.withOverrides(GossipConfig.class, GossipCluster.config(Topology.STAR, 100)),
           ms(1000));
 
   private static Duration ms(long ms) {
@@ -55,7 +55,7 @@ class HubTest {
     Hub slow =
         new Hub(
             "n1",
-            Configs.with(GossipConfig.class, GossipCluster.config(Topology.STAR, 2000)),
+            Configs.withOverrides(GossipConfig.class, GossipCluster.config(Topology.STAR, 2000)),
             ms(0));
     Peer leaf =
         new Peer(

@@ -31,7 +31,7 @@ class LeafTest {
     return new Leaf(
         "n1",
         hub,
-        Configs.with(GossipConfig.class, GossipCluster.config(Topology.STAR, intervalMs)));
+        Configs.withOverrides(GossipConfig.class, GossipCluster.config(Topology.STAR, intervalMs)));
   }
 
   private static Duration ms(long ms) {

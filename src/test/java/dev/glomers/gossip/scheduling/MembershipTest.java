@@ -25,7 +25,8 @@ class MembershipTest {
 
   private Membership membership(String self, Topology topology) {
     Cluster cluster = new Cluster(self, List.of("n0", "n1", "n2", "n3"));
-    GossipConfig config = Configs.with(GossipConfig.class, GossipCluster.config(topology, 100));
+    GossipConfig config =
+        Configs.withOverrides(GossipConfig.class, GossipCluster.config(topology, 100));
     return topology == Topology.STAR
         ? Membership.star(cluster, config, replica, NOW)
         : Membership.mesh(cluster, config, replica, NOW);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.Star;
+import dev.glomers.simulation.StarBroadcast;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.fault.Faults;
 import java.time.Duration;
@@ -20,13 +20,14 @@ class DeterminismCheckTest {
   void sameSeedGivesTheSameTraceWithAllFaultsEnabled() {
     Simulation simulation =
         Simulation.of(
-            Tests.of("broadcast", Faults.names().toArray(String[]::new)), Star.nodes(0, 100));
+            Tests.of("broadcast", Faults.names().toArray(String[]::new)),
+            StarBroadcast.nodes(0, 100));
     assertThat(DeterminismCheck.findDivergence(simulation, 1)).isEmpty();
   }
 
   @Test
   void differentSeedsGiveDifferentRuns() {
-    Simulation simulation = Simulation.of(Tests.of("broadcast"), Star.nodes(0, 100));
+    Simulation simulation = Simulation.of(Tests.of("broadcast"), StarBroadcast.nodes(0, 100));
     assertThat(simulation.run(1).history().orElseThrow().operations().size())
         .isNotEqualTo(simulation.run(2).history().orElseThrow().operations().size());
   }

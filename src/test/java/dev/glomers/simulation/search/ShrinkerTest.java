@@ -1,6 +1,6 @@
 package dev.glomers.simulation.search;
 
-import static dev.glomers.simulation.workload.When.at;
+import static dev.glomers.simulation.workload.When.atNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.NodeFactory;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the shrinking of failed runs, and the independence of faults on which shrinking relies. */
 class ShrinkerTest {
   private static final NodeFactory N1_IGNORES_ITS_PEERS =
-      BrokenNodes.deaf(FloodingNode::new, at("n1"));
+      BrokenNodes.ignoringPeers(FloodingNode::new, atNodes("n1"));
 
   @Test
   void shrinkingRemovesTheFaultsOperationsAndNodesThatTheFailureDoesNotNeed() {
@@ -28,7 +28,7 @@ class ShrinkerTest {
         Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS, "pause", "duplication");
     Run failed = simulation.run(1);
     Shrinker.Failure shrunk = Shrinker.shrink(simulation, failed, () -> true);
-    assertThat(Runs.kinds(shrunk.run())).contains(failed.anomalies().get(0).kind());
+    assertThat(Runs.anomalyKinds(shrunk.run())).contains(failed.anomalies().get(0).kind());
     assertThat(shrunk.run().plan().orElseThrow().faults()).isEmpty();
     assertThat(shrunk.run().plan().orElseThrow().operations()).hasSizeLessThanOrEqualTo(2);
     assertThat(shrunk.test().nodeCount()).isLessThanOrEqualTo(3);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Tests the counter checker on scripted histories of three nodes. In a script, {@code 4 +3} means
  * that process 4 adds 3, and {@code 4 =3} means that process 4 reads the value 3. {@link
- * HandmadeHistory#tell} explains the rest of the notation.
+ * HandmadeHistory#playScript} explains the rest of the notation.
  */
 class CounterCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
@@ -69,7 +69,7 @@ class CounterCheckerTest {
     play(script);
     for (boolean growOnly : List.of(true, false)) {
       if (counterType.equals("both") || counterType.equals(growOnly ? "g" : "pn")) {
-        assertThat(history.kinds(checker(growOnly)))
+        assertThat(history.anomalyKinds(checker(growOnly)))
             .as("anomalies with growOnly = %s", growOnly)
             .isEqualTo(expectedKinds == null ? List.of() : List.of(expectedKinds.split(" ", -1)));
       }
@@ -93,20 +93,21 @@ class CounterCheckerTest {
           """)
   void worstLagIsTheLongestTimeThatAReadMissedAnAcknowledgedAdd(String script, long lagMillis) {
     play(script);
-    assertThat(history.judge(checker(true)).figures()).containsEntry("worst-lag-ms", lagMillis);
+    assertThat(history.check(checker(true)).figures()).containsEntry("worst-lag-ms", lagMillis);
   }
 
   @ParameterizedTest
   @CsvSource({"3, (wrong-sum)", "2, wrong-sum"})
   void sumThatIncludesARefusedAddIsMarkedAsMissedByMaelstrom(int sum, String kind) {
     play("0 +3!; heal 0 1 2; 1 =" + sum);
-    assertThat(history.marked(checker(true))).containsExactlyInAnyOrder(kind, "(never-added)");
+    assertThat(history.annotatedAnomalyKinds(checker(true)))
+        .containsExactlyInAnyOrder(kind, "(never-added)");
   }
 
   @Test
   void figuresReportTheSumAndTheNumbersOfAddsAndFinalReads() {
     play("0 +3; 0 +-1; 0 +1?; 0 +9!; 0 =0; heal 0 1 2; 1 =2; 2 =2");
-    assertThat(history.judge(checker(false)).figures())
+    assertThat(history.check(checker(false)).figures())
         .containsExactly(
             Map.entry("sum", 2L),
             Map.entry("adds", 3),
@@ -126,7 +127,7 @@ class CounterCheckerTest {
   void anomalyDescriptionStatesTheValuesThatTheReadCouldHaveReturned(
       String script, String description) {
     play(script);
-    assertThat(history.judge(checker(false)).anomalies())
+    assertThat(history.check(checker(false)).anomalies())
         .extracting(Anomaly::words)
         .containsExactly(description);
   }
@@ -137,7 +138,7 @@ class CounterCheckerTest {
     List<Operation> reads = history.history().of(Read.class).toList();
     Operation earlier = reads.get(0);
     Operation later = reads.get(1);
-    assertThat(history.judge(checker(true)).anomalies())
+    assertThat(history.check(checker(true)).anomalies())
         .extracting(Anomaly::evidence)
         .containsExactly(new FinalReadsDiffer(later, earlier), new ReadDecreased(later, earlier))
         .allSatisfy(
@@ -152,7 +153,7 @@ class CounterCheckerTest {
   }
 
   private void play(String script) {
-    history.tell(script, CounterCheckerTest::parseRequest, CounterCheckerTest::parseResult);
+    history.playScript(script, CounterCheckerTest::parseRequest, CounterCheckerTest::parseResult);
   }
 
   private static Record parseRequest(String token) {

@@ -19,51 +19,51 @@ class EchoCheckerTest {
   private final HandmadeHistory history = new HandmadeHistory(3);
   private final EchoWorkload workload =
       new EchoWorkload(
-          new Setting(
+          new WorkloadContext(
               List.of("n0"),
               OfficialTest.of("echo").nodeCount(1).build(),
               new SplittableRandom(1)));
 
   private List<String> anomalyKinds() {
-    return history.kinds(workload.checker());
+    return history.anomalyKinds(workload.checker());
   }
 
   @Test
   void differentEchoIsAnAnomalyButATimeoutIsNot() {
-    history.ok(0, HELLO, new EchoOk(Json.of("hello")));
-    history.unclear(0, HELLO);
+    history.succeed(0, HELLO, new EchoOk(Json.of("hello")));
+    history.timeOut(0, HELLO);
     assertThat(anomalyKinds()).isEmpty();
-    history.ok(0, HELLO, new EchoOk(Json.of("hallo")));
+    history.succeed(0, HELLO, new EchoOk(Json.of("hallo")));
     assertThat(anomalyKinds()).containsExactly("wrong-echo");
   }
 
   @Test
   void refusedEchoIsAnAnomaly() {
-    history.refused(0, HELLO, ErrorCode.NOT_SUPPORTED);
+    history.refuse(0, HELLO, ErrorCode.NOT_SUPPORTED);
     assertThat(anomalyKinds()).containsExactly("wrong-echo");
   }
 
   @Test
   void refusedEchoIsExcusedOnlyAtANodeThatWasRestarted() {
     history.kill(0);
-    history.refused(0, HELLO, ErrorCode.NOT_SUPPORTED);
+    history.refuse(0, HELLO, ErrorCode.NOT_SUPPORTED);
     assertThat(anomalyKinds()).isEmpty();
-    history.refused(1, HELLO, ErrorCode.NOT_SUPPORTED);
+    history.refuse(1, HELLO, ErrorCode.NOT_SUPPORTED);
     assertThat(anomalyKinds()).containsExactly("wrong-echo");
   }
 
   @Test
   void clientsSendNumberedPayloadsAndOneExtraEchoAfterTheFaultsEnd() {
-    assertThat(((Echo) workload.next(0, 0)).echo()).matches("Please echo \\d{1,3}");
+    assertThat(((Echo) workload.nextOperation(0, 0)).echo()).matches("Please echo \\d{1,3}");
     assertThat(workload.nextProbe(0, 0)).containsInstanceOf(Echo.class);
     assertThat(workload.nextProbe(0, 1)).isEmpty();
-    assertThat(workload.hasFinal()).isFalse();
+    assertThat(workload.hasFinalOperations()).isFalse();
   }
 
   @Test
   void jepsenHistoryRecordsThePayloadAndTheWholeReplyBody() {
-    assertThat(HELLO.invoked()).isEqualTo("hello");
-    assertThat(HELLO.completed(new EchoOk(Json.of("hello"))))
+    assertThat(HELLO.invocationValue()).isEqualTo("hello");
+    assertThat(HELLO.completionValue(new EchoOk(Json.of("hello"))))
         .isEqualTo(Map.of(newKeyword("type"), "echo_ok", newKeyword("echo"), "hello"));
   }
 }

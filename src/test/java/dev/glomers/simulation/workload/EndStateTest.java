@@ -11,41 +11,41 @@ class EndStateTest {
 
   @Test
   void killStartsANewIncarnationAndLosesTheStateOfEarlierOperations() {
-    Operation beforeKills = history.begin(0, new NoOp());
-    Operation atOtherNode = history.begin(1, new NoOp());
+    Operation beforeKills = history.invoke(0, new NoOp());
+    Operation atOtherNode = history.invoke(1, new NoOp());
     history.kill(0);
-    Operation betweenKills = history.begin(0, new NoOp());
+    Operation betweenKills = history.invoke(0, new NoOp());
     history.kill(0);
-    Operation afterKills = history.begin(0, new NoOp());
+    Operation afterKills = history.invoke(0, new NoOp());
     EndState endState = history.endState();
-    assertThat(endState.life(beforeKills)).isZero();
-    assertThat(endState.life(betweenKills)).isEqualTo(1);
-    assertThat(endState.life(afterKills)).isEqualTo(2);
-    assertThat(endState.life(atOtherNode)).isZero();
-    assertThat(endState.forgot(beforeKills)).isTrue();
-    assertThat(endState.forgot(betweenKills)).isTrue();
-    assertThat(endState.forgot(afterKills)).isFalse();
-    assertThat(endState.forgot(atOtherNode)).isFalse();
+    assertThat(endState.incarnation(beforeKills)).isZero();
+    assertThat(endState.incarnation(betweenKills)).isEqualTo(1);
+    assertThat(endState.incarnation(afterKills)).isEqualTo(2);
+    assertThat(endState.incarnation(atOtherNode)).isZero();
+    assertThat(endState.lostStateAfter(beforeKills)).isTrue();
+    assertThat(endState.lostStateAfter(betweenKills)).isTrue();
+    assertThat(endState.lostStateAfter(afterKills)).isFalse();
+    assertThat(endState.lostStateAfter(atOtherNode)).isFalse();
   }
 
   @Test
   void operationInvokedAtTheInstantOfAKillBelongsToTheNextIncarnation() {
     history.kill(0);
-    history.pass(-1);
-    Operation operation = history.begin(0, new NoOp());
-    assertThat(history.endState().life(operation)).isEqualTo(1);
+    history.advanceMillis(-1);
+    Operation operation = history.invoke(0, new NoOp());
+    assertThat(history.endState().incarnation(operation)).isEqualTo(1);
   }
 
   @Test
   void endStateDistinguishesWhetherFaultsEndedForNoNodesSomeNodesOrAllNodes() {
-    Operation operation = history.begin(1, new NoOp());
-    assertThat(history.endState().converged()).isFalse();
-    assertThat(history.endState().atCore(operation)).isFalse();
-    history.heal(1, 2);
-    assertThat(history.endState().converged()).isTrue();
-    assertThat(history.endState().isWhole()).isFalse();
-    assertThat(history.endState().atCore(operation)).isTrue();
-    history.heal(0, 1, 2);
-    assertThat(history.endState().isWhole()).isTrue();
+    Operation operation = history.invoke(1, new NoOp());
+    assertThat(history.endState().expectsConvergence()).isFalse();
+    assertThat(history.endState().isAtCoreNode(operation)).isFalse();
+    history.endFaults(1, 2);
+    assertThat(history.endState().expectsConvergence()).isTrue();
+    assertThat(history.endState().allNodesRecovered()).isFalse();
+    assertThat(history.endState().isAtCoreNode(operation)).isTrue();
+    history.endFaults(0, 1, 2);
+    assertThat(history.endState().allNodesRecovered()).isTrue();
   }
 }

@@ -47,7 +47,7 @@ class FindingsTest {
     Findings stricter = new Findings(Set.of());
     stricter.add("lost", text("second"));
     stricter.add("stale", text("second"));
-    findings.addMissing(stricter);
+    findings.mergeNewKinds(stricter);
     assertThat(findings.anomalies())
         .containsExactly(new Anomaly("lost", "first"), new Anomaly("stale", "second", true));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 1, "stale", 1));
@@ -72,9 +72,9 @@ class FindingsTest {
     findings.add("lost", text("first"));
     findings.skip(SkippedCheck.Simple.RUN_ENDED_EARLY);
     Optional<Latency> latency = Latency.of(new long[] {1});
-    findings.latency(latency);
-    findings.figure("lost", 5);
-    findings.figure("reads", 7);
+    findings.setLatency(latency);
+    findings.addFigure("lost", 5);
+    findings.addFigure("reads", 7);
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 5, "reads", 7));
     assertThat(findings.skippedChecks()).containsExactly(SkippedCheck.Simple.RUN_ENDED_EARLY);
     assertThat(findings.latency()).isEqualTo(latency);
@@ -83,17 +83,17 @@ class FindingsTest {
   @Test
   void maelstromVerdictIsUnknownIfItMissesAnAnomalyOfAKindThatItChecks() {
     findings.add("stale", true, text("first"));
-    assertThat(findings.maelstrom().passes()).isTrue();
+    assertThat(findings.maelstromVerdict().passes()).isTrue();
     findings.add("lost", true, text("first"));
-    assertThat(findings.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+    assertThat(findings.maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
   void maelstromVerdictIsUnknownIfOnlyAStricterCheckFindsAKindThatItChecks() {
     Findings stricter = new Findings(Set.of());
     stricter.add("lost", text("first"));
-    findings.addMissing(stricter);
-    assertThat(findings.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+    findings.mergeNewKinds(stricter);
+    assertThat(findings.maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   private static Evidence text(String description) {

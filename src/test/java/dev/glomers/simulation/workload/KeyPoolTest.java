@@ -28,10 +28,10 @@ class KeyPoolTest {
 
   @Test
   void keyIsReplacedAfterItsMaximumNumberOfConsecutivelyNumberedWrites() {
-    assertThat(pool.created()).isEqualTo(3);
+    assertThat(pool.usedKeyCount()).isEqualTo(3);
     draw(1000);
-    assertThat(pool.created()).isBetween(100, 150);
-    assertThat(drawnKeys).allMatch(key -> key >= 0 && key < pool.created());
+    assertThat(pool.usedKeyCount()).isBetween(100, 150);
+    assertThat(drawnKeys).allMatch(key -> key >= 0 && key < pool.usedKeyCount());
     assertThat(writesByKey.values())
         .allSatisfy(
             writes -> assertThat(List.of(1, 2, 3, 4)).startsWith(writes.toArray(Integer[]::new)));

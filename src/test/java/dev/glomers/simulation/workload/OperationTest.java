@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class OperationTest {
   private final History history = new History();
   private final Operation operation =
-      history.invoke(3, 1, "n1", new Greet("all"), Operation.Turn.PROBE, 1_204_000_000);
+      history.invoke(3, 1, "n1", new Greet("all"), Operation.Phase.PROBE, 1_204_000_000);
 
   private record Greet(String name) {}
 
@@ -24,7 +24,7 @@ class OperationTest {
     assertThat(operation.hasEnded()).isFalse();
     assertThat(operation.outcome()).isEqualTo(Outcome.INFO);
     assertThat(
-            operation.endedBefore(history.invoke(4, 1, "n1", new Crash(), Operation.Turn.MAIN, 0)))
+            operation.endedBefore(history.invoke(4, 1, "n1", new Crash(), Operation.Phase.MAIN, 0)))
         .isFalse();
     assertThat(operation.error()).isNull();
     assertThat(operation.name()).isEqualTo("greet");
@@ -32,7 +32,7 @@ class OperationTest {
 
   @Test
   void successfulOperationRecordsItsResultTimeAndPositionsInTheHistory() {
-    Operation crash = history.invoke(4, 1, "n1", new Crash(), Operation.Turn.MAIN, 0);
+    Operation crash = history.invoke(4, 1, "n1", new Crash(), Operation.Phase.MAIN, 0);
     history.complete(operation, Outcome.OK, "hello", null, 1_300_000_000);
     assertThat(operation.hasEnded()).isTrue();
     assertThat(operation.isOk()).isTrue();

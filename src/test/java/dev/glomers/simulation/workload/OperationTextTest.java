@@ -27,7 +27,7 @@ class OperationTextTest {
   /** A request whose value in a Jepsen history is a pair of a key and an argument. */
   private record Access(int key, @Nullable Object argument) implements JepsenForm {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return Arrays.asList(key, argument);
     }
   }
@@ -123,7 +123,7 @@ class OperationTextTest {
   }
 
   private Operation invoke(Record request) {
-    return history.invoke(3, 1, "n1", request, Operation.Turn.MAIN, INVOKED_AT_NANOS);
+    return history.invoke(3, 1, "n1", request, Operation.Phase.MAIN, INVOKED_AT_NANOS);
   }
 
   private Operation succeed(Record request, @Nullable Object result) {

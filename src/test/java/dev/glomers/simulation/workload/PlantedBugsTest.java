@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.challenge.Echo;
 import dev.glomers.consensus.RaftBugs;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.PlantedBug.Finding;
+import dev.glomers.simulation.workload.PlantedBug.Expectation;
 import dev.glomers.simulation.workload.kafka.KafkaBugs;
 import dev.glomers.simulation.workload.linkv.LinKvBugs;
 import dev.glomers.simulation.workload.listappend.ListAppendBugs;
+import dev.glomers.simulation.workload.rwregister.RwRegisterBugs;
 import dev.glomers.simulation.workload.set.BroadcastBugs;
 import dev.glomers.simulation.workload.set.SetBugs;
-import dev.glomers.simulation.workload.txn.TxnBugs;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class PlantedBugsTest {
             SetBugs.planted(),
             CounterBugs.planted(),
             KafkaBugs.planted(),
-            TxnBugs.planted(),
+            RwRegisterBugs.planted(),
             LinKvBugs.planted(),
             ListAppendBugs.planted(),
             DiskBugs.planted(),
@@ -53,7 +53,7 @@ class PlantedBugsTest {
   @CsvSource({"1, 1", "15, 1", "20, 1", "15, 20", "20, 20"})
   void plantedBugThatNoSeedExposesFailsItsCheck(int minHits, int maxHits) {
     Simulation correct = Runs.simulation("echo", 1, 1, unused -> new Echo());
-    PlantedBug bug = new PlantedBug("no bug", correct, Finding.any("lost"), minHits);
+    PlantedBug bug = new PlantedBug("no bug", correct, Expectation.anyOf("lost"), minHits);
     assertThat(bug.runAndCollectMisses(maxHits)).hasSizeGreaterThan(bug.allowedMisses());
   }
 

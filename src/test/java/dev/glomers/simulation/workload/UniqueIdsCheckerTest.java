@@ -14,7 +14,7 @@ class UniqueIdsCheckerTest {
   private final UniqueIdsWorkload workload = new UniqueIdsWorkload();
 
   private void issueId(int process, Object id) {
-    history.ok(process, new Generate(), new GenerateOk(Json.of(id)));
+    history.succeed(process, new Generate(), new GenerateOk(Json.of(id)));
   }
 
   @Test
@@ -22,19 +22,19 @@ class UniqueIdsCheckerTest {
     issueId(0, 1);
     issueId(1, 2);
     issueId(2, "1");
-    history.unclear(0, new Generate());
-    assertThat(history.kinds(workload.checker())).isEmpty();
+    history.timeOut(0, new Generate());
+    assertThat(history.anomalyKinds(workload.checker())).isEmpty();
     issueId(0, 2);
     issueId(0, 2);
-    assertThat(history.kinds(workload.checker())).containsExactly("duplicate", "duplicate");
-    assertThat(history.judge(workload.checker()).figures()).containsEntry("ids", 3);
+    assertThat(history.anomalyKinds(workload.checker())).containsExactly("duplicate", "duplicate");
+    assertThat(history.check(workload.checker()).figures()).containsEntry("ids", 3);
   }
 
   @Test
   void duplicateAnomalyNamesBothOperationsThatReceivedTheId() {
     issueId(0, 1);
     issueId(1, 1);
-    assertThat(history.judge(workload.checker()).anomalies().get(0).words())
+    assertThat(history.check(workload.checker()).anomalies().get(0).words())
         .matches("1 was issued twice: n0 replied .*client 0.*, and n1 replied .*client 1.*");
   }
 
@@ -42,13 +42,13 @@ class UniqueIdsCheckerTest {
   void eachClientRequestsOneMoreIdAfterTheFaultsEnd() {
     assertThat(workload.nextProbe(0, 0)).contains(new Generate());
     assertThat(workload.nextProbe(0, 1)).isEmpty();
-    assertThat(workload.hasFinal()).isFalse();
+    assertThat(workload.hasFinalOperations()).isFalse();
   }
 
   @Test
   void jepsenHistoryRecordsTheGeneratedIdUnchanged() {
-    assertThat(new Generate().invoked()).isNull();
-    assertThat(new Generate().completed(new GenerateOk(Json.of("x")))).isEqualTo("x");
+    assertThat(new Generate().invocationValue()).isNull();
+    assertThat(new Generate().completionValue(new GenerateOk(Json.of("x")))).isEqualTo("x");
   }
 
   @ParameterizedTest
@@ -70,9 +70,9 @@ class UniqueIdsCheckerTest {
       String firstId, String secondId, boolean predictable, int objectionCount) {
     issueId(0, Json.ofTrustedText(firstId));
     issueId(1, Json.ofTrustedText(secondId));
-    Findings findings = history.judge(workload.checker());
+    Findings findings = history.check(workload.checker());
     assertThat(findings.anomalies()).isEmpty();
-    assertThat(findings.maelstrom().predictable()).isEqualTo(predictable);
-    assertThat(findings.maelstrom().objections()).hasSize(objectionCount);
+    assertThat(findings.maelstromVerdict().predictable()).isEqualTo(predictable);
+    assertThat(findings.maelstromVerdict().objections()).hasSize(objectionCount);
   }
 }

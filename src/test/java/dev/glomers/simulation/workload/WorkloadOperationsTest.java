@@ -9,9 +9,9 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
+import dev.glomers.simulation.workload.rwregister.RwRegisterWorkload;
 import dev.glomers.simulation.workload.set.BroadcastWorkload;
 import dev.glomers.simulation.workload.set.SetWorkload;
-import dev.glomers.simulation.workload.txn.TxnWorkload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,18 +42,18 @@ class WorkloadOperationsTest {
 
   private static final Keyword READ = newKeyword("r");
 
-  private final Setting setting = settingWithLatency(150);
+  private final WorkloadContext setting = settingWithLatency(150);
   private final RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "busy");
   private final RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no reply");
 
   @Test
   void registerTransactionProbesReadEveryKeyOncePerNode() {
-    Workload workload = new TxnWorkload(setting);
+    Workload workload = new RwRegisterWorkload(setting);
     int highestKey = drawTransactionsAndFindHighestKey(workload);
     assertThat(assertReadsConsecutiveKeys(probes(workload, 2)))
         .isBetween(highestKey + 1, highestKey + 3);
     assertThat(probes(workload, 3)).isEmpty();
-    assertThat(workload.hasFinal()).isFalse();
+    assertThat(workload.hasFinalOperations()).isFalse();
   }
 
   @Test
@@ -68,23 +68,24 @@ class WorkloadOperationsTest {
         .containsExactly(
             List.of(newKeyword("append"), freshKey, 1), Arrays.asList(READ, freshKey, null));
     assertThat(probes(workload, 3)).isEmpty();
-    assertThat(workload.hasFinal()).isFalse();
+    assertThat(workload.hasFinalOperations()).isFalse();
   }
 
   @Test
   void setWorkloadsEndWithOneFinalReadAndThenAddAFreshElement() {
     for (Workload workload : List.of(new SetWorkload(setting), new BroadcastWorkload(setting))) {
-      List<Record> drawn = IntStream.range(0, 100).mapToObj(i -> workload.next(0, 0)).toList();
+      List<Record> drawn =
+          IntStream.range(0, 100).mapToObj(i -> workload.nextOperation(0, 0)).toList();
       assertThat(new HashSet<>(drawn)).hasSizeBetween(35, 65);
-      assertThat(describe(workload.nextFinal(4, 0, 0).orElseThrow())).isEqualTo("read");
-      assertThat(workload.nextFinal(4, 1, 0)).isEmpty();
+      assertThat(describe(workload.nextFinalOperation(4, 0, 0).orElseThrow())).isEqualTo("read");
+      assertThat(workload.nextFinalOperation(4, 1, 0)).isEmpty();
 
       List<Record> probes = List.of(probes(workload, 4).get(0), probes(workload, 5).get(0));
       // Elements are numbered from 0, and all reads together count as one distinct operation.
       long nextElement = drawn.stream().distinct().count() - 1;
       String add = workload instanceof SetWorkload ? "add " : "broadcast ";
       assertThat(describeAll(probes)).containsExactly(add + nextElement, add + (nextElement + 1));
-      assertThat(workload.hasFinal()).isTrue();
+      assertThat(workload.hasFinalOperations()).isTrue();
       assertThat(workload.isProbe(probes.get(0))).isFalse();
     }
   }
@@ -96,10 +97,11 @@ class WorkloadOperationsTest {
     Workload workload = new CounterWorkload(setting, growOnly);
     Set<String> expected = new HashSet<>(Set.of("read"));
     IntStream.rangeClosed(minDelta, 4).forEach(delta -> expected.add("add " + delta));
-    List<Record> drawn = IntStream.range(0, 500).mapToObj(i -> workload.next(0, 0)).toList();
+    List<Record> drawn =
+        IntStream.range(0, 500).mapToObj(i -> workload.nextOperation(0, 0)).toList();
     assertThat(describeAll(drawn)).hasSameElementsAs(expected);
-    assertThat(describe(workload.nextFinal(4, 0, 0).orElseThrow())).isEqualTo("read");
-    assertThat(workload.nextFinal(4, 1, 0)).isEmpty();
+    assertThat(describe(workload.nextFinalOperation(4, 0, 0).orElseThrow())).isEqualTo("read");
+    assertThat(workload.nextFinalOperation(4, 1, 0)).isEmpty();
     assertThat(describeAll(probes(workload, 4))).containsExactly("add 0");
   }
 
@@ -109,14 +111,15 @@ class WorkloadOperationsTest {
     assertThat(describeAll(probes(workload, 2)))
         .containsExactly("write [3, 0]", "cas [3, [0, 1]]", "read [3, null]");
     assertThat(probes(workload, 3)).isEmpty();
-    assertThat(workload.hasFinal()).isFalse();
+    assertThat(workload.hasFinalOperations()).isFalse();
   }
 
   @Test
   void linKvReservesHalfOfTheThreadsForReadsAndPicksThemHalfOfTheTime() {
     Workload workload = new LinKvWorkload(setting);
     for (int thread = 0; thread < THREAD_COUNT; thread++) {
-      assertThat(describe(workload.next(thread, 0)).startsWith("read")).isEqualTo(thread < 3);
+      assertThat(describe(workload.nextOperation(thread, 0)).startsWith("read"))
+          .isEqualTo(thread < 3);
     }
     int reader = 1;
     int writer = 5;
@@ -125,7 +128,7 @@ class WorkloadOperationsTest {
     idleThreads.set(writer);
     int readerPicks = 0;
     for (int i = 0; i < 100; i++) {
-      BitSet picked = workload.candidates(idleThreads);
+      BitSet picked = workload.selectThreads(idleThreads);
       assertThat(picked.cardinality()).isEqualTo(1);
       readerPicks += picked.get(reader) ? 1 : 0;
     }
@@ -142,37 +145,40 @@ class WorkloadOperationsTest {
 
   @Test
   void refusalIsRecordedAsFailForTransactionsButAsUnknownForSetsAndCounters() {
-    Record request = new TxnWorkload(setting).next(0, 0);
-    assertThat(new TxnWorkload(setting).failed(request, refusal)).isEqualTo(Outcome.FAIL);
-    assertThat(new TxnWorkload(setting).failed(request, timeout)).isEqualTo(Outcome.INFO);
-    assertThat(new SetWorkload(setting).failed(request, refusal)).isEqualTo(Outcome.INFO);
-    assertThat(new CounterWorkload(setting, true).failed(request, refusal)).isEqualTo(Outcome.INFO);
+    Record request = new RwRegisterWorkload(setting).nextOperation(0, 0);
+    assertThat(new RwRegisterWorkload(setting).outcomeOfFailure(request, refusal))
+        .isEqualTo(Outcome.FAIL);
+    assertThat(new RwRegisterWorkload(setting).outcomeOfFailure(request, timeout))
+        .isEqualTo(Outcome.INFO);
+    assertThat(new SetWorkload(setting).outcomeOfFailure(request, refusal)).isEqualTo(Outcome.INFO);
+    assertThat(new CounterWorkload(setting, true).outcomeOfFailure(request, refusal))
+        .isEqualTo(Outcome.INFO);
   }
 
   @Test
   void timedOutReadIsRecordedAsFailButTimedOutWriteAsUnknown() {
     Workload broadcast = new BroadcastWorkload(setting);
-    Record read = broadcast.nextFinal(0, 0, 0).orElseThrow();
+    Record read = broadcast.nextFinalOperation(0, 0, 0).orElseThrow();
     Record add = broadcast.nextProbe(0, 0).orElseThrow();
-    assertThat(broadcast.failed(read, timeout)).isEqualTo(Outcome.FAIL);
-    assertThat(broadcast.failed(add, timeout)).isEqualTo(Outcome.INFO);
-    assertThat(broadcast.failed(add, refusal)).isEqualTo(Outcome.FAIL);
+    assertThat(broadcast.outcomeOfFailure(read, timeout)).isEqualTo(Outcome.FAIL);
+    assertThat(broadcast.outcomeOfFailure(add, timeout)).isEqualTo(Outcome.INFO);
+    assertThat(broadcast.outcomeOfFailure(add, refusal)).isEqualTo(Outcome.FAIL);
 
     // In lin-kv, thread 0 only reads and thread 5 only writes.
     Workload linKv = new LinKvWorkload(setting);
-    assertThat(linKv.failed(linKv.next(0, 0), timeout)).isEqualTo(Outcome.FAIL);
-    assertThat(linKv.failed(linKv.next(5, 0), timeout)).isEqualTo(Outcome.INFO);
-    assertThat(linKv.failed(linKv.next(5, 0), refusal)).isEqualTo(Outcome.FAIL);
+    assertThat(linKv.outcomeOfFailure(linKv.nextOperation(0, 0), timeout)).isEqualTo(Outcome.FAIL);
+    assertThat(linKv.outcomeOfFailure(linKv.nextOperation(5, 0), timeout)).isEqualTo(Outcome.INFO);
+    assertThat(linKv.outcomeOfFailure(linKv.nextOperation(5, 0), refusal)).isEqualTo(Outcome.FAIL);
   }
 
-  private static Setting settingWithLatency(int latencyMillis) {
+  private static WorkloadContext settingWithLatency(int latencyMillis) {
     OfficialTest test =
         OfficialTest.of("kafka")
             .nodeCount(3)
             .concurrency(String.valueOf(THREAD_COUNT))
             .latency(latencyMillis)
             .build();
-    return new Setting(List.of("n0", "n1", "n2"), test, new SplittableRandom(1));
+    return new WorkloadContext(List.of("n0", "n1", "n2"), test, new SplittableRandom(1));
   }
 
   private static List<Record> probes(Workload workload, int thread) {
@@ -187,7 +193,7 @@ class WorkloadOperationsTest {
 
   /** Draws enough transactions that the keys in use do not fit in a single probe. */
   private static int drawTransactionsAndFindHighestKey(Workload workload) {
-    return Stream.generate(() -> workload.next(0, 0))
+    return Stream.generate(() -> workload.nextOperation(0, 0))
         .limit(2000)
         .flatMap(transaction -> microOperations(transaction).stream())
         .mapToInt(microOperation -> (Integer) microOperation.get(1))
@@ -215,13 +221,14 @@ class WorkloadOperationsTest {
 
   /** Returns a transaction's reads and writes as Jepsen's triples of function, key and value. */
   private static List<List<?>> microOperations(Record transaction) {
-    List<?> triples = (List<?>) Objects.requireNonNull(((JepsenForm) transaction).invoked());
+    List<?> triples =
+        (List<?>) Objects.requireNonNull(((JepsenForm) transaction).invocationValue());
     return triples.stream().<List<?>>map(triple -> (List<?>) triple).toList();
   }
 
   /** Returns a request's type, followed by its value in a Jepsen history if it has one. */
   private static String describe(Record request) {
-    Object value = ((JepsenForm) request).invoked();
+    Object value = ((JepsenForm) request).invocationValue();
     return Body.type(request.getClass()) + (value == null ? "" : " " + value);
   }
 

@@ -122,7 +122,7 @@ final class KafkaChecker implements Checker {
       Observation first = log.observationAt(offset);
       if (first instanceof Observation.Acknowledged firstAck
           && second instanceof Observation.Acknowledged secondAck) {
-        findings.note(
+        findings.addClue(
             new Clue("inconsistent-offsets", firstAck.send(), secondAck.send(), log.key(), offset));
       }
       boolean maelstromMisses =
@@ -163,7 +163,7 @@ final class KafkaChecker implements Checker {
           noteClue("lost-write", send, lastPoll);
           findings.add(
               "lost-write", new KafkaEvidence.LostWrite(key, entry, send, highestPolledOffset));
-        } else if (endState.isWhole()) {
+        } else if (endState.allNodesRecovered()) {
           noteClue("unseen", send, lastPoll);
           findings.add("unseen", new KafkaEvidence.Unseen(key, entry, send));
         }
@@ -175,7 +175,7 @@ final class KafkaChecker implements Checker {
   private void checkFinalPollsReachTheEnd(KafkaHistory history, EndState endState) {
     Map<Integer, KnownOffset> endByKey = new TreeMap<>();
     for (KnownOffset known : history.knownOffsets()) {
-      if (!known.operation().isFinal() && endState.atCore(known.operation())) {
+      if (!known.operation().isFinal() && endState.isAtCoreNode(known.operation())) {
         endByKey.merge(
             known.key(), known, (end, next) -> next.offset() > end.offset() ? next : end);
       }
@@ -217,7 +217,7 @@ final class KafkaChecker implements Checker {
    */
   private void noteClue(String kind, Operation source, Optional<Operation> poll) {
     if (source.request() instanceof Send send && poll.isPresent()) {
-      findings.note(new Clue(kind, source, poll.get(), send.key(), send.msg()));
+      findings.addClue(new Clue(kind, source, poll.get(), send.key(), send.msg()));
     }
   }
 
@@ -225,15 +225,15 @@ final class KafkaChecker implements Checker {
   private void predictMaelstromVerdict(KafkaHistory history) {
     double slots = history.logs().stream().mapToDouble(KeyLog::highestOffset).sum();
     if (pollReplies.isEmpty() || slots > MAX_JEPSEN_SLOTS) {
-      findings.predict(MaelstromVerdict.UNKNOWN);
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
   }
 
   private void addFigures(KafkaHistory history) {
-    findings.figure("worst-lag-ms", RealtimeLag.worstNanos(history) / 1_000_000);
-    findings.figure("keys", history.logs().size());
-    findings.figure("sends", history.acknowledgedSendCount());
-    findings.figure(
+    findings.addFigure("worst-lag-ms", RealtimeLag.worstNanos(history) / 1_000_000);
+    findings.addFigure("keys", history.logs().size());
+    findings.addFigure("sends", history.acknowledgedSendCount());
+    findings.addFigure(
         "largest-offset",
         history.logs().stream().mapToLong(KeyLog::highestOffset).max().orElse(-1));
   }

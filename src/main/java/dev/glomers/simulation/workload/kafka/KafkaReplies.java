@@ -20,7 +20,7 @@ final class KafkaReplies {
   private KafkaReplies() {}
 
   static SendOk parseSendOk(Message reply) {
-    return Schema.read(reply, "offset", in -> new SendOk(readOffset(in)));
+    return Schema.readPayload(reply, "offset", in -> new SendOk(readOffset(in)));
   }
 
   /**
@@ -35,7 +35,7 @@ final class KafkaReplies {
    */
   static List<Batch> parsePollOk(
       Message reply, Map<Integer, Long> requestedOffsets, Runnable onUnknownKey) {
-    return Schema.read(reply, "msgs", in -> readBatches(in, requestedOffsets, onUnknownKey));
+    return Schema.readPayload(reply, "msgs", in -> readBatches(in, requestedOffsets, onUnknownKey));
   }
 
   private static List<Batch> readBatches(
@@ -50,7 +50,7 @@ final class KafkaReplies {
             return;
           }
           List<LogEntry> entries = new ArrayList<>();
-          Schema.list(in, index -> entries.add(readEntry(in)));
+          Schema.readList(in, index -> entries.add(readEntry(in)));
           // A key that the client did not request may begin at any offset.
           long firstOffset = entries.isEmpty() ? 0 : entries.get(0).offset();
           batches.add(new Batch(key, requestedOffsets.getOrDefault(key, firstOffset), entries));
@@ -89,7 +89,7 @@ final class KafkaReplies {
    * keys than the client requested. A negative offset means "no commit" and is left out.
    */
   static Map<Integer, Long> parseListCommittedOffsetsOk(Message reply) {
-    return Schema.read(reply, "offsets", KafkaReplies::readCommittedOffsets);
+    return Schema.readPayload(reply, "offsets", KafkaReplies::readCommittedOffsets);
   }
 
   private static Map<Integer, Long> readCommittedOffsets(JsonReader in) throws IOException {

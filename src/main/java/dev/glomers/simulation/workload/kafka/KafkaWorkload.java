@@ -11,8 +11,8 @@ import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.simulation.workload.KeyPool;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ public final class KafkaWorkload implements Workload {
   /** The length above which a list of keys is printed as a count. */
   private static final int MAX_PRINTED_KEYS = 8;
 
-  private final Setting setting;
+  private final WorkloadContext setting;
   private final KeyPool keyPool;
   private final CommitTracker commits = new CommitTracker();
 
@@ -73,7 +73,7 @@ public final class KafkaWorkload implements Workload {
   private long nextCrashNanos;
   private boolean skippedUnknownKey;
 
-  public KafkaWorkload(Setting setting) {
+  public KafkaWorkload(WorkloadContext setting) {
     this.setting = setting;
     this.keyPool = new KeyPool(setting);
     this.nextAccess = keyPool.next();
@@ -82,12 +82,12 @@ public final class KafkaWorkload implements Workload {
   /** The operation that appends the message {@code msg} to the log of a key. */
   record Send(int key, int msg) implements JepsenForm {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return List.of(List.of(SEND, String.valueOf(key), msg));
     }
 
     @Override
-    public Object completed(Object result) {
+    public Object completionValue(Object result) {
       long offset = ((SendOk) result).offset();
       return List.of(List.of(SEND, String.valueOf(key), List.of(offset, msg)));
     }
@@ -104,12 +104,12 @@ public final class KafkaWorkload implements Workload {
   /** The operation that polls the client's assigned keys and commits the returned offsets. */
   record Poll() implements JepsenForm {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return List.of(List.of(POLL));
     }
 
     @Override
-    public Object completed(Object result) {
+    public Object completionValue(Object result) {
       return List.of(List.of(POLL, ((PollReply) result).toJepsenValue()));
     }
 
@@ -131,7 +131,7 @@ public final class KafkaWorkload implements Workload {
     }
 
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return keys.stream().map(String::valueOf).toList();
     }
 
@@ -157,7 +157,7 @@ public final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public Record next(int thread, long nowNanos) {
+  public Record nextOperation(int thread, long nowNanos) {
     if (nowNanos >= nextCrashNanos) {
       long meanNanos = MEAN_CRASH_INTERVAL.toNanos() / setting.test().clients();
       nextCrashNanos = nowNanos + setting.random().nextLong(2 * meanNanos);
@@ -187,12 +187,12 @@ public final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public boolean hasFinal() {
+  public boolean hasFinalOperations() {
     return true;
   }
 
   @Override
-  public Optional<Record> nextFinal(int thread, int step, long nowNanos) {
+  public Optional<Record> nextFinalOperation(int thread, int step, long nowNanos) {
     commits.beginFinalPhase();
     return finalPollsByThread
         .computeIfAbsent(thread, unused -> new FinalPolls(nowNanos, new TreeMap<>(highestOffsets)))
@@ -254,7 +254,7 @@ public final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public Client open(Connection connection) {
+  public Client openClient(Connection connection) {
     return new KafkaClient(connection, this, commits);
   }
 
@@ -303,7 +303,7 @@ public final class KafkaWorkload implements Workload {
   }
 
   @Override
-  public Outcome failed(Record operation, RpcException failure) {
+  public Outcome outcomeOfFailure(Record operation, RpcException failure) {
     boolean isReadOnly = operation instanceof Assign || operation instanceof ListCommitted;
     return isReadOnly || failure.definite() ? Outcome.FAIL : Outcome.INFO;
   }
@@ -314,7 +314,7 @@ public final class KafkaWorkload implements Workload {
     return (history, endState) -> {
       Findings findings = checker.check(history, endState);
       if (skippedUnknownKey) {
-        findings.predict(MaelstromVerdict.UNKNOWN);
+        findings.addPrediction(MaelstromVerdict.UNKNOWN);
       }
       return findings;
     };

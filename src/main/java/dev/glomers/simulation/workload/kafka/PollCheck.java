@@ -96,7 +96,8 @@ record PollCheck(KafkaHistory history, Findings findings) {
     String kind = kind("poll-skip", predecessor);
     Operation operation = poll.operation();
     if (operation != null && skipped instanceof Observation.Acknowledged acknowledged) {
-      findings.note(new Clue(kind, acknowledged.send(), operation, poll.key(), skipped.message()));
+      findings.addClue(
+          new Clue(kind, acknowledged.send(), operation, poll.key(), skipped.message()));
     }
     boolean maelstromMisses = !maelstromCompares(poll, predecessor) || inMaelstromsGap.isEmpty();
     findings.add(kind, maelstromMisses, new KafkaEvidence.PollSkip(poll, skipped, offset));

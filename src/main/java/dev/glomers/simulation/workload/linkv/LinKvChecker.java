@@ -55,8 +55,8 @@ final class LinKvChecker implements Checker {
       toRegisterOperation(operation).ifPresent(operations::add);
     }
     operationsByKey.forEach(this::checkKey);
-    findings.figure("keys", operationsByKey.size());
-    findings.figure(
+    findings.addFigure("keys", operationsByKey.size());
+    findings.addFigure(
         "unknown-outcomes",
         operationsByKey.values().stream()
             .flatMap(List::stream)
@@ -92,7 +92,7 @@ final class LinKvChecker implements Checker {
   private void checkKey(int key, List<RegisterOperation> operations) {
     Linearizer.Result result = Linearizer.check(operations);
     if (result instanceof GaveUp gaveUp) {
-      findings.predict(MaelstromVerdict.UNKNOWN);
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
       findings.skip(new SkippedCheck.SearchTooLarge(key, gaveUp.limit(), gaveUp.quantity()));
     } else if (result instanceof NotLinearizable violation) {
       Linearizer.Result withoutRefusals =
@@ -103,7 +103,7 @@ final class LinKvChecker implements Checker {
         report("nonlinearizable-refusal", key, violation, operations);
       }
       if (withoutRefusals instanceof GaveUp) {
-        findings.predict(MaelstromVerdict.UNKNOWN);
+        findings.addPrediction(MaelstromVerdict.UNKNOWN);
       }
     }
   }
@@ -123,7 +123,7 @@ final class LinKvChecker implements Checker {
       Operation writer = configuration.writer() == null ? null : configuration.writer().operation();
       possibleValues.putIfAbsent(value, new Version(value, writer));
       if (writer != null) {
-        findings.note(new Clue(kind, writer, unexplained, key, value.as(Integer.class)));
+        findings.addClue(new Clue(kind, writer, unexplained, key, value.as(Integer.class)));
       }
     }
     Version observed =

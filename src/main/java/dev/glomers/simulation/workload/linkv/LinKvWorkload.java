@@ -9,8 +9,8 @@ import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.WorkloadContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,7 +52,7 @@ public final class LinKvWorkload implements Workload {
    */
   private static final int MAX_PROCESSES_PER_KEY = 20;
 
-  private final Setting setting;
+  private final WorkloadContext setting;
   private final int nodeCount;
   private final int groupSize;
   private final List<Group> groups = new ArrayList<>();
@@ -80,7 +80,7 @@ public final class LinKvWorkload implements Workload {
    *
    * @throws IllegalArgumentException if the number of threads is not a multiple of the group size
    */
-  public LinKvWorkload(Setting setting) {
+  public LinKvWorkload(WorkloadContext setting) {
     this.setting = setting;
     this.nodeCount = setting.nodes().size();
     this.groupSize = 2 * nodeCount;
@@ -102,13 +102,13 @@ public final class LinKvWorkload implements Workload {
 
   record Read(int key) implements KeyRequest {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return Arrays.asList(key, null);
     }
 
     @Override
-    public Object completed(Object result) {
-      return Arrays.asList(key, JepsenForm.plain(((ReadOk) result).value()));
+    public Object completionValue(Object result) {
+      return Arrays.asList(key, JepsenForm.toPlainValue(((ReadOk) result).value()));
     }
   }
 
@@ -121,7 +121,7 @@ public final class LinKvWorkload implements Workload {
 
   record Write(int key, int value) implements KeyRequest {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return List.of(key, value);
     }
   }
@@ -130,7 +130,7 @@ public final class LinKvWorkload implements Workload {
 
   record Cas(int key, int from, int to) implements KeyRequest {
     @Override
-    public Object invoked() {
+    public Object invocationValue() {
       return List.of(key, List.of(from, to));
     }
   }
@@ -148,7 +148,7 @@ public final class LinKvWorkload implements Workload {
    * the first group, it also chooses at random between the readers and the writers.
    */
   @Override
-  public BitSet candidates(BitSet freeThreads) {
+  public BitSet selectThreads(BitSet freeThreads) {
     int threadCount = setting.test().clients();
     List<BitSet> freeByGroup = new ArrayList<>();
     for (int first = 0; first < threadCount; first += groupSize) {
@@ -175,7 +175,7 @@ public final class LinKvWorkload implements Workload {
   }
 
   @Override
-  public Record next(int thread, long nowNanos) {
+  public Record nextOperation(int thread, long nowNanos) {
     Group group = groupOf(thread);
     if (group.processCount > Math.max(MAX_PROCESSES_PER_KEY, groupSize)) {
       group.key = nextKey++;
@@ -211,7 +211,7 @@ public final class LinKvWorkload implements Workload {
   }
 
   @Override
-  public Client open(Connection connection) {
+  public Client openClient(Connection connection) {
     int thread = connection.process() % setting.test().clients();
     groupOf(thread).processCount++;
     return operation -> {
@@ -236,7 +236,7 @@ public final class LinKvWorkload implements Workload {
 
   /** Records every failed read as a definite failure, because a read has no effect. */
   @Override
-  public Outcome failed(Record operation, RpcException failure) {
+  public Outcome outcomeOfFailure(Record operation, RpcException failure) {
     return operation instanceof Read || failure.definite() ? Outcome.FAIL : Outcome.INFO;
   }
 

@@ -65,17 +65,17 @@ final class ListAppendChecker implements Checker {
 
     Findings beyondMaelstrom = new Findings(unused -> false, models::allows);
     Transactions transactions = runChecks(operations, beyondMaelstrom);
-    findings.addMissing(beyondMaelstrom);
+    findings.mergeNewKinds(beyondMaelstrom);
 
     // Elle also searches for the cycles that a weak model allows. That search can time out, and
     // Elle's result is then "unknown".
     boolean elleMayTimeOut = !models.forbids("G2-item");
     if (elleMayTimeOut || !transactions.hasReadDependency()) {
-      findings.predict(MaelstromVerdict.UNKNOWN);
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
-    findings.figure("keys", transactions.keyHistories().size());
-    findings.figure("transactions", transactions.committed().size());
-    findings.figure("ordered-appends", transactions.orderedWriteCount());
+    findings.addFigure("keys", transactions.keyHistories().size());
+    findings.addFigure("transactions", transactions.committed().size());
+    findings.addFigure("ordered-appends", transactions.orderedWriteCount());
     return findings;
   }
 

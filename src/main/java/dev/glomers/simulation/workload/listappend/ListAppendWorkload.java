@@ -1,7 +1,7 @@
 package dev.glomers.simulation.workload.listappend;
 
 import dev.glomers.simulation.workload.Checker;
-import dev.glomers.simulation.workload.Setting;
+import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.workload.transaction.Datatype;
 import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.TransactionWorkload;
@@ -13,7 +13,7 @@ import java.util.Optional;
  * Maelstrom's {@code txn-list-append} workload: transactions that read lists and append to them.
  */
 public final class ListAppendWorkload extends TransactionWorkload {
-  public ListAppendWorkload(Setting setting) {
+  public ListAppendWorkload(WorkloadContext setting) {
     super(setting, Datatype.LIST);
   }
 
@@ -31,7 +31,7 @@ public final class ListAppendWorkload extends TransactionWorkload {
       return Optional.empty();
     }
     // No other thread uses this key, so the transaction cannot conflict with another.
-    int key = keys.created() + thread;
+    int key = keys.usedKeyCount() + thread;
     return Optional.of(
         new Txn(Datatype.LIST, List.of(KeyAccess.write(key, 1), KeyAccess.read(key))));
   }

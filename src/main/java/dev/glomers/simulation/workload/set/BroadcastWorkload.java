@@ -4,7 +4,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.Setting;
+import dev.glomers.simulation.workload.WorkloadContext;
 import java.util.Map;
 
 /**
@@ -15,7 +15,7 @@ public final class BroadcastWorkload extends GrowOnlySetWorkload {
   /** Each node's neighbors, serialized once because every node receives the same map. */
   private final Json topology;
 
-  public BroadcastWorkload(Setting setting) {
+  public BroadcastWorkload(WorkloadContext setting) {
     super(setting, Broadcast::new, BroadcastOk.class, new Read(), "messages");
     this.topology = Json.of(Topologies.neighbors(setting.test().topology(), setting.nodes()));
   }
@@ -47,7 +47,7 @@ public final class BroadcastWorkload extends GrowOnlySetWorkload {
   }
 
   @Override
-  public Outcome failed(Record operation, RpcException failure) {
-    return operation instanceof Read ? Outcome.FAIL : super.failed(operation, failure);
+  public Outcome outcomeOfFailure(Record operation, RpcException failure) {
+    return operation instanceof Read ? Outcome.FAIL : super.outcomeOfFailure(operation, failure);
   }
 }

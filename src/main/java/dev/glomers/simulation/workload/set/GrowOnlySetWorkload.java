@@ -4,8 +4,8 @@ import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.WorkloadContext;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -32,7 +32,7 @@ abstract class GrowOnlySetWorkload implements Workload {
    * @param elementsField the name of the field of a {@code read_ok} that holds the elements
    */
   GrowOnlySetWorkload(
-      Setting setting,
+      WorkloadContext setting,
       IntFunction<? extends Record> addRequestFactory,
       Class<? extends Record> addReplyType,
       Record readRequest,
@@ -49,7 +49,7 @@ abstract class GrowOnlySetWorkload implements Workload {
     int element();
 
     @Override
-    default Object invoked() {
+    default Object invocationValue() {
       return element();
     }
   }
@@ -57,23 +57,23 @@ abstract class GrowOnlySetWorkload implements Workload {
   /** A request that reads the whole set. Its result is a {@link ReadResult}. */
   interface ReadRequest extends JepsenForm {
     @Override
-    default List<@Nullable Object> completed(Object result) {
+    default List<@Nullable Object> completionValue(Object result) {
       return ((ReadResult) result).toJepsenValue();
     }
   }
 
   @Override
-  public final Record next(int thread, long nowNanos) {
+  public final Record nextOperation(int thread, long nowNanos) {
     return random.nextBoolean() ? addRequestFactory.apply(nextElement++) : readRequest;
   }
 
   @Override
-  public final boolean hasFinal() {
+  public final boolean hasFinalOperations() {
     return true;
   }
 
   @Override
-  public final Optional<Record> nextFinal(int thread, int step, long nowNanos) {
+  public final Optional<Record> nextFinalOperation(int thread, int step, long nowNanos) {
     return step == 0 ? Optional.of(readRequest) : Optional.empty();
   }
 
@@ -83,7 +83,7 @@ abstract class GrowOnlySetWorkload implements Workload {
   }
 
   @Override
-  public final Client open(Connection connection) {
+  public final Client openClient(Connection connection) {
     ReadParser parser = new ReadParser(elementsField);
     return operation ->
         operation instanceof ReadRequest

@@ -35,7 +35,7 @@ final class ReadParser {
    */
   ReadResult parse(Message reply) {
     ReadResult result = tryFastPath(reply);
-    return result != null ? result : Schema.read(reply, elementsField, ReadResult::read);
+    return result != null ? result : Schema.readPayload(reply, elementsField, ReadResult::read);
   }
 
   /** Parses a reply and remembers its list, or returns null if the fast path does not apply. */

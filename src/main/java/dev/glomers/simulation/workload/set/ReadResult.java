@@ -30,7 +30,7 @@ record ReadResult(BitSet elements, List<Json> invalidValues, @Nullable Integer f
   /** Reads the JSON list of a {@code read_ok}. */
   static ReadResult read(JsonReader in) throws IOException {
     Builder builder = new Builder(EMPTY);
-    Schema.list(
+    Schema.readList(
         in,
         index -> {
           if (in.isInt32()) {
@@ -52,7 +52,7 @@ record ReadResult(BitSet elements, List<Json> invalidValues, @Nullable Integer f
     if (firstDuplicate != null) {
       values.add(firstDuplicate);
     }
-    invalidValues.forEach(value -> values.add(JepsenForm.plain(value)));
+    invalidValues.forEach(value -> values.add(JepsenForm.toPlainValue(value)));
     return values;
   }
 

@@ -61,8 +61,9 @@ final class SetChecker implements Checker {
     SetHistory history = new SetHistory(rawHistory);
     // If the faults ended for only some nodes, those nodes need not know what the others know.
     List<ElementHistory> elements =
-        history.elementHistories(operation -> endState.atCore(operation) || !endState.converged());
-    if (endState.converged()) {
+        history.elementHistories(
+            operation -> endState.isAtCoreNode(operation) || !endState.expectsConvergence());
+    if (endState.expectsConvergence()) {
       checkConvergence(elements, history.reads().stream().filter(Operation::isFinal).toList());
     }
     BitSet refusedElements = history.refusedElements();
@@ -133,7 +134,8 @@ final class SetChecker implements Checker {
     Map<Integer, BitSet> reportedByProcess = new HashMap<>();
     for (Operation read : history.reads()) {
       Operation previousRead = lastReadByProcess.put(read.process(), read);
-      if (previousRead == null || endState.life(previousRead) != endState.life(read)) {
+      if (previousRead == null
+          || endState.incarnation(previousRead) != endState.incarnation(read)) {
         continue;
       }
       BitSet reported = reportedByProcess.computeIfAbsent(read.process(), unused -> new BitSet());
@@ -152,7 +154,7 @@ final class SetChecker implements Checker {
     for (int element : elements) {
       Optional<Operation> add = history.addOf(element);
       if (add.isPresent()) {
-        findings.note(new Clue("went-back", add.get(), read, element));
+        findings.addClue(new Clue("went-back", add.get(), read, element));
         break;
       }
     }
@@ -165,11 +167,12 @@ final class SetChecker implements Checker {
     List<ElementHistory> stable = elements.stream().filter(ElementHistory::isStable).toList();
     long stableCount = stable.size();
     long lostCount = elements.stream().filter(ElementHistory::isLost).count();
-    findings.figure("elements", elements.size());
-    findings.figure("stable", stableCount);
-    findings.figure("lost", lostCount);
-    findings.figure("never-read", elements.size() - stableCount - lostCount);
-    findings.latency(Latency.of(stable.stream().mapToLong(ElementHistory::latencyNanos).toArray()));
+    findings.addFigure("elements", elements.size());
+    findings.addFigure("stable", stableCount);
+    findings.addFigure("lost", lostCount);
+    findings.addFigure("never-read", elements.size() - stableCount - lostCount);
+    findings.setLatency(
+        Latency.of(stable.stream().mapToLong(ElementHistory::latencyNanos).toArray()));
     stable.stream()
         .max(Comparator.comparingLong(ElementHistory::latencyNanos))
         .ifPresent(this::noteSlowest);
@@ -179,19 +182,19 @@ final class SetChecker implements Checker {
   private void noteSlowest(ElementHistory slowest) {
     Operation lastAbsent = slowest.lastAbsent();
     if (lastAbsent != null) {
-      findings.note(new Clue(Clue.SLOWEST, slowest.add(), lastAbsent, slowest.element()));
+      findings.addClue(new Clue(Clue.SLOWEST, slowest.add(), lastAbsent, slowest.element()));
     }
   }
 
   private void predictMaelstromVerdict(List<ElementHistory> elements, List<Operation> reads) {
     if (elements.stream().noneMatch(element -> element.isStable() || element.isLost())) {
       // Jepsen's result for such a history is "unknown", which does not pass.
-      findings.predict(MaelstromVerdict.objection("no added value is ever read"));
+      findings.addPrediction(MaelstromVerdict.objection("no added value is ever read"));
     }
     if (reads.stream().noneMatch(read -> read.isFinal() && read.isOfMaelstrom())) {
       // Maelstrom does not retry a final read, so it would judge by a read from before the
       // recovery.
-      findings.predict(MaelstromVerdict.UNKNOWN);
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
   }
 }

@@ -2,14 +2,14 @@ package dev.glomers.simulation.workload.set;
 
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.Setting;
+import dev.glomers.simulation.workload.WorkloadContext;
 
 /**
  * Maelstrom's {@code g-set} workload, a grow-only set. Every node must eventually return all added
  * elements from its reads, and must never return any other element.
  */
 public final class SetWorkload extends GrowOnlySetWorkload {
-  public SetWorkload(Setting setting) {
+  public SetWorkload(WorkloadContext setting) {
     super(setting, Add::new, AddOk.class, new Read(), "value");
   }
 
@@ -21,7 +21,7 @@ public final class SetWorkload extends GrowOnlySetWorkload {
 
   /** Records every failure as indeterminate, even a definite error, as Maelstrom's client does. */
   @Override
-  public Outcome failed(Record operation, RpcException failure) {
+  public Outcome outcomeOfFailure(Record operation, RpcException failure) {
     return Outcome.INFO;
   }
 }

@@ -4,8 +4,8 @@ import dev.glomers.simulation.workload.Client;
 import dev.glomers.simulation.workload.Connection;
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.KeyPool;
-import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.WorkloadContext;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +29,10 @@ public abstract class TransactionWorkload implements Workload {
   /** The consistency models that the test requires of the transactions. */
   protected final ConsistencyModels models;
 
-  private final Setting setting;
+  private final WorkloadContext setting;
   private final Datatype datatype;
 
-  protected TransactionWorkload(Setting setting, Datatype datatype) {
+  protected TransactionWorkload(WorkloadContext setting, Datatype datatype) {
     this.setting = setting;
     this.datatype = datatype;
     this.keys = new KeyPool(setting);
@@ -40,7 +40,7 @@ public abstract class TransactionWorkload implements Workload {
   }
 
   @Override
-  public final Record next(int thread, long nowNanos) {
+  public final Record nextOperation(int thread, long nowNanos) {
     int length = 1 + setting.random().nextInt(setting.test().maxTxnLength());
     List<KeyAccess> accesses = new ArrayList<>(length);
     for (int i = 0; i < length; i++) {
@@ -55,7 +55,7 @@ public abstract class TransactionWorkload implements Workload {
   @Override
   public Optional<Record> nextProbe(int thread, int probeCount) {
     int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
-    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keys.created());
+    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keys.usedKeyCount());
     if (thread >= setting.nodes().size() || firstKey >= endKey) {
       return Optional.empty();
     }
@@ -67,7 +67,7 @@ public abstract class TransactionWorkload implements Workload {
   private record TxnBody(List<List<@Nullable Object>> txn) {}
 
   @Override
-  public final Client open(Connection connection) {
+  public final Client openClient(Connection connection) {
     return request -> {
       Txn txn = (Txn) request;
       return connection

@@ -79,13 +79,13 @@ public record Txn(Datatype datatype, List<KeyAccess> accesses) implements Jepsen
   }
 
   @Override
-  public Object invoked() {
+  public Object invocationValue() {
     return toTriples(name -> newKeyword(name));
   }
 
   @Override
-  public Object completed(Object result) {
-    return ((TxnOk) result).completed().invoked();
+  public Object completionValue(Object result) {
+    return ((TxnOk) result).completed().invocationValue();
   }
 
   private List<List<@Nullable Object>> toTriples(Function<String, Object> encodeName) {

@@ -20,7 +20,7 @@ public record TxnOk(Txn completed) {
    * @throws IllegalArgumentException if the reply is malformed or does not match the request
    */
   static TxnOk parse(Txn request, Message reply) {
-    return Schema.read(reply, "txn", in -> parseTxn(request, in));
+    return Schema.readPayload(reply, "txn", in -> parseTxn(request, in));
   }
 
   private static TxnOk parseTxn(Txn request, JsonReader in) throws IOException {
@@ -61,7 +61,7 @@ public record TxnOk(Txn completed) {
       return in.isNull() ? List.of() : List.of(in.int32());
     }
     List<Integer> elements = new ArrayList<>();
-    Schema.list(in, unused -> elements.add(in.int32()));
+    Schema.readList(in, unused -> elements.add(in.int32()));
     return elements;
   }
 

@@ -152,7 +152,7 @@ class KafkaCheckerTest {
   void checkerReportsExactlyTheAnomaliesOfAHistory(
       String name, String steps, @Nullable String kinds) {
     play(steps);
-    assertThat(history.judge(checker()).anomalies())
+    assertThat(history.check(checker()).anomalies())
         .extracting(anomaly -> anomaly.kind() + (anomaly.beyondMaelstrom() ? "*" : ""))
         .containsExactlyInAnyOrderElementsOf(
             kinds == null ? List.of() : List.of(kinds.split(" ", -1)));
@@ -160,10 +160,10 @@ class KafkaCheckerTest {
 
   @Test
   void pollMayReturnAMessageWhoseSendIsStillInFlight() {
-    Operation send = history.begin(0, new Send(1, 1));
+    Operation send = history.invoke(0, new Send(1, 1));
     play("1 p1@0 0=1");
-    history.ok(send, new SendOk(0));
-    assertThat(history.kinds(checker())).isEmpty();
+    history.succeed(send, new SendOk(0));
+    assertThat(history.anomalyKinds(checker())).isEmpty();
   }
 
   @ParameterizedTest(name = "{0}")
@@ -188,14 +188,14 @@ class KafkaCheckerTest {
           """)
   void worstLagIsHowLongAPollLackedAKnownMessage(String name, String steps, long lagMillis) {
     play(steps);
-    assertThat(history.judge(checker()).figures()).containsEntry("worst-lag-ms", lagMillis);
+    assertThat(history.check(checker()).figures()).containsEntry("worst-lag-ms", lagMillis);
   }
 
   @Test
   void incompleteFinalPollsAreNotReportedOnASlowNetwork() {
     play("0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p");
-    assertThat(history.kinds(checker())).containsExactly("unreached");
-    assertThat(history.kinds(new KafkaChecker(pollReplies, commits, true))).isEmpty();
+    assertThat(history.anomalyKinds(checker())).containsExactly("unreached");
+    assertThat(history.anomalyKinds(new KafkaChecker(pollReplies, commits, true))).isEmpty();
   }
 
   @ParameterizedTest
@@ -207,13 +207,13 @@ class KafkaCheckerTest {
   void maelstromIsPredictedToPassOnlyIfMessagesWerePolledAndOffsetsAreSmall(
       String steps, boolean passes) {
     play(steps);
-    assertThat(history.judge(checker()).maelstrom().passes()).isEqualTo(passes);
+    assertThat(history.check(checker()).maelstromVerdict().passes()).isEqualTo(passes);
   }
 
   @Test
   void figuresReportKeysAcknowledgedSendsAndLargestOffset() {
     play("0 s1=1@3; 0 s1=2@7; 0 s2=1?; 1 uncommitted p1@0 3=1");
-    assertThat(history.judge(checker()).figures())
+    assertThat(history.check(checker()).figures())
         .containsEntry("keys", 3)
         .containsEntry("sends", 2L)
         .containsEntry("largest-offset", 7L);
@@ -312,7 +312,7 @@ class KafkaCheckerTest {
   }
 
   private Evidence onlyEvidence() {
-    List<Anomaly> anomalies = history.judge(checker()).anomalies();
+    List<Anomaly> anomalies = history.check(checker()).anomalies();
     assertThat(anomalies).hasSize(1);
     return anomalies.get(0).evidence();
   }
@@ -341,10 +341,10 @@ class KafkaCheckerTest {
       List<String> tokens = List.of(step.strip().split(" ", -1));
       List<String> arguments = tokens.subList(1, tokens.size());
       switch (tokens.get(0)) {
-        case "probe" -> history.probe();
-        case "pass" -> history.pass(Long.parseLong(arguments.get(0)));
+        case "probe" -> history.startProbes();
+        case "pass" -> history.advanceMillis(Long.parseLong(arguments.get(0)));
         case "heal" ->
-            history.heal(arguments.stream().map(Integer::valueOf).toArray(Integer[]::new));
+            history.endFaults(arguments.stream().map(Integer::valueOf).toArray(Integer[]::new));
         default -> playOperation(Integer.parseInt(tokens.get(0)), arguments);
       }
     }
@@ -354,23 +354,23 @@ class KafkaCheckerTest {
     String first = tokens.get(0);
     if (first.equals("uncommitted")) {
       receivePollReply(process, tokens.subList(1, tokens.size()));
-      history.unclear(process, new Poll());
+      history.timeOut(process, new Poll());
       return;
     }
     String argument = first.substring(1);
     switch (first.charAt(0)) {
       case 's' -> playSend(process, argument);
-      case 'p' -> history.ok(process, new Poll(), receivePollReply(process, tokens));
+      case 'p' -> history.succeed(process, new Poll(), receivePollReply(process, tokens));
       case 'a' -> {
         OffsetListing listing = argument.contains("=") ? receiveListing(process, argument) : null;
-        history.ok(process, new Assign(parseKeys(argument), false), listing);
+        history.succeed(process, new Assign(parseKeys(argument), false), listing);
       }
       case 'c' -> {
         commits.recordCommitRequest(parseOffsets(argument));
         commits.recordAcknowledgment(nodeOf(process), parseOffsets(argument));
       }
       case 'l' ->
-          history.ok(
+          history.succeed(
               process, new ListCommitted(parseKeys(argument)), receiveListing(process, argument));
       default -> throw new IllegalArgumentException("unknown operation: " + first);
     }
@@ -380,11 +380,11 @@ class KafkaCheckerTest {
     String[] numbers = argument.split("[=@!?]", -1);
     Send send = new Send(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1]));
     if (argument.endsWith("!")) {
-      history.refused(process, send, ErrorCode.TEMPORARILY_UNAVAILABLE);
+      history.refuse(process, send, ErrorCode.TEMPORARILY_UNAVAILABLE);
     } else if (argument.endsWith("?")) {
-      history.unclear(process, send);
+      history.timeOut(process, send);
     } else {
-      history.ok(process, send, new SendOk(Long.parseLong(numbers[2])));
+      history.succeed(process, send, new SendOk(Long.parseLong(numbers[2])));
     }
   }
 

@@ -7,7 +7,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.Outcome;
-import dev.glomers.simulation.workload.Setting;
+import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Crash;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
@@ -32,7 +32,7 @@ class KafkaOperationsTest {
 
   private static KafkaWorkload workload(int concurrency) {
     return new KafkaWorkload(
-        new Setting(
+        new WorkloadContext(
             List.of("n0"),
             OfficialTest.of("kafka").nodeCount(1).concurrency("" + concurrency).build(),
             new SplittableRandom(1)));
@@ -49,7 +49,7 @@ class KafkaOperationsTest {
   private List<Record> drawOperations(int count) {
     List<Record> operations = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      operations.add(workload.next(0, 1));
+      operations.add(workload.nextOperation(0, 1));
     }
     return operations;
   }
@@ -60,7 +60,7 @@ class KafkaOperationsTest {
       KafkaWorkload withClients = workload(clients);
       int crashes = 0;
       for (int tenth = 0; tenth < 30_000; tenth++) {
-        crashes += withClients.next(0, tenth * SECOND_NANOS / 10) instanceof Crash ? 1 : 0;
+        crashes += withClients.nextOperation(0, tenth * SECOND_NANOS / 10) instanceof Crash ? 1 : 0;
       }
       assertThat(crashes).isBetween(80 * clients, 125 * clients);
     }
@@ -68,14 +68,14 @@ class KafkaOperationsTest {
 
   @Test
   void aboutOneOperationIn64IsAnAssignment() {
-    workload.next(0, 0);
+    workload.nextOperation(0, 0);
     assertThat(drawOperations(6400).stream().filter(Assign.class::isInstance).count())
         .isBetween(70L, 130L);
   }
 
   @Test
   void aThirdOfAssignmentsIncludeTheKeysWithUnpolledMessages() {
-    workload.next(0, 0);
+    workload.nextOperation(0, 0);
     workload.recordAcknowledgedSend(new Send(500, 1), new SendOk(7));
     workload.recordAcknowledgedSend(new Send(501, 1), new SendOk(7));
     recordPoll(501, 7);
@@ -102,23 +102,23 @@ class KafkaOperationsTest {
     workload.recordAcknowledgedSend(new Send(1, 1), new SendOk(7));
     recordPoll(2, 3, 5);
     List<Integer> allKeys = List.of(1, 2);
-    assertThat(workload.nextFinal(0, 0, 0)).contains(new ListCommitted(allKeys));
-    assertThat(workload.nextFinal(0, 1, 0)).contains(new Crash());
-    assertThat(workload.nextFinal(0, 2, 0)).contains(new Assign(allKeys, true));
-    assertThat(workload.nextFinal(0, 3, 0)).contains(new Poll());
+    assertThat(workload.nextFinalOperation(0, 0, 0)).contains(new ListCommitted(allKeys));
+    assertThat(workload.nextFinalOperation(0, 1, 0)).contains(new Crash());
+    assertThat(workload.nextFinalOperation(0, 2, 0)).contains(new Assign(allKeys, true));
+    assertThat(workload.nextFinalOperation(0, 3, 0)).contains(new Poll());
     recordPoll(1, 7);
     recordPoll(2, 4);
-    assertThat(workload.nextFinal(0, 4, 0)).contains(new Poll());
+    assertThat(workload.nextFinalOperation(0, 4, 0)).contains(new Poll());
     recordPoll(2, 5);
-    assertThat(workload.nextFinal(0, 5, 0)).isEmpty();
+    assertThat(workload.nextFinalOperation(0, 5, 0)).isEmpty();
   }
 
   @Test
   void finalOperationsStopAfterTenSeconds() {
     workload.recordAcknowledgedSend(new Send(1, 1), new SendOk(7));
-    workload.nextFinal(0, 0, SECOND_NANOS);
-    assertThat(workload.nextFinal(0, 1, 11 * SECOND_NANOS - 1)).isPresent();
-    assertThat(workload.nextFinal(0, 1, 11 * SECOND_NANOS)).isEmpty();
+    workload.nextFinalOperation(0, 0, SECOND_NANOS);
+    assertThat(workload.nextFinalOperation(0, 1, 11 * SECOND_NANOS - 1)).isPresent();
+    assertThat(workload.nextFinalOperation(0, 1, 11 * SECOND_NANOS)).isEmpty();
   }
 
   @Test
@@ -145,11 +145,13 @@ class KafkaOperationsTest {
   void timedOutOperationIsIndeterminateUnlessItIsReadOnly() {
     RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no");
     RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "no");
-    assertThat(workload.failed(new Send(1, 1), timeout)).isEqualTo(Outcome.INFO);
-    assertThat(workload.failed(new Poll(), timeout)).isEqualTo(Outcome.INFO);
-    assertThat(workload.failed(new Poll(), refusal)).isEqualTo(Outcome.FAIL);
-    assertThat(workload.failed(new Assign(List.of(), false), timeout)).isEqualTo(Outcome.FAIL);
-    assertThat(workload.failed(new ListCommitted(List.of()), timeout)).isEqualTo(Outcome.FAIL);
+    assertThat(workload.outcomeOfFailure(new Send(1, 1), timeout)).isEqualTo(Outcome.INFO);
+    assertThat(workload.outcomeOfFailure(new Poll(), timeout)).isEqualTo(Outcome.INFO);
+    assertThat(workload.outcomeOfFailure(new Poll(), refusal)).isEqualTo(Outcome.FAIL);
+    assertThat(workload.outcomeOfFailure(new Assign(List.of(), false), timeout))
+        .isEqualTo(Outcome.FAIL);
+    assertThat(workload.outcomeOfFailure(new ListCommitted(List.of()), timeout))
+        .isEqualTo(Outcome.FAIL);
   }
 
   @Test
@@ -159,15 +161,15 @@ class KafkaOperationsTest {
     assertThat(new Assign(List.of(1), true).attributes(false))
         .isEqualTo(Map.of("seek-to-beginning?", true));
     assertThat(new Assign(List.of(1), false).attributes(true)).isEmpty();
-    assertThat(new Assign(List.of(1), false).invoked()).isEqualTo(List.of("1"));
-    assertThat(new Send(1, 2).completed(new SendOk(7)))
+    assertThat(new Assign(List.of(1), false).invocationValue()).isEqualTo(List.of("1"));
+    assertThat(new Send(1, 2).completionValue(new SendOk(7)))
         .isEqualTo(List.of(List.of(newKeyword("send"), "1", List.of(7L, 2))));
     Map<String, List<List<Number>>> messages = new LinkedHashMap<>();
     messages.put("1", List.of(List.of(3L, 9), List.of(5L, 10)));
     messages.put("2", List.of());
     Batch batch = new Batch(1, 0, List.of(new LogEntry(3, 9), new LogEntry(5, 10)));
     PollReply reply = PollReply.of(0, "n0", List.of(new Batch(2, 0, List.of()), batch));
-    assertThat(new Poll().completed(reply))
+    assertThat(new Poll().completionValue(reply))
         .isEqualTo(List.of(Arrays.asList(newKeyword("poll"), messages)));
     assertThat(reply).hasToString("{key 1: [[3, 9], [5, 10]]}");
   }

@@ -66,18 +66,18 @@ class LinKvCheckerTest {
   void checkerReportsExactlyTheAnomaliesOfAHistory(
       String name, String steps, @Nullable String kinds) {
     play(steps);
-    assertThat(history.kinds(new LinKvChecker()))
+    assertThat(history.anomalyKinds(new LinKvChecker()))
         .isEqualTo(kinds == null ? List.of() : List.of(kinds.split(" ", -1)));
   }
 
   @Test
   void keysAreCheckedAsIndependentRegisters() {
     play("0 w3");
-    history.ok(0, new Write(2, 5), new WriteOk());
-    history.ok(0, new Cas(2, 5, 6), new CasOk());
+    history.succeed(0, new Write(2, 5), new WriteOk());
+    history.succeed(0, new Cas(2, 5, 6), new CasOk());
     play("0 r3; 1 w9?");
-    assertThat(history.kinds(new LinKvChecker())).isEmpty();
-    assertThat(history.judge(new LinKvChecker()).figures())
+    assertThat(history.anomalyKinds(new LinKvChecker())).isEmpty();
+    assertThat(history.check(new LinKvChecker()).figures())
         .containsExactly(Map.entry("keys", 2), Map.entry("unknown-outcomes", 1L));
   }
 
@@ -127,9 +127,9 @@ class LinKvCheckerTest {
   @Test
   void keyWithMoreThan64TimedOutWritesIsReportedAsNotChecked() {
     play("0 w1?; ".repeat(64));
-    assertThat(history.judge(new LinKvChecker()).skippedChecks()).isEmpty();
+    assertThat(history.check(new LinKvChecker()).skippedChecks()).isEmpty();
     play("0 w1?");
-    assertThat(history.judge(new LinKvChecker()).skippedChecks())
+    assertThat(history.check(new LinKvChecker()).skippedChecks())
         .map(SkippedCheck::description)
         .containsExactly(
             "whether key 1 is linearizable: more than 64 operations of unknown outcome");
@@ -138,17 +138,18 @@ class LinKvCheckerTest {
   @Test
   void maelstromsVerdictIsUnknownIfTheSearchGivesUp() {
     play("0 w1?; ".repeat(64));
-    assertThat(history.judge(new LinKvChecker()).maelstrom().passes()).isTrue();
+    assertThat(history.check(new LinKvChecker()).maelstromVerdict().passes()).isTrue();
     play("0 w1?");
-    assertThat(history.judge(new LinKvChecker()).maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+    assertThat(history.check(new LinKvChecker()).maelstromVerdict())
+        .isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
   void evidenceListsEveryValueThatConcurrentWritesMakePossible() {
-    Operation three = history.begin(0, new Write(1, 3));
-    Operation five = history.begin(1, new Write(1, 5));
-    history.ok(three, new WriteOk());
-    history.ok(five, new WriteOk());
+    Operation three = history.invoke(0, new Write(1, 3));
+    Operation five = history.invoke(1, new Write(1, 5));
+    history.succeed(three, new WriteOk());
+    history.succeed(five, new WriteOk());
     play("2 r9");
     assertThat(onlyEvidence())
         .isInstanceOfSatisfying(
@@ -166,15 +167,15 @@ class LinKvCheckerTest {
       int clients, int skippedCheckCount) {
     List<Operation> reads = new ArrayList<>();
     for (int process = 0; process < clients; process++) {
-      reads.add(history.begin(process, new Read(1)));
+      reads.add(history.invoke(process, new Read(1)));
     }
     play("65 w1?");
-    reads.forEach(read -> history.ok(read, new ReadOk(Json.of(1))));
-    assertThat(history.judge(new LinKvChecker()).skippedChecks()).hasSize(skippedCheckCount);
+    reads.forEach(read -> history.succeed(read, new ReadOk(Json.of(1))));
+    assertThat(history.check(new LinKvChecker()).skippedChecks()).hasSize(skippedCheckCount);
   }
 
   private Evidence onlyEvidence() {
-    List<Anomaly> anomalies = history.judge(new LinKvChecker()).anomalies();
+    List<Anomaly> anomalies = history.check(new LinKvChecker()).anomalies();
     assertThat(anomalies).hasSize(1);
     return anomalies.get(0).evidence();
   }
@@ -206,10 +207,10 @@ class LinKvCheckerTest {
     char suffix = token.charAt(token.length() - 1);
     Record request = parseRequest(token.replaceAll("[-!?]", ""));
     switch (suffix) {
-      case '-' -> history.refused(process, request, ErrorCode.KEY_DOES_NOT_EXIST);
-      case '!' -> history.refused(process, request, ErrorCode.PRECONDITION_FAILED);
-      case '?' -> history.unclear(process, request);
-      default -> history.ok(process, request, parseResult(token));
+      case '-' -> history.refuse(process, request, ErrorCode.KEY_DOES_NOT_EXIST);
+      case '!' -> history.refuse(process, request, ErrorCode.PRECONDITION_FAILED);
+      case '?' -> history.timeOut(process, request);
+      default -> history.succeed(process, request, parseResult(token));
     }
   }
 

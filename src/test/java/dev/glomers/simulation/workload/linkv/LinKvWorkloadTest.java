@@ -1,7 +1,7 @@
 package dev.glomers.simulation.workload.linkv;
 
-import static dev.glomers.simulation.workload.BrokenNodes.altering;
-import static dev.glomers.simulation.workload.BrokenNodes.mute;
+import static dev.glomers.simulation.workload.BrokenNodes.alteringReplies;
+import static dev.glomers.simulation.workload.BrokenNodes.ignoringClients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -44,7 +44,7 @@ class LinKvWorkloadTest {
 
   @Test
   void groupMovesToANewKeyAfterTwentyClientProcesses() {
-    Run run = run(6, mute(PROXY, When.ALWAYS));
+    Run run = run(6, ignoringClients(PROXY, When.ALWAYS));
     // Every request times out. Each timed-out write or cas starts a new client process; a timed-out
     // read does not. A key begins with 6 processes, so it is abandoned after 15 more.
     long timedOutUpdates =
@@ -58,7 +58,7 @@ class LinKvWorkloadTest {
   @Test
   void readOfAValueThatWasNeverWrittenIsReportedAsNonlinearizable() {
     NodeFactory reads77 =
-        altering(
+        alteringReplies(
             PrimaryKv::new,
             PrimaryKv.ReadOk.class,
             When.ALWAYS,

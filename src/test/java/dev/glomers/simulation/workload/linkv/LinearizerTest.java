@@ -71,7 +71,7 @@ class LinearizerTest {
 
   /** Invokes an operation with a placeholder request, which the linearizer never looks at. */
   private static Operation invoke(History history) {
-    return history.invoke(0, 0, "n0", new LinKvWorkload.Read(0), Operation.Turn.MAIN, 0);
+    return history.invoke(0, 0, "n0", new LinKvWorkload.Read(0), Operation.Phase.MAIN, 0);
   }
 
   private static void succeed(RegisterOperation operation, History history) {

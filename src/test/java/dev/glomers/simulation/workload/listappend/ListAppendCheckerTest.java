@@ -106,7 +106,8 @@ class ListAppendCheckerTest {
   void reportsExactlyTheExpectedAnomaliesUnderStrictSerializability(
       String description, String script, @Nullable String expectedKinds) {
     play(script);
-    assertThat(history.kinds(checker())).containsExactlyInAnyOrderElementsOf(split(expectedKinds));
+    assertThat(history.anomalyKinds(checker()))
+        .containsExactlyInAnyOrderElementsOf(split(expectedKinds));
   }
 
   /** An expected kind in parentheses is one that this checker reports but Maelstrom would miss. */
@@ -144,24 +145,26 @@ class ListAppendCheckerTest {
   void reportsOnlyTheAnomaliesThatTheConsistencyModelForbids(
       String model, String script, @Nullable String expectedKinds) {
     play(script);
-    assertThat(history.marked(checker(model))).isEqualTo(Set.copyOf(split(expectedKinds)));
+    assertThat(history.annotatedAnomalyKinds(checker(model)))
+        .isEqualTo(Set.copyOf(split(expectedKinds)));
   }
 
   @Test
   void appendMissingFromTheFinalReadIsLostEvenIfTheModelAllowsStaleReads() {
     play("0 a1=1");
-    history.heal(0, 1, 2);
-    history.probe();
+    history.endFaults(0, 1, 2);
+    history.startProbes();
     play("1 r1");
-    assertThat(history.marked(checker("serializable"))).isEqualTo(Set.of("(lost-append)"));
+    assertThat(history.annotatedAnomalyKinds(checker("serializable")))
+        .isEqualTo(Set.of("(lost-append)"));
   }
 
   @Test
   void anomalyInAReadThatMaelstromDoesNotSendIsMarkedAsBeyondMaelstrom() {
     play("0 a1=1; 1 r1=1");
-    history.probe();
+    history.startProbes();
     play("1 r1");
-    assertThat(history.marked(checker())).isEqualTo(Set.of("(G-single-realtime)"));
+    assertThat(history.annotatedAnomalyKinds(checker())).isEqualTo(Set.of("(G-single-realtime)"));
   }
 
   @ParameterizedTest
@@ -176,13 +179,13 @@ class ListAppendCheckerTest {
   void predictsThatMaelstromPassesOnlyWithAReadDependencyAndAModelThatForbidsAllCycles(
       String model, String script, boolean passes) {
     play(script);
-    assertThat(history.judge(checker(model)).maelstrom().passes()).isEqualTo(passes);
+    assertThat(history.check(checker(model)).maelstromVerdict().passes()).isEqualTo(passes);
   }
 
   @Test
   void figuresCountTheKeysCommittedTransactionsAndOrderedAppends() {
     play("0 a1=1 a1=2; 1 r1=1,2; 2 timeout r1; 2 r3");
-    assertThat(history.judge(checker()).figures())
+    assertThat(history.check(checker()).figures())
         .containsEntry("keys", 4)
         .containsEntry("transactions", 3)
         .containsEntry("ordered-appends", 2);
@@ -238,7 +241,7 @@ class ListAppendCheckerTest {
   }
 
   private List<Evidence> evidence() {
-    return history.judge(checker()).anomalies().stream().map(Anomaly::evidence).toList();
+    return history.check(checker()).anomalies().stream().map(Anomaly::evidence).toList();
   }
 
   /** Returns a transaction of the history by its position in order of invocation, from 0. */
@@ -262,13 +265,13 @@ class ListAppendCheckerTest {
     String[] parts = step.split(" ", 2);
     switch (parts[0]) {
       case "(" -> {
-        Operation operation = history.begin(process, request(parts[1]));
-        pendingCommits.put(process, () -> history.ok(operation, result(parts[1])));
+        Operation operation = history.invoke(process, request(parts[1]));
+        pendingCommits.put(process, () -> history.succeed(operation, result(parts[1])));
       }
       case ")" -> Objects.requireNonNull(pendingCommits.remove(process)).run();
-      case "aborted" -> history.refused(process, request(parts[1]));
-      case "timeout" -> history.unclear(process, request(parts[1]));
-      default -> history.ok(process, request(step), result(step));
+      case "aborted" -> history.refuse(process, request(parts[1]));
+      case "timeout" -> history.timeOut(process, request(parts[1]));
+      default -> history.succeed(process, request(step), result(step));
     }
   }
 

@@ -8,7 +8,7 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.Star;
+import dev.glomers.simulation.StarBroadcast;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.BrokenNodes;
 import dev.glomers.simulation.workload.Runs;
@@ -27,13 +27,13 @@ class BroadcastWorkloadTest {
 
   @Test
   void starWithoutRetransmissionPassesOnAReliableNetwork() {
-    assertThat(run(Star.nodes(0, 100)).anomalies()).isEmpty();
+    assertThat(run(StarBroadcast.nodes(0, 100)).anomalies()).isEmpty();
   }
 
   @Test
   void refusedReadsAreAnAnomalyOnlyIfTheTestRequiresTotalAvailability() {
     NodeFactory refusing =
-        BrokenNodes.altering(
+        BrokenNodes.alteringReplies(
             FloodingNode::new,
             ReadOk.class,
             ALWAYS,
@@ -44,7 +44,7 @@ class BroadcastWorkloadTest {
               return ok;
             });
     Run run = Simulation.of(Tests.totallyAvailable(Tests.of("broadcast")), refusing).run(1);
-    assertThat(Runs.kinds(run)).containsExactly("availability");
+    assertThat(Runs.anomalyKinds(run)).containsExactly("availability");
     assertThat(run.availability()).isLessThan(1);
     assertThat(run(refusing).anomalies()).isEmpty();
   }
@@ -56,7 +56,7 @@ class BroadcastWorkloadTest {
 
   @Test
   void valueLostInAPartitionIsReportedWithTheReadThatLacksIt() {
-    assertThat(run(Star.nodes(0, 100), "partition").anomalies().get(0).evidence())
+    assertThat(run(StarBroadcast.nodes(0, 100), "partition").anomalies().get(0).evidence())
         .isInstanceOfSatisfying(
             SetEvidence.Absent.class,
             absent -> {

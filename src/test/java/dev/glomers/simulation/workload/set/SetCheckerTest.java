@@ -84,7 +84,7 @@ class SetCheckerTest {
   void checkerReportsExactlyTheAnomaliesOfAHistory(
       String name, String steps, @Nullable String kinds) {
     play(steps);
-    assertThat(history.kinds(checker()))
+    assertThat(history.anomalyKinds(checker()))
         .isEqualTo(kinds == null ? List.of() : List.of(kinds.split(" ", -1)));
   }
 
@@ -94,36 +94,36 @@ class SetCheckerTest {
     play("0 +0; 1 =0");
     history.kill(killedNode);
     play("1 =; 1 =0");
-    assertThat(history.kinds(checker())).isEqualTo(kind == null ? List.of() : List.of(kind));
+    assertThat(history.anomalyKinds(checker())).isEqualTo(kind == null ? List.of() : List.of(kind));
   }
 
   @Test
   void missingCountsAsAnAnomalyThatMaelstromFindsToo() {
     play("0 +0; heal 0 1 2; 1 =; 2 =0");
-    assertThat(history.marked(checker())).containsExactly("missing");
+    assertThat(history.annotatedAnomalyKinds(checker())).containsExactly("missing");
   }
 
   @Test
   void maelstromIsPredictedToRejectARunWithoutAStableElement() {
     play("0 +0?; heal 0 1 2; 1 =x");
-    assertThat(history.judge(checker()).maelstrom().objections())
+    assertThat(history.check(checker()).maelstromVerdict().objections())
         .containsExactly("no added value is ever read");
   }
 
   @Test
   void maelstromsVerdictIsUnknownIfOnlyARepeatedFinalReadSucceeds() {
     play("0 +0; 1 =; heal 0 1 2; 1 =!; probe; 1 =0");
-    assertThat(history.judge(checker()).maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+    assertThat(history.check(checker()).maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
   void checkerRecognizesTheAddsOfBothBroadcastAndGSet() {
     for (Record add : List.of(new SetWorkload.Add(1), new BroadcastWorkload.Broadcast(1))) {
       HandmadeHistory withAdd = new HandmadeHistory(3);
-      withAdd.ok(0, add, null);
-      withAdd.heal(0, 1, 2);
-      withAdd.ok(0, new SetWorkload.Read(), parseRead("0"));
-      assertThat(withAdd.kinds(checker())).containsExactlyInAnyOrder("lost", "phantom");
+      withAdd.succeed(0, add, null);
+      withAdd.endFaults(0, 1, 2);
+      withAdd.succeed(0, new SetWorkload.Read(), parseRead("0"));
+      assertThat(withAdd.anomalyKinds(checker())).containsExactlyInAnyOrder("lost", "phantom");
     }
   }
 
@@ -162,14 +162,14 @@ class SetCheckerTest {
           """)
   void latencyRunsFromWhenAnElementIsKnownToTheLastReadWithoutIt(String steps, long millis) {
     play(steps);
-    assertThat(history.judge(checker()).latency().orElseThrow().maxNanos())
+    assertThat(history.check(checker()).latency().orElseThrow().maxNanos())
         .isEqualTo(millis * 1_000_000);
   }
 
   @Test
   void latencyIsMeasuredOnlyForStableElements() {
     play("0 +0; 1 =0; 1 =; 0 +1");
-    assertThat(history.judge(checker()).latency()).isEmpty();
+    assertThat(history.check(checker()).latency()).isEmpty();
   }
 
   @Test
@@ -229,7 +229,7 @@ class SetCheckerTest {
   }
 
   private Evidence onlyEvidence() {
-    List<Anomaly> anomalies = history.judge(checker()).anomalies();
+    List<Anomaly> anomalies = history.check(checker()).anomalies();
     assertThat(anomalies).hasSize(1);
     return anomalies.get(0).evidence();
   }
@@ -243,12 +243,12 @@ class SetCheckerTest {
   }
 
   private Map<String, Number> figures() {
-    return history.judge(checker()).figures();
+    return history.check(checker()).figures();
   }
 
   /** Appends steps in the notation of the class comment to the history. */
   private void play(String steps) {
-    history.tell(steps, SetCheckerTest::parseRequest, SetCheckerTest::parseResult);
+    history.playScript(steps, SetCheckerTest::parseRequest, SetCheckerTest::parseResult);
   }
 
   private static Record parseRequest(String token) {

@@ -8,8 +8,8 @@ import static us.bpsm.edn.Keyword.newKeyword;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
-import dev.glomers.simulation.workload.Setting;
 import dev.glomers.simulation.workload.Workload;
+import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -106,7 +106,7 @@ class TxnTest {
 
   @Test
   void jepsenHistoryShowsMicroOperationsAsTriplesOfKeywordKeyAndValue() {
-    assertThat(TXN.invoked())
+    assertThat(TXN.invocationValue())
         .isEqualTo(
             List.of(
                 Arrays.asList(newKeyword("r"), 7, null),
@@ -114,7 +114,7 @@ class TxnTest {
                 List.of(newKeyword("w"), 8, 2),
                 Arrays.asList(newKeyword("r"), 8, null)));
     TxnOk result = TxnNotation.result(Datatype.REGISTER, "r7=10 w8=1 w8=2 r8=2");
-    assertThat(TXN.completed(result))
+    assertThat(TXN.completionValue(result))
         .isEqualTo(
             List.of(
                 List.of(newKeyword("r"), 7, 10),
@@ -125,15 +125,15 @@ class TxnTest {
 
   @Test
   void workloadGeneratesOneToFourMicroOperationsWithAboutAsManyWritesAsReads() {
-    Setting setting =
-        new Setting(
+    WorkloadContext setting =
+        new WorkloadContext(
             List.of("n0"), OfficialTest.of("txn-list-append").build(), new SplittableRandom(1));
     Workload workload = new ListAppendWorkload(setting);
     Set<Integer> sizes = new TreeSet<>();
     Set<Integer> keys = new TreeSet<>();
     int writeCount = 0;
     for (int i = 0; i < 100; i++) {
-      Txn txn = (Txn) workload.next(0, 0);
+      Txn txn = (Txn) workload.nextOperation(0, 0);
       KeyAccess first = txn.accesses().get(0);
       sizes.add(txn.accesses().size());
       keys.add(first.key());

@@ -1,0 +1,116 @@
+package dev.glomers.page;
+
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Intervention;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.diagnosis.Transcript;
+import dev.glomers.simulation.network.LatencyDistribution;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * A simulated run that is fully determined by its {@link RunAddress}, and can be streamed to the
+ * visualizer. Both the local server and the simulator in the browser use this class, so they
+ * produce the same events for the same address.
+ *
+ * @param official whether the run is the unchanged official test, without interventions, so that
+ *     the part's performance limits apply
+ * @param fromNanos the time of the first event to send; the visualizer already has earlier events
+ */
+public record SimulatedRun(
+    Part part, Simulation simulation, long seed, boolean official, long fromNanos) {
+  /** The parameters of an address that are neither test options nor properties. */
+  private static final List<String> RESERVED_PARAMETERS =
+      List.of("part", "v", "seed", "do", "at", "follow", "from");
+
+  private static final String PROPERTY_PREFIX = "glomers.";
+
+  /**
+   * Validates an address and prepares the run that it describes.
+   *
+   * @param partByName looks up a part by its full name or its number
+   * @throws RuntimeException if the address is invalid; the message names the offending parameter
+   */
+  public static SimulatedRun of(RunAddress address, Function<String, Part> partByName) {
+    Map<String, String> options = testOptions(address);
+    Part part = partByName.apply(address.get("part")).with(properties(address));
+    List<OfficialTest> officialTests = part.tests();
+    OfficialTest.Builder test = officialTests.get(0).but();
+    options.forEach((name, text) -> test.read(TestOption.named(name), text));
+    Simulation simulation = Simulation.of(part, test.build());
+    SizeLimits.requireFeasible(part, simulation.test());
+
+    List<String> interventions = address.values("do");
+    try {
+      simulation = simulation.with(interventions.stream().map(Intervention::parse).toList());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("--do: " + e.getMessage(), e);
+    }
+    boolean official = interventions.isEmpty() && officialTests.contains(simulation.test());
+    long seed = longParameter(address, "seed", 1);
+    // Some invalid settings are detected only when the nodes are created. A run of zero length
+    // reports them here, before any event has been sent.
+    simulation.until(0).run(seed);
+    return new SimulatedRun(part, simulation, seed, official, longParameter(address, "from", 0));
+  }
+
+  private static Map<String, String> properties(RunAddress address) {
+    Map<String, String> properties = new TreeMap<>();
+    for (String name : address.names()) {
+      if (name.startsWith(PROPERTY_PREFIX)) {
+        properties.put(name, address.get(name));
+      }
+    }
+    return properties;
+  }
+
+  private static Map<String, String> testOptions(RunAddress address) {
+    Map<String, String> options = new TreeMap<>();
+    for (String name : address.names()) {
+      if (!name.startsWith(PROPERTY_PREFIX) && !RESERVED_PARAMETERS.contains(name)) {
+        options.put(name, address.get(name));
+      }
+    }
+    long formatVersion = longParameter(address, "v", 1);
+    if (formatVersion < 2) {
+      // In version 1, "exponential" names a different random generator. Selecting that generator
+      // makes an old link reproduce the same run.
+      options.computeIfPresent(
+          "latency-dist", (unused, kind) -> LatencyDistribution.nameFromVersion1(kind));
+    }
+    return options;
+  }
+
+  private static long longParameter(RunAddress address, String name, long defaultValue) {
+    try {
+      return address.values(name).isEmpty() ? defaultValue : Long.parseLong(address.get(name));
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException("--" + name + ": not a number: " + address.get(name), e);
+    }
+  }
+
+  /**
+   * Runs the simulation and streams its events and its result. If the run has anomalies, this
+   * method then finds and sends the moments at which the checker first detects them.
+   */
+  public void streamTo(EventSink sink) {
+    VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
+    trace.sendSetting(part, simulation.test(), seed, "");
+    Run run = simulation.run(seed, trace);
+    RunSummary summary = new RunSummary(part, official, run);
+    Transcript transcript = new Transcript();
+    if (!summary.passed()) {
+      // Only the diagnosis of a failure needs a transcript of all messages, so the transcript is
+      // recorded by repeating the run.
+      summary = new RunSummary(part, official, simulation.run(seed, transcript));
+    }
+    trace.sendResult(summary, transcript);
+    FirstDetection.findAll(simulation, run, sink::keepAlive).forEach(trace::sendDetection);
+  }
+}

@@ -1,0 +1,19 @@
+package dev.glomers.runtime;
+
+/** Validates configuration properties, so that a node with an invalid value fails at startup. */
+public final class ConfigChecks {
+  private ConfigChecks() {}
+
+  /**
+   * Checks that the value of a property is not below a minimum.
+   *
+   * @param property the property's full name, for the error message
+   * @throws IllegalArgumentException if {@code value} is less than {@code min}
+   */
+  public static <T extends Comparable<T>> void requireAtLeast(T min, T value, String property) {
+    if (value.compareTo(min) < 0) {
+      throw new IllegalArgumentException(
+          property + ": too small: " + value + " (allowed: at least " + min + ")");
+    }
+  }
+}

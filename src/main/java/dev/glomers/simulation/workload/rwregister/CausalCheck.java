@@ -1,0 +1,229 @@
+package dev.glomers.simulation.workload.rwregister;
+
+import static dev.glomers.simulation.workload.transaction.KeyAccess.NO_VALUE;
+
+import dev.glomers.simulation.workload.Findings;
+import dev.glomers.simulation.workload.History.Clue;
+import dev.glomers.simulation.workload.rwregister.RegisterEvidence.FracturedRead;
+import dev.glomers.simulation.workload.rwregister.RegisterEvidence.StaleRead;
+import dev.glomers.simulation.workload.transaction.CycleCheck;
+import dev.glomers.simulation.workload.transaction.Dependencies;
+import dev.glomers.simulation.workload.transaction.DependencyGraph;
+import dev.glomers.simulation.workload.transaction.Edge;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyHistory;
+import dev.glomers.simulation.workload.transaction.KeyValue;
+import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Transaction;
+import dev.glomers.simulation.workload.transaction.Transactions;
+import dev.glomers.simulation.workload.transaction.Write;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Finds reads that miss a write which causally precedes them. One transaction causally precedes
+ * another if a path of session edges and wr edges leads from the first to the second. A read misses
+ * a write if it returns a version that is known to be older. The anomaly is the first of these that
+ * applies:
+ *
+ * <ul>
+ *   <li>{@code fractured-read}: the reading transaction saw a write of the transaction whose other
+ *       write it missed.
+ *   <li>{@code read-your-writes}: a missed write comes from the reader's own session.
+ *   <li>{@code causal}: the missed write precedes the read in any other way.
+ * </ul>
+ *
+ * <p>Where the nodes' timestamps do not order two versions of a key, causality may order them:
+ *
+ * <ol>
+ *   <li>A write is newer than every write that causally precedes it.
+ *   <li>The version that a read returns is at least as new as every write that causally precedes
+ *       the read. This rule adds ww edges, so a contradiction shows as a cycle in the graph.
+ * </ol>
+ */
+final class CausalCheck {
+  private static final Set<Edge.Type> CAUSAL_EDGES = EnumSet.of(Edge.Type.SESSION, Edge.Type.WR);
+
+  private final Transactions transactions;
+  private final Sessions sessions;
+  private final Dependencies dependencies;
+  private final Findings findings;
+
+  /**
+   * Maps a version to the values of the same key whose writes causally precede it. Pairs that the
+   * nodes' timestamps already order are omitted.
+   */
+  private final Map<KeyValue, Set<Integer>> causallyOlderValues = new HashMap<>();
+
+  /** Creates a check on a dependency graph that already has its session edges and wr edges. */
+  CausalCheck(
+      Transactions transactions, Sessions sessions, Dependencies dependencies, Findings findings) {
+    this.transactions = transactions;
+    this.sessions = sessions;
+    this.dependencies = dependencies;
+    this.findings = findings;
+  }
+
+  /**
+   * Visits the transactions in causal order, and checks the reads of each against its causal past.
+   *
+   * @return the number of committed transactions that were checked. Transactions on or after a
+   *     causal cycle have no well-defined past and are skipped; {@link CycleCheck} finds the cycle.
+   */
+  int checkCausality() {
+    DependencyGraph graph = dependencies.graph();
+    // Maps the id of each unvisited transaction to the part of its causal past found so far.
+    Map<Integer, CausalPast> pendingPasts = new HashMap<>();
+    int checkedCount = 0;
+    for (int id : graph.topologicalOrder(CAUSAL_EDGES)) {
+      Transaction transaction = transactions.all().get(id);
+      CausalPast past = pendingPasts.computeIfAbsent(id, unused -> new CausalPast(sessions));
+      pendingPasts.remove(id);
+
+      transaction.finalWrites().forEach(write -> orderWriteAfterPast(write, past));
+      if (transaction.isCommitted()) {
+        transaction.externalReads().forEach(read -> orderReadAfterPast(read, past));
+        checkReads(transaction, past::contains);
+        checkedCount++;
+      }
+
+      past.add(transaction);
+      for (Edge edge : graph.edgesFrom(id)) {
+        if (CAUSAL_EDGES.contains(edge.type())) {
+          pendingPasts.computeIfAbsent(edge.to(), unused -> new CausalPast(sessions)).addAll(past);
+        }
+      }
+    }
+    return checkedCount;
+  }
+
+  /**
+   * Checks only for fractured reads, for models that are weaker than causal consistency: a
+   * transaction must see all writes of each transaction from which it reads.
+   */
+  void checkAtomicVisibility() {
+    for (Transaction reader : transactions.committed()) {
+      checkReads(reader, writer -> readsFrom(reader, writer));
+    }
+  }
+
+  /**
+   * Returns whether a value of the write's key is known to be older than the write. The knowledge
+   * comes from the nodes' timestamps, or from causality once {@link #checkCausality} has run. The
+   * initial state is older than every write.
+   */
+  boolean isOlder(int value, Write write) {
+    if (value == NO_VALUE) {
+      return true;
+    }
+    KeyHistory history = transactions.keyHistory(write.key());
+    if (history.isOrdered(value) && history.isOrdered(write.value())) {
+      return history.positionOf(value) < history.positionOf(write.value());
+    }
+    KeyValue version = new KeyValue(write.key(), write.value());
+    return causallyOlderValues.getOrDefault(version, Set.of()).contains(value);
+  }
+
+  /** Records that a write is newer than the writes to its key in its transaction's causal past. */
+  private void orderWriteAfterPast(KeyAccess write, CausalPast past) {
+    for (Write other : writesNotOrderedWith(write)) {
+      if (past.contains(other.writer())) {
+        KeyValue version = new KeyValue(write.key(), write.value());
+        causallyOlderValues.computeIfAbsent(version, unused -> new HashSet<>()).add(other.value());
+      }
+    }
+  }
+
+  /** Adds ww edges from the writes in a read's causal past to the version that it returned. */
+  private void orderReadAfterPast(KeyAccess read, CausalPast past) {
+    for (Write other : writesNotOrderedWith(read)) {
+      if (past.contains(other.writer()) && !other.isIntermediate() && !other.writer().isAborted()) {
+        dependencies.addWriteOrder(read.key(), other.value(), read.value());
+      }
+    }
+  }
+
+  /** Returns the writes that the nodes' timestamps do not order relative to an accessed version. */
+  private Collection<Write> writesNotOrderedWith(KeyAccess access) {
+    KeyHistory history = transactions.keyHistory(access.key());
+    return history.isOrdered(access.value()) ? history.unorderedWrites() : history.writes();
+  }
+
+  /**
+   * Reports each external read of a transaction that misses a write.
+   *
+   * @param mustBeVisible selects the transactions whose writes the reader must not miss
+   */
+  private void checkReads(Transaction reader, Predicate<Transaction> mustBeVisible) {
+    for (KeyAccess read : reader.externalReads()) {
+      List<Write> missed = new ArrayList<>();
+      for (Write write : possiblyNewerWrites(read)) {
+        Transaction writer = write.writer();
+        if (mustBeVisible.test(writer) && !writer.isAborted() && isOlder(read.value(), write)) {
+          missed.add(write);
+        }
+      }
+      if (!missed.isEmpty()) {
+        missed.sort(Comparator.comparingInt(Write::value));
+        report(reader, read, missed);
+      }
+    }
+  }
+
+  /**
+   * Returns the writes to a read's key, except those that the version order puts at or before the
+   * value that the read returned. Omitting them keeps the check linear for keys with many writes.
+   */
+  private List<Write> possiblyNewerWrites(KeyAccess read) {
+    KeyHistory history = transactions.keyHistory(read.key());
+    List<Write> order = history.versionOrder();
+    int firstNewer = history.isOrdered(read.value()) ? history.positionOf(read.value()) + 1 : 0;
+    List<Write> writes = new ArrayList<>(order.subList(firstNewer, order.size()));
+    writes.addAll(history.unorderedWrites());
+    return writes;
+  }
+
+  /** Reports one anomaly for a read, given the writes that it missed in order of their values. */
+  private void report(Transaction reader, KeyAccess access, List<Write> missed) {
+    Read read = new Read(reader.operation(), access);
+    for (Write write : missed) {
+      if (readsFrom(reader, write.writer())) {
+        findings.add(
+            clue("fractured-read", write, read),
+            new FracturedRead(read, write.value(), write.writer().operation()));
+        return;
+      }
+    }
+    int session = sessions.sessionOf(reader);
+    boolean missedOwnWrite =
+        missed.stream().anyMatch(write -> sessions.sessionOf(write.writer()) == session);
+    Write example = missed.get(missed.size() - 1);
+    findings.add(
+        clue(missedOwnWrite ? "read-your-writes" : "causal", example, read),
+        new StaleRead(read, example.value(), example.writer().operation()));
+  }
+
+  private static Clue clue(String kind, Write missed, Read read) {
+    return new Clue(
+        kind, missed.writer().operation(), read.operation(), missed.key(), missed.value());
+  }
+
+  /** Returns whether any read of {@code reader} returned a value that {@code writer} wrote. */
+  private boolean readsFrom(Transaction reader, Transaction writer) {
+    for (KeyAccess access : reader.accesses()) {
+      Write write = transactions.writeOf(access.key(), access.value());
+      if (access.isRead() && write != null && write.writer().id() == writer.id()) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.glomers.simulation.workload.rwregister;
+
+import dev.glomers.simulation.workload.EndState;
+import dev.glomers.simulation.workload.Findings;
+import dev.glomers.simulation.workload.History.Clue;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.rwregister.RegisterEvidence.Diverged;
+import dev.glomers.simulation.workload.rwregister.RegisterEvidence.LostWrite;
+import dev.glomers.simulation.workload.transaction.Dependencies;
+import dev.glomers.simulation.workload.transaction.KeyAccess;
+import dev.glomers.simulation.workload.transaction.KeyValue;
+import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Transaction;
+import dev.glomers.simulation.workload.transaction.Transactions;
+import dev.glomers.simulation.workload.transaction.Write;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Checks the final reads, which clients make after the faults have ended and the nodes have had
+ * time to converge. All final reads of a key must return its newest version. The check finds:
+ *
+ * <ul>
+ *   <li>{@code diverged}: two final reads of a key return different values.
+ *   <li>{@code lost-write}: the final reads agree on a version that is known to be older than a
+ *       write which had to survive.
+ * </ul>
+ *
+ * <p>Otherwise the final value must be newer than the key's other surviving writes. The check adds
+ * that order to the dependency graph as ww edges, where a contradiction shows as a cycle.
+ */
+final class FinalReadCheck {
+  private final Transactions transactions;
+  private final Dependencies dependencies;
+  private final CausalCheck causalCheck;
+  private final EndState endState;
+  private final Findings findings;
+
+  /** The versions that were read at a node which did not lose its state afterward. */
+  private final Set<KeyValue> versionsAtSurvivors = new HashSet<>();
+
+  /** Maps each key to the first final read that returned each distinct value. */
+  private final SortedMap<Integer, Map<Integer, Read>> finalReadsByKey = new TreeMap<>();
+
+  FinalReadCheck(
+      Transactions transactions,
+      Dependencies dependencies,
+      CausalCheck causalCheck,
+      EndState endState,
+      Findings findings) {
+    this.transactions = transactions;
+    this.dependencies = dependencies;
+    this.causalCheck = causalCheck;
+    this.endState = endState;
+    this.findings = findings;
+  }
+
+  void check() {
+    transactions.committed().forEach(this::collectReads);
+    for (Map<Integer, Read> readsByValue : finalReadsByKey.values()) {
+      List<Read> reads = List.copyOf(readsByValue.values());
+      if (reads.size() > 1) {
+        reportDivergence(reads);
+      } else {
+        checkIsNewest(reads.get(0));
+      }
+    }
+  }
+
+  private void collectReads(Transaction reader) {
+    Operation operation = reader.operation();
+    for (KeyAccess access : reader.accesses()) {
+      if (access.isRead() && !endState.lostStateAfter(operation)) {
+        versionsAtSurvivors.add(new KeyValue(access.key(), access.value()));
+      }
+      if (access.isRead() && operation.isFinal()) {
+        finalReadsByKey
+            .computeIfAbsent(access.key(), unused -> new LinkedHashMap<>())
+            .putIfAbsent(access.value(), new Read(operation, access));
+      }
+    }
+  }
+
+  private void reportDivergence(List<Read> reads) {
+    // Either node could be the one that is behind, so the diagnosis gets a clue for each.
+    addClue(reads.get(0), reads.get(1));
+    addClue(reads.get(1), reads.get(0));
+    findings.add("diverged", new Diverged(reads));
+  }
+
+  /** Adds the clue that the value which one final read returned did not reach the other read. */
+  private void addClue(Read read, Read otherRead) {
+    Write write = transactions.writeOf(read.key(), read.access().value());
+    if (write != null) {
+      Operation writer = write.writer().operation();
+      findings.addClue(
+          new Clue("diverged", writer, otherRead.operation(), read.key(), write.value()));
+    }
+  }
+
+  private void checkIsNewest(Read finalRead) {
+    int key = finalRead.key();
+    int finalValue = finalRead.access().value();
+    for (Write write : transactions.keyHistory(key).writes()) {
+      if (write.value() == finalValue || !mustSurvive(write)) {
+        continue;
+      }
+      if (causalCheck.isOlder(finalValue, write)) {
+        Operation writer = write.writer().operation();
+        findings.add(
+            new Clue("lost-write", writer, finalRead.operation(), key, write.value()),
+            new LostWrite(writer, write.value(), finalRead));
+      } else {
+        dependencies.addWriteOrder(key, write.value(), finalValue);
+      }
+    }
+  }
+
+  /** Returns whether the final reads must return the value of this write or a newer one. */
+  private boolean mustSurvive(Write write) {
+    Operation writer = write.writer().operation();
+    boolean nodeHasRecovered = endState.allNodesRecovered() || endState.isAtCoreNode(writer);
+    boolean outlivedKills =
+        !endState.lostStateAfter(writer)
+            || versionsAtSurvivors.contains(new KeyValue(write.key(), write.value()));
+    return write.isInstalled() && nodeHasRecovered && outlivedKills;
+  }
+}
