@@ -82,7 +82,7 @@ class WatchServerTest extends WatchServerFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"../main.js", "WatchServer.class", "%2e%2e/main.js", "page.html"})
+  @ValueSource(strings = {"../main.js", "VisualizerServer.class", "%2e%2e/main.js", "page.html"})
   void serverDoesNotExposeOtherClassPathResources(String name) {
     assertThat(get(name).statusCode()).isEqualTo(404);
   }

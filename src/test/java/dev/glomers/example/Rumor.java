@@ -39,9 +39,9 @@ public record Rumor(MessageBus bus, Scheduler scheduler) implements Challenge {
     on.message(Gossip.class, (src, gossip) -> seen.addAll(gossip.messages()));
     scheduler.every(
         Duration.ofMillis(500),
-        () -> { // Repairs what was lost: a random node is told everything
-          String anyone = cluster.nodes().get(scheduler.random().nextInt(cluster.size()));
-          bus.send(anyone, new Gossip(List.copyOf(seen)));
+        () -> { // Anti-entropy: sends all values to a random node, to repair losses
+          String target = cluster.nodes().get(scheduler.random().nextInt(cluster.size()));
+          bus.send(target, new Gossip(List.copyOf(seen)));
         });
   }
 }

@@ -18,7 +18,7 @@ import java.util.Set;
  * <pre>{@code
  * Transcript transcript = new Transcript();
  * Run run = simulation.run(seed, transcript);
- * List<Cause> causes = Causes.of(run, transcript, part.limit());
+ * List<Cause> causes = Diagnosis.findCauses(run, transcript, part.limit());
  * }</pre>
  *
  * <p>One mistake usually produces many anomalies of several kinds, so only the likely roots are
