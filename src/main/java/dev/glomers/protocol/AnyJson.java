@@ -7,11 +7,12 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
- * The tolerant reader of JSON, Jackson's own, for what people and other programs write: requests by
- * hand, lines of foreign nodes, files of earlier runs. Our nodes start faster without it.
+ * Holds the shared Jackson mapper, which the tools use for JSON such as saved failures and the
+ * output of other people's nodes. Our nodes and the browser build must not use the mapper: it slows
+ * a node's start, and TeaVM cannot compile it.
  */
 public final class AnyJson {
-  /** Reads and writes records in snake case; their components are required, and never null. */
+  /** Maps records to objects with snake-case names, and rejects missing or null components. */
   public static final JsonMapper MAPPER =
       JsonMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)

@@ -1,17 +1,21 @@
 package dev.glomers.protocol;
 
 /**
- * Names of bodies. {@code record CommitOffsetsOk} is {@code commit_offsets_ok} on the wire; if the
- * enclosing class already has the message's name, the record's name ends in {@code Body}.
+ * Derives a message's {@code type} field from the record class of its body.
+ *
+ * <p>The type is the record's simple name in snake case, so {@code CommitOffsetsOk} is {@code
+ * commit_offsets_ok}. A trailing {@code Body} is dropped, which lets a class named {@code Txn}
+ * declare its {@code txn} message as a nested record named {@code TxnBody}.
  */
 public final class Body {
-  private static final ClassValue<String> TYPES =
-      Shape.perClass(type -> Shape.snakeCase(type.getSimpleName().replaceFirst("Body$", "")));
+  private static final ClassValue<String> CACHE =
+      Reflection.cachePerClass(
+          bodyClass -> Reflection.snakeCase(bodyClass.getSimpleName().replaceFirst("Body$", "")));
 
   private Body() {}
 
-  /** The {@code type} of this record's bodies. */
-  public static String type(Class<?> record) {
-    return TYPES.get(record);
+  /** Returns the {@code type} of messages whose body is an instance of the given record class. */
+  public static String type(Class<?> bodyClass) {
+    return CACHE.get(bodyClass);
   }
 }

@@ -1,65 +1,82 @@
 package dev.glomers.protocol;
 
-import static dev.glomers.protocol.Heading.BODY;
-import static dev.glomers.protocol.Heading.DEST;
-import static dev.glomers.protocol.Heading.SRC;
-import static dev.glomers.protocol.Heading.TYPE;
-import static dev.glomers.protocol.Message.IN_REPLY_TO;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.Binding.OfRecord;
-import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes messages as lines, and decodes them. */
+/**
+ * Converts between messages and lines of JSON in Maelstrom's format. A line looks like this:
+ *
+ * <pre>{@code
+ * {"src":"n1","dest":"c1","body":{"type":"echo_ok","in_reply_to":7,"echo":"hello"}}
+ * }</pre>
+ */
 public final class Codec {
-  private static final byte[] END = "}}\n".getBytes(UTF_8);
-
-  private static final byte[] MSG_ID = Shape.label("msg_id");
+  // The fixed text between the values of an encoded line.
+  private static final byte[] BEFORE_SRC = "{\"src\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_DEST = ",\"dest\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_TYPE = ",\"body\":{\"type\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_MSG_ID = ",\"msg_id\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_IN_REPLY_TO = ",\"in_reply_to\":".getBytes(UTF_8);
+  private static final byte[] END_OF_LINE = "}}\n".getBytes(UTF_8);
 
   private Codec() {}
 
+  /** Maps a message type, such as {@code "echo"}, to the record class of that message's body. */
   public interface Bodies {
+    /** The mapping of a receiver that knows no message types in advance. */
     Bodies UNKNOWN = type -> null;
 
-    /** The record for a type; null if none is known. */
-    @Nullable Class<?> of(String type);
+    /** Returns the record class for a message type, or null if the type is unknown. */
+    @Nullable Class<?> classOf(String type);
   }
 
-  /** Reads one line without its line end. Never fails: an error becomes the message's problem. */
+  /**
+   * Decodes one line, which must not include its line break. Bad input never causes an exception:
+   * the returned message reports it in {@link Message#problem}.
+   */
   public static Message decode(byte[] line, int offset, int length) {
     return decode(line, offset, length, Bodies.UNKNOWN);
   }
 
-  /** The same; but a body whose type comes first is read at once, not when it is requested. */
-  public static Message decode(byte[] line, int offset, int length, Bodies bodies) {
-    return decode(line, offset, length, bodies, null);
-  }
-
-  /** The same for a whole array, and quicker if the line names this sender and this receiver. */
-  public static Message decode(byte[] line, String src, String dest, Bodies bodies) {
-    return decode(line, 0, line.length, bodies, Heading.of(src, dest, line));
-  }
-
-  private static Message decode(
-      byte[] line, int offset, int length, Bodies bodies, @Nullable Heading heading) {
-    Envelope envelope = new Envelope(bodies);
-    try {
-      envelope.read(new JsonReader(line, offset, length), heading);
-    } catch (JsonTypeException e) {
-      // Read the envelope alone; a request for the body will fail with this misfit.
-      return decode(line, offset, length);
-    } catch (IOException e) {
-      envelope.problem = "not JSON: " + e.getMessage();
-    }
-    return envelope.message(line);
+  /**
+   * Like {@link #decode(byte[], int, int)}, but also converts the body to its record in the same
+   * pass, if the type is known and precedes the record's fields. {@link Message#body} then need not
+   * parse the body again, which saves 4 % of the CPU time of simulating part 6c.
+   */
+  public static Message decode(byte[] line, int offset, int length, Bodies bodyTypes) {
+    return MessageParser.parse(line, offset, length, bodyTypes);
   }
 
   /**
-   * Appends the line of a message, with its line end. The body's record names its type.
+   * Decodes a reply only up to its {@code in_reply_to} field, for a client that will then parse the
+   * body with {@link Message#closedBody}. Replies can be long, and parsing each of them twice would
+   * add about 15 % to the CPU time of simulating part 3d.
    *
-   * @param msgId the number of a request; null if no reply is wanted
-   * @param inReplyTo what the request had as its number; null if this is not a reply
+   * <p>The line must fill its array, and the body must be the line's last field, as in every line
+   * that {@code encode} writes. The returned message reflects nothing after {@code in_reply_to}:
+   * neither a later {@code msg_id} nor a syntax error. A line whose first fields are not in the
+   * order that {@code encode} uses for a reply is decoded in full.
+   */
+  public static Message decodeReplyHeader(byte[] line) {
+    return MessageParser.parseReplyHeader(line);
+  }
+
+  /** Decodes a line that fills its array. The given sender and destination are ignored. */
+  // TRANSITIONAL: call decode(line, 0, line.length, bodyTypes).
+  public static Message decode(byte[] line, String src, String dest, Bodies bodyTypes) {
+    return decode(line, 0, line.length, bodyTypes);
+  }
+
+  /**
+   * Appends a message as one line, including the line break. {@link Body} derives the message's
+   * type from the class of the body.
+   *
+   * @param msgId the ID of this request, or null if the sender wants no reply
+   * @param inReplyTo the {@code msg_id} of the request that this message answers, or null if the
+   *     message is not a reply. Any JSON value is allowed, because a service returns the ID exactly
+   *     as it received it.
+   * @param body a record whose components become the remaining fields of the body
    */
   public static void encode(
       JsonWriter out,
@@ -68,11 +85,11 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    encode(out, Heading.of(src, dest, body.getClass()), msgId, inReplyTo, body);
+    encode(out, src, dest, Body.type(body.getClass()), msgId, inReplyTo, body);
   }
 
-  /** The same, with any type, and slower; returns where the body begins. */
-  public static int encode(
+  /** Appends a message as one line, like the other {@code encode}, but with an explicit type. */
+  public static void encode(
       JsonWriter out,
       String src,
       String dest,
@@ -80,178 +97,16 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    Heading heading = new Heading(src, dest, type, body.getClass(), null);
-    int start = out.length() + heading.bodyOffset;
-    encode(out, heading, msgId, inReplyTo, body);
-    return start;
-  }
-
-  private static void encode(
-      JsonWriter out,
-      Heading heading,
-      @Nullable Long msgId,
-      @Nullable Object inReplyTo,
-      Object body) {
-    out.write(heading.text);
+    out.writeRaw(BEFORE_SRC).string(src);
+    out.writeRaw(BEFORE_DEST).string(dest);
+    out.writeRaw(BEFORE_TYPE).string(type);
     if (msgId != null) {
-      out.write(MSG_ID).number(msgId);
+      out.writeRaw(BEFORE_MSG_ID).number(msgId);
     }
     if (inReplyTo != null) {
-      out.write(IN_REPLY_TO).value(inReplyTo);
+      out.writeRaw(BEFORE_IN_REPLY_TO).value(inReplyTo);
     }
-    out.components(heading.shape, body, true).write(END);
-  }
-
-  private static final class Envelope {
-    private final Bodies bodies;
-    private @Nullable String src;
-    private @Nullable String dest;
-    private @Nullable String type;
-    private @Nullable Long msgId;
-    private @Nullable Long inReplyTo;
-    private int bodyOffset;
-    private int bodyLength;
-    private @Nullable Object body;
-    private @Nullable String problem;
-    private boolean skippedOwn;
-
-    /** The body's own fields; null if they are not read, because the type or record is unknown. */
-    private @Nullable OfRecord own;
-
-    private @Nullable Object[] components = {};
-
-    Envelope(Bodies bodies) {
-      this.bodies = bodies;
-    }
-
-    void read(JsonReader in, @Nullable Heading heading) throws IOException {
-      if (in.first() != '{') {
-        problem = in.first() == JsonScanner.END ? "an empty line" : "not a JSON object";
-        in.finish();
-        return;
-      }
-      if (heading == null) {
-        in.startObject();
-        src = in.nextFieldIs(SRC) ? string("src", in) : null;
-        dest = in.nextFieldIs(DEST) ? string("dest", in) : null;
-        if (in.nextFieldIs(BODY)) {
-          readBody(in);
-        }
-      } else {
-        src = heading.src;
-        dest = heading.dest;
-        setType(heading.type);
-        in.continueAfter(heading.text.length);
-        readFields(in);
-        endBody(in, heading.bodyOffset);
-      }
-      for (String field = in.nextField(); field != null; field = in.nextField()) {
-        switch (field) {
-          case "src" -> src = string("src", in);
-          case "dest" -> dest = string("dest", in);
-          case "body" -> readBody(in);
-          default -> {}
-        }
-      }
-      require(in.atEnd(), "more than one JSON value on a line");
-      require(src != null, "src: missing");
-      require(dest != null, "dest: missing");
-      require(bodyLength > 0, "body: missing");
-      require(type != null, "body.type: missing");
-    }
-
-    private void readBody(JsonReader in) throws IOException {
-      int start = in.at;
-      // The last of several bodies counts.
-      type = null;
-      msgId = null;
-      inReplyTo = null;
-      own = null;
-      skippedOwn = false;
-      if (in.first() == '{') {
-        in.startObject();
-        if (in.nextFieldIs(TYPE)) {
-          setType(string("body.type", in));
-        }
-        readFields(in);
-      } else {
-        require(false, "body: not an object");
-      }
-      endBody(in, start);
-    }
-
-    private void endBody(JsonReader in, int start) throws IOException {
-      body = own == null ? null : own.toRecord(components);
-      bodyLength = in.finish() - start;
-      bodyOffset = start;
-    }
-
-    /** Reads the rest of the body: first those fields that come in their usual order. */
-    private void readFields(JsonReader in) throws IOException {
-      if (in.nextFieldIs(MSG_ID)) {
-        msgId = number("body.msg_id", in);
-      }
-      if (own != null) {
-        own.readUsualFields(in, components);
-      }
-      for (String field = in.nextField(); field != null; field = in.nextField()) {
-        readBody(field, in);
-      }
-    }
-
-    private void setType(@Nullable String name) {
-      type = name;
-      Class<?> record = type == null || skippedOwn ? null : bodies.of(type);
-      own = record == null ? null : Binding.ofRecord(record);
-      if (own != null) {
-        components = own.components();
-      }
-    }
-
-    private void readBody(String field, JsonReader in) throws IOException {
-      switch (field) {
-        case "type" -> setType(string("body.type", in));
-        case "msg_id" -> msgId = number("body.msg_id", in);
-        case "in_reply_to" -> inReplyTo = number("body.in_reply_to", in);
-        default -> {
-          if (own == null) {
-            skippedOwn = true;
-          } else {
-            own.readField(field, in, components);
-          }
-        }
-      }
-    }
-
-    private @Nullable String string(String field, JsonReader in) throws IOException {
-      try {
-        return in.string();
-      } catch (JsonTypeException misfit) {
-        require(false, misfit.in(field).getMessage());
-        return null;
-      }
-    }
-
-    /** Reads an optional id. Many JSON libraries write null for a field that is absent. */
-    private @Nullable Long number(String field, JsonReader in) throws IOException {
-      try {
-        return in.isNull() ? null : in.int64();
-      } catch (JsonTypeException misfit) {
-        require(false, misfit.in(field).getMessage());
-        return null;
-      }
-    }
-
-    /** Only the first problem is reported. */
-    private void require(boolean holds, String otherwise) {
-      if (!holds && problem == null) {
-        problem = otherwise;
-      }
-    }
-
-    Message message(byte[] line) {
-      return new Message(
-          src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, body, problem);
-    }
+    out.writeFields(RecordLayout.of(body.getClass()), body);
+    out.writeRaw(END_OF_LINE);
   }
 }

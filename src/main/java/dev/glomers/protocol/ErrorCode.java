@@ -4,8 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * Maelstrom's error codes. A definite code promises that the operation did not happen and never
- * will; after an indefinite one it may have happened.
+ * The error codes of Maelstrom's protocol. A <em>definite</em> error guarantees that the operation
+ * did not take effect and never will. After an <em>indefinite</em> error, the operation may or may
+ * not take effect.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md#errors">Errors</a>
  */
@@ -30,18 +31,18 @@ public enum ErrorCode {
     this.definite = definite;
   }
 
-  /** The number on the wire. */
+  /** Returns the number that appears in the {@code code} field of an error message. */
   public int code() {
     return code;
   }
 
-  /** Whether the operation certainly did not and will not happen. */
+  /** Returns whether this error guarantees that the operation did not and will not take effect. */
   public boolean definite() {
     return definite;
   }
 
-  /** The code with this number; empty for a number that the protocol does not name. */
+  /** Returns the error code with the given number, or empty if the protocol defines none. */
   public static Optional<ErrorCode> of(int code) {
-    return Arrays.stream(values()).filter(each -> each.code == code).findFirst();
+    return Arrays.stream(values()).filter(candidate -> candidate.code == code).findFirst();
   }
 }

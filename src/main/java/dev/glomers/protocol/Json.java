@@ -1,217 +1,202 @@
 package dev.glomers.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Any JSON value, kept as its original text: integers of any size, decimals, escapes and the order
- * of fields survive a round trip.
+ * An immutable JSON value of any type, stored as its original text. A node uses this class for a
+ * payload that it stores or forwards without interpreting it. Integers of any size, decimals,
+ * escapes and the order of fields all survive a round trip.
  *
- * <p>Equality ignores spelling. Strings are compared by their characters, and objects without
- * regard to the order of fields; the last of several fields with one name counts. Numbers are
- * compared by their exact values: {@code -0} is {@code 0}, and {@code 1e2} is {@code 100.0}; but a
- * number with a fraction or an exponent never equals one without, as in Jackson and Clojure: {@code
- * 100.0} is not {@code 100}. Decimals of more than 1000 characters or with an exponent beyond 32
- * bits, and values more than 500 levels deep, are compared by their texts.
+ * <p>Equality compares values and not their texts:
+ *
+ * <ul>
+ *   <li>Strings are equal if they have the same characters, however those are escaped.
+ *   <li>Objects are equal regardless of the order of their fields. If a name occurs twice, the last
+ *       field with that name counts.
+ *   <li>Numbers are compared exactly: {@code -0} equals {@code 0}, and {@code 1e2} equals {@code
+ *       100.0}. As in Jackson and Clojure, an integer never equals a number with a fraction or an
+ *       exponent, so {@code 100} differs from {@code 100.0}.
+ *   <li>Extreme values are compared by their texts: decimals that have more than 1000 characters or
+ *       an exponent beyond 32 bits, and values nested more than 500 levels deep.
+ * </ul>
  */
 public final class Json extends JsonWriter.Writable {
+  /** JSON's {@code null}. */
   public static final Json NULL = ofTrustedText("null");
 
-  /** Recent numbers by their last bits. Threads may race here: what is lost is made again. */
-  private static final @Nullable Json[] NATURALS = new Json[1 << 14];
+  private static final int NOT_SMALL = -1;
+
+  /**
+   * The shared instances of the integers from 0 to 16,383, each created on first use. Most keys and
+   * values are such integers, and a shared instance needs no copying or parsing. Together with
+   * encoding field names only once, this saves 8 % of the CPU time of simulating part 6c. Threads
+   * may race to fill an element, because either instance will do.
+   */
+  private static final @Nullable Json[] SMALL_INTEGERS = new Json[1 << 14];
 
   private final byte[] text;
 
-  /** The value, if it is known to be a natural number, as most keys and values are; else -1. */
-  private final int natural;
+  /** The value of an instance from {@link #SMALL_INTEGERS}; {@link #NOT_SMALL} for any other. */
+  private final int smallInteger;
 
-  /** 0 until it is asked for. */
+  /** The cached hash code, or 0 if it has not been computed. */
   private int hash;
 
-  /** The one of all equal values that is in canonical spelling; null until the first comparison. */
+  /**
+   * The equal value whose text is in canonical form, or null if it has not been computed. Threads
+   * may race to set this field: they compute equal values, and {@link #text} is final.
+   */
   private @Nullable Json canonical;
 
   private Json(byte[] text) {
-    this(text, -1);
+    this(text, NOT_SMALL);
   }
 
-  private Json(byte[] text, int natural) {
+  private Json(byte[] text, int smallInteger) {
     this.text = text;
-    this.natural = natural;
+    this.smallInteger = smallInteger;
   }
 
-  private static Json ofNatural(int natural) {
-    int slot = natural & (NATURALS.length - 1);
-    Json json = NATURALS[slot];
-    if (json == null || json.natural != natural) {
-      json = new Json(Integer.toString(natural).getBytes(StandardCharsets.UTF_8), natural);
-      NATURALS[slot] = json;
-    }
-    return json;
-  }
-
-  /** The JSON of a Java value: a record, a collection, a map, a string, a number, a boolean. */
+  /** Converts a record, a collection, a map, a string, an integer or a boolean to JSON. */
   public static Json of(Object value) {
     if (value instanceof Json json) {
       return json;
-    } else if (value instanceof Integer number && number >= 0) {
-      return ofNatural(number);
+    } else if (value instanceof Integer number && isSmall(number)) {
+      return ofSmallInteger(number);
     }
-    JsonWriter out = new JsonWriter();
-    out.value(value);
+    JsonWriter out = new JsonWriter().value(value);
     return new Json(Arrays.copyOf(out.bytes(), out.length()));
   }
 
-  /** Wraps text that is known to be one JSON value, without a check or a copy. */
+  /**
+   * Wraps UTF-8 text that the caller knows to be exactly one JSON value. The array is neither
+   * validated nor copied, so the caller must not change it afterwards.
+   */
   public static Json ofTrustedText(byte[] utf8) {
     return new Json(utf8);
   }
 
+  /** Wraps text that the caller knows to be exactly one JSON value. The text is not validated. */
   public static Json ofTrustedText(String text) {
-    return new Json(text.getBytes(StandardCharsets.UTF_8));
+    return new Json(text.getBytes(UTF_8));
   }
 
-  static Json read(JsonReader in) throws IOException {
-    if (in.isNull()) {
-      in.finish();
+  /** Returns the reader's current value, whatever its type. */
+  static Json read(JsonReader reader) throws IOException {
+    if (reader.isNull()) {
       return NULL;
     }
-    int natural = in.natural();
-    return natural < 0 ? new Json(in.copy()) : ofNatural(natural);
+    int number = reader.peekUnsignedInt();
+    return isSmall(number) ? ofSmallInteger(number) : new Json(reader.copy());
   }
 
-  /** This value as a Java type; {@link ErrorCode#MALFORMED_REQUEST} if it does not fit. */
+  private static boolean isSmall(int number) {
+    return number >= 0 && number < SMALL_INTEGERS.length;
+  }
+
+  private static Json ofSmallInteger(int number) {
+    Json json = SMALL_INTEGERS[number];
+    if (json == null) {
+      json = new Json(Integer.toString(number).getBytes(UTF_8), number);
+      SMALL_INTEGERS[number] = json;
+    }
+    return json;
+  }
+
+  /**
+   * Converts this value to a Java type, such as a record, {@code String} or {@code Long}.
+   *
+   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} if the value does not fit the
+   *     type
+   */
   public <T> T as(Class<T> type) {
-    return natural >= 0 && type == Integer.class
-        ? type.cast(natural)
-        : JsonReader.parse(text, 0, text.length, Binding.of(type));
+    if (smallInteger != NOT_SMALL && type == Integer.class) {
+      return type.cast(smallInteger);
+    }
+    return JsonReader.readRequest(text, 0, text.length, ValueReaders.of(type));
   }
 
-  /** The fields of a JSON object that somebody typed; empty if the text is anything else. */
+  /**
+   * Parses untrusted text, such as a user's input, as a JSON object.
+   *
+   * @return the object's fields in their original order, or empty if the text is anything other
+   *     than exactly one JSON object
+   */
   public static Optional<Map<String, Json>> fieldsOf(String text) {
-    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-    Map<String, Json> fields = new LinkedHashMap<>();
+    byte[] utf8 = text.getBytes(UTF_8);
     try {
-      JsonReader in = new JsonReader(utf8, 0, utf8.length);
-      in.fields(name -> fields.put(name, read(in)));
-      return in.atEnd() ? Optional.of(fields) : Optional.empty();
+      return JsonReader.read(utf8, 0, utf8.length, Json::readFields);
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  public boolean isNull() {
-    return this == NULL || (natural < 0 && Arrays.equals(text, NULL.text));
+  private static Optional<Map<String, Json>> readFields(JsonReader reader) throws IOException {
+    Map<String, Json> fields = new LinkedHashMap<>();
+    reader.fields(name -> fields.put(name, read(reader)));
+    return reader.skipTrailingValue() ? Optional.empty() : Optional.of(fields);
   }
 
-  /** The length of the text in bytes. */
+  /** Returns whether this value is JSON's {@code null}. */
+  public boolean isNull() {
+    return Arrays.equals(text, NULL.text);
+  }
+
+  /** Returns the length of this value's UTF-8 text, in bytes. */
   public int length() {
     return text.length;
   }
 
+  /** Copies this value's UTF-8 text into {@code target}, starting at index {@code offset}. */
   public void copyTo(byte[] target, int offset) {
     System.arraycopy(text, 0, target, offset, text.length);
   }
 
   @Override
   protected void writeTo(JsonWriter out) {
-    out.write(text, 0, text.length);
+    out.writeRaw(text);
   }
 
   @Override
   public boolean equals(Object other) {
     if (!(other instanceof Json json)) {
       return false;
+    } else if (smallInteger != NOT_SMALL && json.smallInteger != NOT_SMALL) {
+      return smallInteger == json.smallInteger;
     }
-    if (natural >= 0 && json.natural >= 0) {
-      return natural == json.natural;
-    }
-    return Arrays.equals(text, json.text) || Arrays.equals(canonical().text, json.canonical().text);
+    return Arrays.equals(text, json.text) || Arrays.equals(canonicalText(), json.canonicalText());
   }
 
   @Override
   public int hashCode() {
-    int known = hash;
-    if (known == 0) {
-      known = Arrays.hashCode(canonical().text);
-      hash = known;
+    int result = hash;
+    if (result == 0) {
+      result = Arrays.hashCode(canonicalText());
+      hash = result;
     }
-    return known;
+    return result;
   }
 
-  // Threads may race here: they get equal results, whose text is final.
-  private Json canonical() {
-    Json known = canonical;
-    if (known == null) {
-      known = isPlain() ? this : spelt();
-      canonical = known;
+  private byte[] canonicalText() {
+    Json result = canonical;
+    if (result == null) {
+      byte[] canonicalText = CanonicalJson.of(text);
+      result = Arrays.equals(canonicalText, text) ? this : new Json(canonicalText);
+      canonical = result;
     }
-    return known;
+    return result.text;
   }
 
-  /** Whether a quick scan shows the text to be canonical; false if that takes a closer look. */
-  private boolean isPlain() {
-    for (byte b : text) {
-      if (b == '\\' || (text[0] != '"' && "{.eE- \t\r\n".indexOf(b) >= 0)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private Json spelt() {
-    try {
-      return of(read(new JsonReader(text, 0, text.length), 500));
-    } catch (IOException e) {
-      return this;
-    }
-  }
-
-  /** Reads a value as an object that {@link JsonWriter#value} always writes the same way. */
-  private static Object read(JsonReader in, int depth) throws IOException {
-    if (in.first() == '"') {
-      return in.characters();
-    } else if (in.first() == '{' && depth > 0) {
-      Map<String, Object> fields = new TreeMap<>();
-      in.fields(name -> fields.put(name, read(in, depth - 1)));
-      return fields;
-    } else if (in.first() == '[' && depth > 0) {
-      List<Object> elements = new ArrayList<>();
-      in.elements(i -> elements.add(read(in, depth - 1)));
-      return elements;
-    }
-    boolean number = in.isNumber();
-    Json json = read(in);
-    // Longer decimals take too long to compare: nobody should be able to make a node do that.
-    if (number
-        && json.length() <= 1000
-        && json.toString().chars().anyMatch(c -> ".eE".indexOf(c) >= 0)) {
-      return decimal(json);
-    }
-    return json.toString().equals("-0") ? of(0) : json;
-  }
-
-  private static Json decimal(Json json) {
-    try {
-      BigDecimal decimal = new BigDecimal(json.toString()).stripTrailingZeros();
-      return ofTrustedText(decimal.unscaledValue() + "E" + -(long) decimal.scale());
-    } catch (ArithmeticException | NumberFormatException e) {
-      // The exponent is beyond 32 bits.
-      return json;
-    }
-  }
-
+  /** Returns this value's JSON text, exactly as it was written. */
   @Override
   public String toString() {
-    return new String(text, StandardCharsets.UTF_8);
+    return new String(text, UTF_8);
   }
 }

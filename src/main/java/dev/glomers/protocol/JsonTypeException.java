@@ -17,6 +17,8 @@ public final class JsonTypeException extends IOException {
   }
 
   private final Problem problem;
+
+  /** The location of the bad value, such as {@code pairs[1].left}; empty for the whole body. */
   private String path = "";
 
   JsonTypeException(String reason) {
@@ -28,13 +30,34 @@ public final class JsonTypeException extends IOException {
     this.problem = problem;
   }
 
+  /** Returns the exception for a required field that an object lacks. */
+  static JsonTypeException missingField(String name) {
+    return new JsonTypeException(Problem.MISSING_FIELD, "missing").inField(name);
+  }
+
+  /** Returns the exception for a value that a constructor or a factory method has rejected. */
+  static JsonTypeException rejected(ReflectiveOperationException failure) {
+    Throwable cause = failure.getCause();
+    return new JsonTypeException(String.valueOf(cause == null ? failure : cause.getMessage()));
+  }
+
   public Problem problem() {
     return problem;
   }
 
-  /** Prepends a field's name, or an array's index in brackets, to the path of the bad value. */
-  JsonTypeException in(String step) {
-    path = path.isEmpty() || path.startsWith("[") ? step + path : step + "." + path;
+  /** Prepends the name of the enclosing field to the path, and returns this exception. */
+  JsonTypeException inField(String name) {
+    return prependToPath(name);
+  }
+
+  /** Prepends the index in the enclosing array to the path, and returns this exception. */
+  JsonTypeException inElement(int index) {
+    return prependToPath("[" + index + "]");
+  }
+
+  private JsonTypeException prependToPath(String step) {
+    boolean needsDot = !path.isEmpty() && !path.startsWith("[");
+    path = needsDot ? step + "." + path : step + path;
     return this;
   }
 

@@ -1,218 +1,219 @@
 package dev.glomers.protocol;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import com.fasterxml.jackson.core.io.NumberOutput;
+import dev.glomers.protocol.RecordLayout.Component;
+import java.lang.reflect.Method;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.util.AbstractMap;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A growing buffer to which values are appended as JSON. */
+/**
+ * A growable byte buffer that appends Java values as compact UTF-8 JSON.
+ *
+ * <p>Jackson formats the numbers and escapes the strings, but its {@code JsonGenerator} is not
+ * used. With a reused generator, simulating part 6c takes 9 % more CPU time.
+ */
 public final class JsonWriter {
+  private static final int INITIAL_CAPACITY = 80;
 
-  private byte[] bytes = new byte[80];
+  /** The length of {@code Long.MIN_VALUE} in decimal, including its sign. */
+  private static final int MAX_LONG_LENGTH = 20;
+
+  private static final ClassValue<Optional<Method>> JSON_VALUE_METHODS =
+      Reflection.cachePerClass(type -> Reflection.findAnnotatedMethod(type, JsonValue.class));
+
+  private byte[] bytes = new byte[INITIAL_CAPACITY];
   private int length;
 
-  /** Of the last record: as a rule the next is of the same class. */
-  private @Nullable Shape last;
-
-  /** The buffer; only the first {@link #length()} bytes are used. */
-  public byte[] bytes() {
-    return bytes;
-  }
-
-  public int length() {
-    return length;
-  }
-
-  public void clear() {
-    length = 0;
-  }
-
-  /** What writes itself. No interface: to tell whether a class is one takes longer. */
+  /** A value that writes its own JSON text. */
+  // TRANSITIONAL: write a list of Tuple records instead. Json is then the only subclass.
   public abstract static class Writable {
     protected abstract void writeTo(JsonWriter out);
   }
 
-  public void write(byte[] source, int offset, int count) {
-    reserve(count);
-    System.arraycopy(source, offset, bytes, length, count);
-    length += count;
+  /** Returns the internal buffer, of which only the first {@link #length()} bytes are valid. */
+  public byte[] bytes() {
+    return bytes;
   }
 
-  JsonWriter write(byte[] source) {
-    write(source, 0, source.length);
-    return this;
+  /** Returns the number of bytes written since the last {@link #clear()}. */
+  public int length() {
+    return length;
   }
 
-  /** Begins an object with the {@linkplain Shape#label label} of its first field. */
-  JsonWriter startObject(byte[] label) {
-    write(label);
-    bytes[length - label.length] = '{';
-    return this;
+  /** Empties the buffer, so that it can be reused for another text. */
+  public void clear() {
+    length = 0;
   }
 
-  public JsonWriter put(char ascii) {
-    reserve(1);
-    bytes[length++] = (byte) ascii;
-    return this;
-  }
-
-  /** Appends a string, a number, a boolean, null, a collection, a map, a record or {@link Json}. */
+  /**
+   * Appends null, {@link Json}, a string, an integer, a boolean, an {@code Optional}, a collection,
+   * an {@code int[]}, a map, a record, or an object with a {@code @JsonValue} method.
+   *
+   * <p>Floating-point numbers are not supported: no message needs them, and JSON cannot express NaN
+   * or infinity.
+   *
+   * @throws IllegalArgumentException for a value of any other type
+   */
   public JsonWriter value(@Nullable Object value) {
     if (value instanceof Integer number) {
       number(number);
     } else if (value instanceof Long number) {
       number(number);
-    } else if (value instanceof Writable json) {
-      json.writeTo(this);
+    } else if (value instanceof Writable writable) {
+      writable.writeTo(this);
     } else if (value instanceof String string) {
       string(string);
-    } else {
-      composite(value);
-    }
-    return this;
-  }
-
-  private void composite(@Nullable Object value) {
-    if (value instanceof Record) {
-      record(value);
-    } else if (value instanceof ArrayList<?> elements) {
-      int start = length;
-      for (int i = 0; i < elements.size(); i++) {
-        put(',').value(elements.get(i));
-      }
-      enclose(start, '[', ']');
     } else if (value == null || value instanceof Boolean || value instanceof BigInteger) {
-      // No message here has floating-point numbers, and JSON lacks some of their values.
-      write(String.valueOf(value).getBytes(StandardCharsets.UTF_8));
+      writeRaw(String.valueOf(value).getBytes(UTF_8));
+    } else if (value instanceof Record) {
+      writeCustomType(value);
     } else if (value instanceof Optional<?> optional) {
       value(optional.orElse(null));
-    } else if (value instanceof AbstractMap<?, ?> map) {
-      // Most are, and an interface that a class lacks takes long to look for.
-      map(map);
     } else if (value instanceof Collection<?> elements) {
-      int start = length;
-      for (Object element : elements) {
-        put(',').value(element);
-      }
-      enclose(start, '[', ']');
+      writeArray(elements);
     } else if (value instanceof int[] numbers) {
-      value(Arrays.stream(numbers).boxed().toList());
+      writeArray(Arrays.stream(numbers).boxed().toList());
     } else if (value instanceof Map<?, ?> map) {
-      map(map);
+      writeObject(map);
     } else {
-      value(Shape.value(value));
+      writeCustomType(value);
+    }
+    return this;
+  }
+
+  private void writeArray(Collection<?> elements) {
+    put('[');
+    for (Object element : elements) {
+      writeCommaUnlessFirst();
+      value(element);
+    }
+    put(']');
+  }
+
+  private void writeObject(Map<?, ?> fields) {
+    put('{');
+    for (Map.Entry<?, ?> field : fields.entrySet()) {
+      writeCommaUnlessFirst();
+      string(field.getKey().toString()).put(':').value(field.getValue());
+    }
+    put('}');
+  }
+
+  /** Appends the result of the value's {@code @JsonValue} method, or else the value as a record. */
+  private void writeCustomType(Object value) {
+    Optional<Method> jsonValueMethod = JSON_VALUE_METHODS.get(value.getClass());
+    if (jsonValueMethod.isPresent()) {
+      value(Reflection.callGetter(jsonValueMethod.get(), value));
+      return;
+    }
+    RecordLayout layout = RecordLayout.of(value.getClass());
+    put(layout.isArray() ? '[' : '{');
+    writeComponents(layout, value, layout.isArray());
+    put(layout.isArray() ? ']' : '}');
+  }
+
+  /** Appends a record's components as fields of the object that is being written. */
+  void writeFields(RecordLayout layout, Object record) {
+    writeComponents(layout, record, /* asElements= */ false);
+  }
+
+  /** Appends a record's components, except empty {@code Optional}s, without enclosing brackets. */
+  private void writeComponents(RecordLayout layout, Object record, boolean asElements) {
+    for (Component component : layout.components()) {
+      Object value = component.valueIn(record);
+      if (value instanceof Optional<?> optional && optional.isEmpty()) {
+        continue;
+      }
+      writeCommaUnlessFirst();
+      if (!asElements) {
+        component.quotedName().writeTo(this);
+        put(':');
+      }
+      value(value);
     }
   }
 
-  private void map(Map<?, ?> map) {
-    int start = length;
-    for (Map.Entry<?, ?> field : map.entrySet()) {
-      put(',').string(field.getKey().toString()).put(':').value(field.getValue());
+  /** No JSON value ends with an opening bracket, so such a bracket means an empty container. */
+  private void writeCommaUnlessFirst() {
+    byte previous = bytes[length - 1];
+    if (previous != '[' && previous != '{') {
+      put(',');
     }
-    enclose(start, '{', '}');
   }
 
-  /** Most values are numbers, and a string of each would take twice as long. */
+  /** Appends an integer. */
   public JsonWriter number(long value) {
-    if (value < 0 || value >= 1_000_000_000) {
-      return write(Long.toString(value).getBytes(StandardCharsets.UTF_8));
-    }
-    int rest = (int) value;
-    int digits = 1;
-    for (int bound = 10; bound <= rest; bound *= 10) {
-      digits++;
-    }
-    reserve(digits);
-    length += digits;
-    int at = length;
-    do {
-      bytes[--at] = (byte) ('0' + rest % 10);
-      rest /= 10;
-    } while (rest > 0);
+    ensureSpace(MAX_LONG_LENGTH);
+    length = NumberOutput.outputLong(value, bytes, length);
     return this;
   }
 
-  private void record(Object value) {
-    Shape shape = last != null && last.type == value.getClass() ? last : Shape.of(value.getClass());
-    last = shape;
-    int start = length;
-    if (shape.replaced) {
-      value(Shape.value(value));
-    } else if (shape.array) {
-      components(shape, value, false).enclose(start, '[', ']');
-    } else {
-      components(shape, value, true).enclose(start, '{', '}');
-    }
-  }
-
-  /** Appends a record's components, each after a comma, with or without its name. */
-  JsonWriter components(Shape shape, Object instance, boolean named) {
-    for (int i = 0; i < shape.accessors.length; i++) {
-      Object value = Shape.get(shape.accessors[i], instance);
-      if (!(value instanceof Optional<?> optional && optional.isEmpty())) {
-        (named ? write(shape.labels[i]) : put(',')).value(value);
-      }
-    }
-    return this;
-  }
-
+  /** Appends a string in quotes, with the escapes that it needs. */
   public JsonWriter string(String value) {
-    int count = value.length();
-    reserve(count + 2);
-    byte[] to = bytes;
-    int at = length;
-    to[at++] = '"';
-    for (int i = 0; i < count; i++) {
-      char c = value.charAt(i);
-      if (c < ' ' || c > '~' || c == '"' || c == '\\') {
-        return put('"').write(escaped(value).getBytes(StandardCharsets.UTF_8)).put('"');
+    ensureSpace(value.length() + 2);
+    int end = length;
+    bytes[end++] = '"';
+    for (int i = 0; i < value.length(); i++) {
+      char character = value.charAt(i);
+      if (character < ' ' || character > '~' || character == '"' || character == '\\') {
+        // The string is not plain ASCII. Start over, which overwrites the bytes copied so far.
+        return put('"').writeRaw(escape(value).getBytes(UTF_8)).put('"');
       }
-      to[at++] = (byte) c;
+      bytes[end++] = (byte) character;
     }
-    to[at++] = '"';
-    length = at;
+    bytes[end++] = '"';
+    length = end;
     return this;
   }
 
-  private static String escaped(String value) {
-    char[] quoted = JsonStringEncoder.getInstance().quoteAsString(value);
-    StringBuilder out = new StringBuilder(quoted.length);
-    int c;
-    for (int i = 0; i < quoted.length; i += Character.charCount(c)) {
-      c = Character.codePointAt(quoted, i);
-      if (c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE) {
-        // Half of a surrogate pair has no UTF-8 form, but it has an escape.
-        out.append("\\u").append(Integer.toHexString(c));
+  /** Applies JSON's escapes, and also escapes unpaired surrogates, which have no UTF-8 form. */
+  private static String escape(String value) {
+    String quoted = new String(JsonStringEncoder.getInstance().quoteAsString(value));
+    StringBuilder escaped = new StringBuilder(quoted.length());
+    int index = 0;
+    while (index < quoted.length()) {
+      int codePoint = quoted.codePointAt(index);
+      if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
+        escaped.append("\\u").append(Integer.toHexString(codePoint));
       } else {
-        out.appendCodePoint(c);
+        escaped.appendCodePoint(codePoint);
       }
+      index += Character.charCount(codePoint);
     }
-    return out.toString();
+    return escaped.toString();
   }
 
-  /** Makes an array or an object of the items from an index on, each of which follows a comma. */
-  private void enclose(int start, char opening, char closing) {
-    if (length == start) {
-      put(opening);
+  /** Appends one ASCII character as it is, such as a bracket or a comma. */
+  public JsonWriter put(char ascii) {
+    ensureSpace(1);
+    bytes[length++] = (byte) ascii;
+    return this;
+  }
+
+  /** Appends bytes as they are. */
+  JsonWriter writeRaw(byte[] utf8) {
+    ensureSpace(utf8.length);
+    System.arraycopy(utf8, 0, bytes, length, utf8.length);
+    length += utf8.length;
+    return this;
+  }
+
+  private void ensureSpace(int byteCount) {
+    if (bytes.length - length < byteCount) {
+      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + byteCount));
     }
-    bytes[start] = (byte) opening;
-    put(closing);
   }
 
   @Override
   public String toString() {
-    return new String(bytes, 0, length, StandardCharsets.UTF_8);
-  }
-
-  private void reserve(int count) {
-    if (bytes.length - length < count) {
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + count));
-    }
+    return new String(bytes, 0, length, UTF_8);
   }
 }

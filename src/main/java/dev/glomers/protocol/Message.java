@@ -2,23 +2,28 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.Binding.OfRecord;
 import dev.glomers.protocol.JsonReader.Value;
 import dev.glomers.protocol.JsonTypeException.Problem;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line, as far as it is readable. The envelope and the three common fields of the body are
- * decoded, and null if missing, null or mistyped; the rest of the body waits until its record is
- * known.
+ * A received message, which may be malformed.
  *
- * @param msgId the sender's number for a request; null if it wants no reply
- * @param inReplyTo the number of the request; null if this is not a reply
- * @param line the bytes that hold the line; the message keeps them in memory
- * @param read the body as the record for its type, if it was read already
- * @param problem what is wrong with the line, in words; null for a message that can be delivered
+ * <p>The envelope ({@code src}, {@code dest}) and the body's reserved fields ({@code type}, {@code
+ * msg_id}, {@code in_reply_to}) are already decoded. Each of them is null if the line lacks it or
+ * gives it the wrong type. The rest of the body stays as bytes until {@link #body} converts it.
+ *
+ * @param msgId the ID that the sender gave this request; null if the sender wants no reply
+ * @param inReplyTo the ID of the request that this message answers; null if it is not a reply
+ * @param line the array that contains the message's line, and possibly other lines
+ * @param bodyOffset the index in {@code line} at which the body's JSON text starts
+ * @param bodyLength the length of the body's JSON text, in bytes
+ * @param parsedBody the body as a record, if decoding has already built that record
+ * @param problem a description of what is wrong with the line; null if the message is deliverable
  */
+// The array is shared to avoid copying each line. No code relies on comparing its contents.
+@SuppressWarnings("ArrayRecordComponent")
 public record Message(
     @Nullable String src,
     @Nullable String dest,
@@ -28,100 +33,101 @@ public record Message(
     byte[] line,
     int bodyOffset,
     int bodyLength,
-    @Nullable Object read,
+    @Nullable Object parsedBody,
     @Nullable String problem) {
 
-  static final byte[] IN_REPLY_TO = Shape.label("in_reply_to");
-
-  /** What stands for a line that was dropped. */
+  /** Returns a placeholder for a line that was discarded without being parsed. */
   public static Message unreadable(String problem) {
     return new Message(null, null, null, null, null, new byte[0], 0, 0, null, problem);
   }
 
   /**
-   * The body as a record; fields that the record does not name are ignored. One that does not fit
-   * is named in an {@link RpcException} with {@link ErrorCode#MALFORMED_REQUEST}.
+   * Returns the body as a record. Fields that the record does not declare are ignored.
+   *
+   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} and the name of the bad field, if
+   *     the body does not fit the record
    */
-  public <T> T body(Class<T> as) {
-    return as.isInstance(read) ? as.cast(read) : parse(Binding.of(as));
+  public <T> T body(Class<T> bodyClass) {
+    return bodyClass.isInstance(parsedBody)
+        ? bodyClass.cast(parsedBody)
+        : JsonReader.readRequest(line, bodyOffset, bodyLength, ValueReaders.of(bodyClass));
   }
 
-  /** The same, but as in Maelstrom's schemas the record names all fields except the common ones. */
-  public <R extends Record> R closedBody(Class<R> as) {
-    OfRecord own = Binding.ofRecord(as);
-    @Nullable Object[] components = own.components();
-    return readClosed(
-        in -> {
-          startReply(in);
-          own.readUsualFields(in, components);
-          in.remainingFields(
-              field -> {
-                if (!own.readField(field, in, components)) {
-                  readCommon(field, in);
+  /**
+   * Returns the body as a record under a closed schema, as Maelstrom's clients read a reply: the
+   * body may contain only the record's fields and the three reserved fields.
+   *
+   * @throws IllegalArgumentException if the body violates the schema. The cause is a {@link
+   *     JsonTypeException}, unless the body is not even well-formed JSON.
+   */
+  public <R extends Record> R closedBody(Class<R> bodyClass) {
+    RecordReader.Builder builder = RecordReader.of(bodyClass).newBuilder();
+    return readClosedBody(
+        reader -> {
+          reader.fields(
+              name -> {
+                if (!builder.readField(name, reader)) {
+                  requireReservedField(name, reader);
                 }
               });
-          requireEnd(in);
-          return as.cast(own.toRecord(components));
+          requireEnd(reader);
+          return bodyClass.cast(builder.build());
         });
   }
 
-  /** The value of the only field that such a body has. */
-  public <R> R closedBody(String only, Value<R> value) {
-    return readClosed(in -> readOnly(only, value, in));
+  /**
+   * Returns the value of one required field under a closed schema: the body may contain only that
+   * field and the three reserved fields.
+   *
+   * @throws IllegalArgumentException if the body violates the schema, as {@link #closedBody(Class)}
+   *     does
+   */
+  public <R> R closedBody(String fieldName, Value<R> valueReader) {
+    return readClosedBody(reader -> readSingleField(fieldName, valueReader, reader));
   }
 
-  /** Throws an {@link IllegalArgumentException} whose cause says how the body breaks its schema. */
-  private <R> R readClosed(Value<R> value) {
+  private <R> R readClosedBody(Value<R> bodyReader) {
     try {
-      return value.read(new JsonReader(line, bodyOffset, bodyLength));
+      return JsonReader.read(line, bodyOffset, bodyLength, bodyReader);
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
   }
 
-  private static <R> R readOnly(String only, Value<R> value, JsonReader in) throws IOException {
-    startReply(in);
-    R found = null;
-    for (String field = in.nextField(); field != null; field = in.nextField()) {
+  private static <R> R readSingleField(String fieldName, Value<R> valueReader, JsonReader reader)
+      throws IOException {
+    R value = null;
+    reader.startObject();
+    for (String name = reader.nextField(); name != null; name = reader.nextField()) {
       try {
-        if (field.equals(only)) {
-          found = value.read(in);
+        if (name.equals(fieldName)) {
+          value = valueReader.read(reader);
         } else {
-          readCommon(field, in);
+          requireReservedField(name, reader);
         }
-      } catch (JsonTypeException misfit) {
-        throw misfit.in(field);
+      } catch (JsonTypeException e) {
+        throw e.inField(name);
       }
     }
-    requireEnd(in);
-    if (found == null) {
-      throw new JsonTypeException(Problem.MISSING_FIELD, "missing").in(only);
+    requireEnd(reader);
+    if (value == null) {
+      throw JsonTypeException.missingField(fieldName);
     }
-    return found;
+    return value;
   }
 
-  /** Passes the fields with which most replies begin. */
-  private static void startReply(JsonReader in) throws IOException {
-    in.startObject();
-    in.nextFieldIs(Heading.TYPE);
-    in.nextFieldIs(IN_REPLY_TO);
-  }
-
-  private <R> R parse(Value<R> value) {
-    return JsonReader.parse(line, bodyOffset, bodyLength, value);
-  }
-
-  private static void readCommon(String field, JsonReader in) throws IOException {
-    if (field.equals("msg_id")) {
-      // Of any size
-      in.integer();
-    } else if (!field.equals("type") && !field.equals("in_reply_to")) {
-      throw new JsonTypeException(Problem.UNKNOWN_FIELD, "not in the protocol");
+  /** Throws unless the field is {@code type}, {@code in_reply_to} or an integer {@code msg_id}. */
+  private static void requireReservedField(String name, JsonReader reader)
+      throws JsonTypeException {
+    switch (name) {
+      case "type", "in_reply_to" -> {}
+      case "msg_id" -> reader.skipInteger();
+      default -> throw new JsonTypeException(Problem.UNKNOWN_FIELD, "not in the protocol");
     }
   }
 
-  private static void requireEnd(JsonReader in) throws IOException {
-    if (!in.atEnd()) {
+  private static void requireEnd(JsonReader reader) throws IOException {
+    if (reader.skipTrailingValue()) {
       throw new JsonTypeException("more than one JSON value");
     }
   }

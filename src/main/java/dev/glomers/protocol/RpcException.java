@@ -3,7 +3,11 @@ package dev.glomers.protocol;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
-/** A failed request: a handler throws this to answer with an error, and a caller gets it. */
+/**
+ * The failure of a request, with one of Maelstrom's error codes. A handler throws this exception to
+ * send an error reply. The future of an outgoing request fails with this exception if the reply is
+ * an error or does not arrive in time.
+ */
 public final class RpcException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -13,20 +17,21 @@ public final class RpcException extends RuntimeException {
     this(code.code(), text);
   }
 
-  /** With any code, even one that the protocol does not name. */
+  /** Creates an exception with any numeric code, even one that the protocol does not define. */
   public RpcException(int code, String text) {
     this(code, text, null);
   }
 
-  private RpcException(int code, String text, @Nullable Throwable bug) {
-    // Failures are values here, so they need no stack trace.
-    super(text, bug, false, false);
+  private RpcException(int code, String text, @Nullable Throwable cause) {
+    // A failed request is an expected outcome, so a stack trace would only cost time.
+    super(text, cause, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     this.code = code;
   }
 
   /**
-   * The unwrapped cause of a stage's failure. Any failure but an {@code RpcException} is a fault of
-   * the program itself: it becomes the cause of a {@link ErrorCode#CRASH}.
+   * Converts the failure of a {@code CompletionStage} to an {@code RpcException}, after unwrapping
+   * any {@link CompletionException}s. Any other type of exception indicates a bug in the program,
+   * and becomes the cause of a new exception with the code {@link ErrorCode#CRASH}.
    */
   public static RpcException from(Throwable failure) {
     Throwable cause = failure;
@@ -38,16 +43,20 @@ public final class RpcException extends RuntimeException {
         : new RpcException(ErrorCode.CRASH.code(), String.valueOf(cause), cause);
   }
 
-  /** The number on the wire. */
+  /** Returns the number that appears in the {@code code} field of an error message. */
   public int code() {
     return code;
   }
 
+  /** Returns whether this exception has the given error code. */
   public boolean is(ErrorCode expected) {
     return code == expected.code();
   }
 
-  /** Whether the operation certainly did not and will not happen. An unknown code is indefinite. */
+  /**
+   * Returns whether the operation certainly did not and will not take effect. For a code that the
+   * protocol does not define, the result is false.
+   */
   public boolean definite() {
     return ErrorCode.of(code).map(ErrorCode::definite).orElse(false);
   }

@@ -1,7 +1,8 @@
 package dev.glomers.protocol;
 
 /**
- * A record that is an array in JSON, as with {@code @JsonFormat(shape = ARRAY)}. To read that
- * annotation would take a cold node 20 ms, just when its first items are due.
+ * Marks a record whose JSON form is an array of its components, such as {@code ["r",1,null]},
+ * instead of an object. {@code @JsonFormat(shape = ARRAY)} has the same effect, but reading the
+ * first annotation takes a newly started node 20 ms, which would delay its first messages.
  */
 public interface Tuple {}

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The errors that are reported for malformed lines. Single quotes stand for double ones. */
+/**
+ * Tests the errors that are reported for malformed lines. For readability, the test data uses
+ * single quotes, which are replaced by double quotes before parsing.
+ */
 class BadInputTest {
   @ParameterizedTest
   @CsvSource(
@@ -47,7 +50,7 @@ class BadInputTest {
         "{'src':'c1','dest':'n1','body':{'type':'t','in_reply_to':{}}} | body.in_reply_to: not a 64-bit integer",
         "{'src':'c1','dest':'n1','body':{'type':'t'}} {}             | more than one JSON value on a line",
       })
-  void saysWhatIsWrong(String line, String problem) {
+  void malformedEnvelopeIsReportedWithASpecificProblem(String line, String problem) {
     assertThat(decode(line).problem()).isEqualTo(problem);
   }
 
@@ -64,19 +67,19 @@ class BadInputTest {
         "{'src':'c1','dest':'n1','body':{'type':'t','x':NaN}}",
         "{'src':'c1','dest':'n1','body':{'type':'t','\\ud800':1}}"
       })
-  void saysThatItIsNotJson(String line) {
+  void syntaxErrorIsReportedAsNotJsonOnOneLine(String line) {
     assertThat(decode(line).problem()).startsWith("not JSON: ").hasLineCount(1);
   }
 
   @Test
-  void invalidUtf8IsNotJson() {
+  void invalidUtf8IsReportedAsNotJson() {
     byte[] line = bytes("{'src':'c1','dest':'n1','body':{'type':'t','x':'?'}}");
     line[indexOf(line, '?')] = (byte) 0xff;
     assertThat(Codec.decode(line, 0, line.length).problem()).startsWith("not JSON: ");
   }
 
   @Test
-  void nestingIsLimited() {
+  void moderateNestingIsAcceptedAndExtremeNestingIsRejected() {
     String line = "{'src':'c1','dest':'n1','body':{'type':'t','x':%s%s}}";
     assertThat(decode(line.formatted("[".repeat(5_000), "]".repeat(5_000))).problem()).isNull();
     assertThat(decode(line.formatted("[".repeat(100_000), "]".repeat(100_000))).problem())
@@ -84,7 +87,32 @@ class BadInputTest {
   }
 
   @Test
-  void whatCouldBeReadIsKept() {
+  void fieldValueMayBeNestedExactlyTenThousandLevelsDeep() {
+    String line = "{'src':'c1','dest':'n1','body':{'type':'t','x':%s%s}}";
+    assertThat(decode(line.formatted("[".repeat(10_000), "]".repeat(10_000))).problem()).isNull();
+    assertThat(decode(line.formatted("[".repeat(10_001), "]".repeat(10_001))).problem())
+        .isEqualTo("not JSON: more than 10000 levels deep");
+  }
+
+  @Test
+  void invalidUtf8InAFieldNameIsRejectedEvenAfterASimilarValidName() {
+    for (String fields : List.of("'?k':1", "'x':{'?k':1}")) {
+      decodeWithBodyFields(fields.replace("?", ""));
+      byte[] line = bytes("{'src':'c1','dest':'n1','body':{'type':'t'," + fields + "}}");
+      line[indexOf(line, '?')] = (byte) 0xff;
+      assertThat(Codec.decode(line, 0, line.length).problem())
+          .startsWith("not JSON: invalid Unicode in column ");
+    }
+  }
+
+  @Test
+  void utf16IsReportedAsNotJson() {
+    byte[] line = "{}".getBytes(StandardCharsets.UTF_16LE);
+    assertThat(Codec.decode(line, 0, line.length).problem()).startsWith("not JSON: ");
+  }
+
+  @Test
+  void malformedMessageKeepsItsReadableAddressesAndId() {
     Message message = decode("{'src':'c1','dest':'n1','body':{'msg_id':7}}");
     assertThat(message)
         .extracting(Message::src, Message::dest, Message::msgId)
@@ -94,7 +122,7 @@ class BadInputTest {
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
   record Pair(int left, BigInteger right) {}
 
-  record Everything(
+  record AllTypes(
       long delta,
       boolean flag,
       String nodeId,
@@ -103,14 +131,14 @@ class BadInputTest {
       Pair pair,
       List<Pair> pairs,
       Json any) {
-    Everything {
+    AllTypes {
       if (delta < 0) {
         throw new IllegalArgumentException("delta: negative");
       }
     }
   }
 
-  private static final String FIELDS =
+  private static final String VALID_FIELDS =
       "'delta':1,'flag':true,'node_id':'n1','node_ids':['n1'],'offsets':{'k':1},'pair':[1,2],"
           + "'pairs':[[1,2]],'any':0";
 
@@ -146,64 +174,70 @@ class BadInputTest {
         "'pairs':[[1,2]]  | 'pairs':[null]            | pairs[0]: null",
         ",'any':0         | ``                        | any: missing",
       })
-  void namesTheFieldThatDoesNotFit(String good, String bad, String text) {
-    Message message = message(FIELDS.replace(good, bad));
-    assertThatThrownBy(() -> message.body(Everything.class))
+  void bodyErrorNamesThePathOfTheMistypedOrMissingField(
+      String validText, String invalidText, String expectedError) {
+    Message message = decodeWithBodyFields(VALID_FIELDS.replace(validText, invalidText));
+    assertThatThrownBy(() -> message.body(AllTypes.class))
         .isInstanceOfSatisfying(RpcException.class, e -> assertThat(e.code()).isEqualTo(12))
-        .hasMessage(text);
+        .hasMessage(expectedError);
   }
 
   @Test
-  void whatIsOnlyCarriedMayBeHalfAPairButMustBeUtf8() {
-    String half = FIELDS.replace("'any':0", "'any':'\\ud800'");
-    assertThat(message(half).body(Everything.class).any()).hasToString("\"\\ud800\"");
-    String pair = FIELDS.replace("'node_id':'n1'", "'node_id':'\\ud83d\\ude00'");
-    assertThat(message(pair).body(Everything.class).nodeId()).isEqualTo("\ud83d\ude00");
-    for (String bad :
+  void payloadMayContainAnUnpairedSurrogateEscapeButMustBeUtf8() {
+    String unpaired = VALID_FIELDS.replace("'any':0", "'any':'\\ud800'");
+    assertThat(decodeWithBodyFields(unpaired).body(AllTypes.class).any())
+        .hasToString("\"\\ud800\"");
+    String pair = VALID_FIELDS.replace("'node_id':'n1'", "'node_id':'\\ud83d\\ude00'");
+    assertThat(decodeWithBodyFields(pair).body(AllTypes.class).nodeId()).isEqualTo("\ud83d\ude00");
+    for (String invalidUtf8 :
         new String[] {"\u00ed\u00a0\u0080", "\u00c0\u0080", "\u00f5\u0090\u0080\u0080"}) {
-      String line = "{'src':'c1','dest':'n1','body':{'type':'t'," + FIELDS + "}}";
+      String line = "{'src':'c1','dest':'n1','body':{'type':'t'," + VALID_FIELDS + "}}";
       byte[] bytes =
-          line.replace("'any':0", "'any':['" + bad + "',0]")
+          line.replace("'any':0", "'any':['" + invalidUtf8 + "',0]")
               .replace('\'', '"')
               .getBytes(StandardCharsets.ISO_8859_1);
-      Message message = Codec.decode(bytes, 0, bytes.length, type -> Everything.class);
+      Message message = Codec.decode(bytes, 0, bytes.length, type -> AllTypes.class);
       assertThat(message.src()).isEqualTo("c1");
-      assertThatThrownBy(() -> message.body(Everything.class)).hasMessage("any: not UTF-8");
+      assertThatThrownBy(() -> message.body(AllTypes.class)).hasMessage("any: not UTF-8");
     }
   }
 
   @Test
-  void nullIsAPayload() {
-    Everything body = message(FIELDS.replace("'any':0", "'any':null")).body(Everything.class);
+  void nullIsAValidValueForAJsonComponent() {
+    AllTypes body =
+        decodeWithBodyFields(VALID_FIELDS.replace("'any':0", "'any':null")).body(AllTypes.class);
     assertThat(body.any()).isEqualTo(Json.NULL);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"'msg_id':null,'in_reply_to':null", "'in_reply_to':null,'msg_id':null"})
-  void aNullIdIsAbsent(String fields) {
-    assertThat(message(fields)).extracting(Message::msgId, Message::inReplyTo).containsOnlyNulls();
+  void nullMessageIdIsTreatedAsAbsent(String fields) {
+    assertThat(decodeWithBodyFields(fields))
+        .extracting(Message::msgId, Message::inReplyTo)
+        .containsOnlyNulls();
   }
 
   record Optionals(Optional<Long> number, Optional<List<String>> names, Optional<Json> any) {}
 
   @Test
-  void aNullOptionalFieldIsAbsentUnlessItIsAPayload() {
-    assertThat(message("'number':null,'names':null,'any':null").body(Optionals.class))
+  void nullInAnOptionalFieldMeansAbsentUnlessItsTypeIsJson() {
+    assertThat(decodeWithBodyFields("'number':null,'names':null,'any':null").body(Optionals.class))
         .isEqualTo(new Optionals(Optional.empty(), Optional.empty(), Optional.of(Json.NULL)));
   }
 
   record Payloads(List<Json> list, Map<String, Json> map, List<List<Json>> nested) {}
 
   @Test
-  void nullIsAPayloadInsideOfOthers() {
+  void nullIsAValidJsonValueInsideListsAndMaps() {
     Payloads body =
-        message("'list':[null],'map':{'k':null},'nested':[[null]]").body(Payloads.class);
+        decodeWithBodyFields("'list':[null],'map':{'k':null},'nested':[[null]]")
+            .body(Payloads.class);
     assertThat(body)
         .isEqualTo(
             new Payloads(List.of(Json.NULL), Map.of("k", Json.NULL), List.of(List.of(Json.NULL))));
   }
 
-  private static Message message(String fields) {
+  private static Message decodeWithBodyFields(String fields) {
     Message message = decode("{'src':'c1','dest':'n1','body':{'type':'t'," + fields + "}}");
     assertThat(message.problem()).isNull();
     return message;
@@ -218,12 +252,12 @@ class BadInputTest {
     return line.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
   }
 
-  private static int indexOf(byte[] bytes, char c) {
+  private static int indexOf(byte[] bytes, char character) {
     for (int i = 0; i < bytes.length; i++) {
-      if (bytes[i] == c) {
+      if (bytes[i] == character) {
         return i;
       }
     }
-    throw new AssertionError(c);
+    throw new AssertionError(character);
   }
 }

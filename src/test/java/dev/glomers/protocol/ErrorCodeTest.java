@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class ErrorCodeTest {
   @Test
-  void hasMaelstromsNumbers() {
+  void errorCodesHaveTheNumbersThatMaelstromDefines() {
     assertThat(Arrays.stream(ErrorCode.values()).map(ErrorCode::code))
         .containsExactly(0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30);
   }
@@ -20,20 +20,20 @@ class ErrorCodeTest {
   }
 
   @Test
-  void isFoundByItsNumber() {
+  void errorCodeIsLookedUpByItsNumber() {
     assertThat(ErrorCode.values())
         .allSatisfy(code -> assertThat(ErrorCode.of(code.code())).contains(code));
     assertThat(ErrorCode.of(999)).isEmpty();
   }
 
   @Test
-  void aCodeThatTheProtocolDoesNotNameIsIndefinite() {
+  void exceptionWithACodeUnknownToTheProtocolIsIndefinite() {
     assertThat(new RpcException(1000, "own").definite()).isFalse();
     assertThat(new RpcException(ErrorCode.ABORT, "no").definite()).isTrue();
   }
 
   @Test
-  void aFailureIsFoundUnderItsWrapping() {
+  void fromUnwrapsRpcExceptionsAndTurnsOtherExceptionsIntoCrashes() {
     RpcException failure = new RpcException(ErrorCode.ABORT, "no");
     assertThat(RpcException.from(new CompletionException(new CompletionException(failure))))
         .isSameAs(failure);

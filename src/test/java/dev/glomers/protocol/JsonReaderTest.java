@@ -2,87 +2,173 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Jackson is the judge of what is JSON. */
+/** Tests which texts the reader accepts, its syntax errors, and its reuse of Jackson's parser. */
 class JsonReaderTest {
+  private static final List<String> TYPOS =
+      List.of(
+          "", "[", "]", "{", "}", ",", ":", "\"", "\\", "0", "1", "-", "+", ".", "e", "n", "u", " ",
+          "\t", "ä");
+
+  /** All texts share one parser, so this test also covers reuse after every kind of error. */
   @ParameterizedTest
   @ValueSource(
       strings = {
         "{\"a\":[1,-0.5e+3,{}],\"b\":{\"c\":[[],null]}}",
         " [ true , false,{ \"\" : 10E2 } ,\"\\u00e4\\n\\\"ä€\", [0]] "
       })
-  void afterAnySlipOfOneCharacterItAcceptsWhatJacksonDoes(String json) {
-    List<String> slips = new ArrayList<>();
+  void afterAnyOneCharacterTypoTheReaderAgreesWithJacksonsMapperOnValidity(String json) {
+    List<String> variants = new ArrayList<>();
     for (int i = 0; i < json.length(); i++) {
-      slips.add(json.substring(0, i));
-      for (String typed : "|[|]|{|}|,|:|\"|\\|0|1|-|+|.|e|n|u| |\t|ä".split("[|]", -1)) {
-        slips.add(json.substring(0, i) + typed + json.substring(i));
-        slips.add(json.substring(0, i) + typed + json.substring(i + 1));
+      variants.add(json.substring(0, i));
+      for (String typo : TYPOS) {
+        variants.add(json.substring(0, i) + typo + json.substring(i));
+        variants.add(json.substring(0, i) + typo + json.substring(i + 1));
       }
     }
-    for (String text : slips) {
-      assertThat(accepts(text, JsonReader::copy)).as(text).isEqualTo(isJson(text));
-      assertThat(accepts(text, JsonReaderTest::walk)).as(text).isEqualTo(isJson(text));
+    for (String text : variants) {
+      boolean valid = mapperAccepts(text);
+      assertThat(readerAccepts(text, JsonReader::copy)).as(text).isEqualTo(valid);
+      assertThat(readerAccepts(text, JsonReaderTest::readRecursively)).as(text).isEqualTo(valid);
     }
   }
 
   @Test
-  void escapesStandForTheirCharacters() {
+  void escapeSequencesAreDecoded() {
     assertThat(Json.ofTrustedText("\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u20Acä\"").as(String.class))
         .isEqualTo("\"\\/\b\f\n\r\t€ä");
   }
 
   @Test
-  void moreNamesThanItRemembersAreNotMixedUp() {
-    List<String> names =
-        IntStream.range(0, 20_000)
-            .mapToObj(i -> i % 2 == 0 ? "n" + i : i + " and the same end")
-            .toList();
-    assertThat(names.stream().map(name -> Json.of(name).as(String.class)).toList())
-        .isEqualTo(names);
+  void leadingByteOrderMarkIsIgnored() {
+    assertThat(Json.ofTrustedText("\ufeff7").as(Integer.class)).isEqualTo(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{\"src\" 1}      | unexpected '1' in column 8",
+        "{\"a\":[1}       | unexpected '}' in column 8",
+        "{\"a\":+1}       | unexpected '+' in column 6",
+        "{\"a\":01}       | unexpected '0' in column 6",
+        "{\"a\":\"b\tc\"} | unexpected byte 9 in column 8",
+        "{\"a\":\"b       | unexpected end in column 8",
+        "{\"a\":1,        | unexpected end in column 8",
+        "{\"a\":nil}      | unquoted text in column 6",
+        "{\"\\udc00\":1}  | invalid Unicode in column 8",
+      })
+  void syntaxErrorGivesTheColumnCountedFromTheStartOfTheLine(String line, String error) {
+    byte[] buffer = (".." + line + "..").getBytes(UTF_8);
+    assertThat(Codec.decode(buffer, 2, buffer.length - 4).problem())
+        .isEqualTo("not JSON: " + error);
   }
 
   @Test
-  void aMistakeHasItsColumn() {
-    byte[] line = "..{\"src\" 1}".getBytes(UTF_8);
-    assertThat(Codec.decode(line, 2, line.length - 2).problem())
-        .isEqualTo("not JSON: unexpected '1' in column 8");
+  void parseInsideAnotherParseDoesNotDisturbTheOuterOne() throws IOException {
+    List<Long> numbers =
+        read(
+            "[1,2,3]",
+            reader -> {
+              List<Long> result = new ArrayList<>();
+              reader.elements(
+                  index -> {
+                    result.add(Json.of(10 + index).as(Long.class));
+                    result.add(reader.int64());
+                  });
+              return result;
+            });
+    assertThat(numbers).containsExactly(10L, 1L, 11L, 2L, 12L, 3L);
   }
 
-  private static JsonReader walk(JsonReader in) throws IOException {
-    switch (in.first()) {
-      case '{' -> in.fields(name -> walk(in));
-      case '[' -> in.elements(i -> walk(in));
-      case '"' -> in.string();
-      default -> in.copy();
+  @Test
+  void parseAbandonedInsideAStringDoesNotAffectTheNextParse() {
+    assertThatThrownBy(
+            () -> read("[\"text\"]", reader -> ValueReaders.of(Long.class).read(enter(reader))))
+        .isInstanceOf(JsonTypeException.class);
+    assertThat(Json.of(7).as(Long.class)).isEqualTo(7);
+  }
+
+  @Test
+  void manyDistinctFieldNamesAreNeverConfused() {
+    // The texts add up to several megabytes, so the thread's parser is also replaced on the way.
+    for (int i = 0; i < 100_000; i++) {
+      String name = i % 2 == 0 ? "n" + i : i + " followed by a long suffix that many names share";
+      assertThat(Json.fieldsOf("{\"" + name + "\":1}").orElseThrow()).containsOnlyKeys(name);
     }
-    return in;
   }
 
-  private static boolean accepts(String text, JsonReader.Value<?> value) {
-    byte[] utf8 = text.getBytes(UTF_8);
-    JsonReader in = new JsonReader(utf8, 0, utf8.length);
+  @Test
+  void textOfSeveralMegabytesIsReadCorrectlyAlthoughItsParserIsReplacedMidway() {
+    Map<String, Json> fields = new LinkedHashMap<>();
+    for (int i = 0; i < 100_000; i++) {
+      fields.put("a fairly long field name, number " + i, Json.of(i % 2 == 0 ? "v" + i : i));
+    }
+    String object = Json.of(fields).toString();
+
+    assertThat(fields.equals(Json.fieldsOf(object).orElseThrow())).as("read by field").isTrue();
+    Json copied = Json.ofTrustedText(object).as(Json.class);
+    assertThat(copied.toString().equals(object)).as("copied whole").isTrue();
+    assertThat(Json.fieldsOf(object + "}")).isEmpty();
+  }
+
+  /** Advances to the first element of the current array. */
+  private static JsonReader enter(JsonReader reader) throws IOException {
+    reader.startArray();
+    reader.nextElement();
+    return reader;
+  }
+
+  private static JsonReader readRecursively(JsonReader reader) throws IOException {
+    JsonToken token = reader.token();
+    if (token == JsonToken.START_OBJECT) {
+      reader.fields(name -> readRecursively(reader));
+    } else if (token == JsonToken.START_ARRAY) {
+      reader.elements(index -> readRecursively(reader));
+    } else if (token == JsonToken.VALUE_STRING) {
+      reader.string();
+    } else {
+      reader.copy();
+    }
+    return reader;
+  }
+
+  private static boolean readerAccepts(String text, JsonReader.Value<?> valueReader) {
     try {
-      value.read(in);
-      return in.atEnd();
+      return read(
+          text,
+          reader -> {
+            valueReader.read(reader);
+            return !reader.skipTrailingValue();
+          });
     } catch (IOException e) {
       return false;
     }
   }
 
-  private static boolean isJson(String text) {
+  private static boolean mapperAccepts(String text) {
     try {
       return !AnyJson.MAPPER.readTree(text).isMissingNode();
     } catch (IOException e) {
       return false;
     }
+  }
+
+  private static <T> T read(String text, JsonReader.Value<T> valueReader) throws IOException {
+    byte[] utf8 = text.getBytes(UTF_8);
+    return JsonReader.read(utf8, 0, utf8.length, valueReader);
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Values are equal by what they are, not by how they are spelt. */
+/** Tests the equality of {@link Json} values, and their conversion to and from Java types. */
 class JsonTest {
   private static final ObjectMapper INDENTING =
       JsonMapper.builder()
@@ -30,19 +30,19 @@ class JsonTest {
           .build();
 
   @JsonFormat(shape = JsonFormat.Shape.ARRAY)
-  private record Pair(int one, Optional<Json> other) {}
+  private record Pair(int first, Optional<Json> second) {}
 
-  private record Named(Optional<Integer> one, int other) {}
+  private record Named(Optional<Integer> optional, int required) {}
 
   @ParameterizedTest
   @ValueSource(strings = {"[1]", "[1,null]", "[1,[2]]"})
-  void whatIsOptionalMayBeMissingFromAnArray(String text) {
+  void optionalLastComponentMayBeMissingFromAnArray(String text) {
     assertThat(Json.of(json(text).as(Pair.class))).hasToString(text);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"{\"other\":1}", "{\"one\":2,\"other\":1}"})
-  void whatIsOptionalMayBeMissingFromAnObject(String text) {
+  @ValueSource(strings = {"{\"required\":1}", "{\"optional\":2,\"required\":1}"})
+  void optionalComponentMayBeMissingFromAnObject(String text) {
     assertThat(Json.of(json(text).as(Named.class))).hasToString(text);
   }
 
@@ -72,9 +72,9 @@ class JsonTest {
         "[1.50]#[1.5]",
         "1e400#10.0E399",
       })
-  void ofOneValueAreEqual(String one, String other) {
-    assertThat(json(one)).isEqualTo(json(other)).hasSameHashCodeAs(json(other));
-    assertThat(json(other)).isEqualTo(json(one)).hasToString(other);
+  void differentTextsOfTheSameValueAreEqual(String left, String right) {
+    assertThat(json(left)).isEqualTo(json(right)).hasSameHashCodeAs(json(right));
+    assertThat(json(right)).isEqualTo(json(left)).hasToString(right);
   }
 
   @ParameterizedTest
@@ -102,13 +102,14 @@ class JsonTest {
         "{\"a\":\"b\"}#[\"a\",\"b\"]",
         "[]#{}",
       })
-  void ofTwoValuesAreNot(String one, String other) {
-    assertThat(json(one)).isNotEqualTo(json(other));
-    assertThat(json(other)).isNotEqualTo(json(one));
+  void textsOfDifferentValuesAreNotEqual(String left, String right) {
+    assertThat(json(left)).isNotEqualTo(json(right));
+    assertThat(json(right)).isNotEqualTo(json(left));
   }
 
   @Property(tries = 300)
-  void ofAnyStringAreEqual(@ForAll String text) throws JsonProcessingException {
+  void escapedAndUnescapedFormsOfAnyStringAreEqual(@ForAll String text)
+      throws JsonProcessingException {
     Json escaped = json(INDENTING.writeValueAsString(new String[] {text}));
     Json plain = Json.of(List.of(text));
     assertThat(escaped).isEqualTo(plain).hasSameHashCodeAs(plain);
@@ -120,8 +121,8 @@ class JsonTest {
     "100E2147483647, 10E2147483648",
     "1.0e-2147483647, 0.1e-2147483646",
   })
-  void beyondWhatCanBeComparedGoByTheirTexts(String one, String other) {
-    assertThat(json(one)).isEqualTo(json(one)).isNotEqualTo(json(other));
+  void decimalsWithHugeExponentsAreComparedByText(String left, String right) {
+    assertThat(json(left)).isEqualTo(json(left)).isNotEqualTo(json(right));
   }
 
   record Renamed(@JsonProperty("trial") boolean preVote) {}
@@ -134,7 +135,7 @@ class JsonTest {
   }
 
   @Test
-  void areComparedQuicklyHoweverDeepOrLongTheyAre() {
+  void veryDeepValuesAndVeryLongDecimalsAreComparedByText() {
     String deep = "{\"a\":".repeat(9000) + "1" + "}".repeat(9000);
     assertThat(json(deep)).isEqualTo(json(deep)).isNotEqualTo(json(deep.replace("1", "1 ")));
     String shallow = "{\"a\":".repeat(400) + "1" + "}".repeat(400);
@@ -144,18 +145,41 @@ class JsonTest {
   }
 
   @Test
-  void ofJavaAreEqualByTheirTexts() {
+  void valuesConvertedFromJavaAreEqualIfTheirJsonIsEqual() {
     assertThat(Json.of(1)).isEqualTo(Json.of(1L)).hasSameHashCodeAs(Json.of(1L));
     assertThat(Json.of(Json.of("x"))).isEqualTo(Json.of("x"));
     assertThat(json("null").isNull()).isTrue();
     assertThat(Json.of("\ud800")).hasToString("\"\\ud800\"").isEqualTo(json("\"\\ud800\""));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      longs = {Long.MIN_VALUE, -1, 0, 9, 10, 16_384, 999_999_999, 1_000_000_000, 4_294_967_297L})
+  void integerSurvivesEveryConversion(long number) {
+    Json text = Json.ofTrustedText(Long.toString(number));
+    assertThat(text.as(Long.class)).isEqualTo(number);
+    assertThat(Json.of(number)).hasToString(Long.toString(number));
+    assertThat(text.as(Json.class))
+        .isEqualTo(text)
+        .hasSameHashCodeAs(text)
+        .isNotEqualTo(Json.of(1));
+  }
+
+  record SimilarNames(int a, int ab) {}
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"{'a':1,'ab':2}", "{'ab':2,'a':1}", "{'a': 1 ,'ab' :2}", "{'a':7,'ab':2,'a':1}"})
+  void recordFieldsMayComeInAnyOrderAndTheLastDuplicateWins(String text) {
+    assertThat(json(text.replace('\'', '"')).as(SimilarNames.class))
+        .isEqualTo(new SimilarNames(1, 2));
+  }
+
   private static Json json(String text) {
     return Json.ofTrustedText(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** A class that is written as one value. */
+  /** A class whose JSON form is a single string. */
   private static final class Word {
     private final String text;
 
@@ -177,7 +201,7 @@ class JsonTest {
   record Sentence(List<Word> words) {}
 
   @Test
-  void jacksonsAnnotationsLetAClassStandForAValue() {
+  void jsonValueAndJsonCreatorMapAClassToASingleValue() {
     Json written = Json.of(new Sentence(List.of(Word.of("one"), Word.of("two"))));
     assertThat(written).hasToString("{\"words\":[\"one\",\"two\"]}");
     assertThat(written.as(Sentence.class).words())

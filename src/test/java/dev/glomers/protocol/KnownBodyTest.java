@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A reader that knows the record for a type must behave like one that does not. */
+/**
+ * Tests decoding when the record class for the message's type is known in advance. The body is then
+ * parsed together with the envelope, which must give the same results as parsing it later.
+ */
 class KnownBodyTest {
   record Add(int delta, List<Json> to) {}
 
@@ -24,15 +28,15 @@ class KnownBodyTest {
   }
 
   @Test
-  void aBodyWhoseTypeComesFirstIsReadOnce() {
+  void bodyWhoseTypeComesFirstIsParsedOnlyOnce() {
     Message message = decode("'type':'add'", "'delta':1", "'to':['a',2]", "'msg_id':7");
     assertThat(message.body(Add.class)).isSameAs(message.body(Add.class));
     assertThat(message.msgId()).isEqualTo(7);
   }
 
   @ParameterizedTest
-  @MethodSource("orders")
-  void theOrderOfItsFieldsMakesNoDifference(List<String> fields) {
+  @MethodSource("fieldOrders")
+  void orderOfTheBodyFieldsDoesNotAffectTheResult(List<String> fields) {
     Message message = decode(fields.toArray(String[]::new));
     assertThat(message.problem()).isNull();
     assertThat(message.src()).isEqualTo("c1");
@@ -41,22 +45,24 @@ class KnownBodyTest {
     assertThat(message.body(Add.class)).isEqualTo(new Add(1, List.of(Json.of("a"), Json.of(2))));
   }
 
-  private static Stream<List<String>> orders() {
-    return orders(
+  private static Stream<List<String>> fieldOrders() {
+    return permutations(
         List.of("'type':'add'", "'msg_id':7", "'delta':1", "'to':['a',2]", "'else':{'delta':[3]}"));
   }
 
-  private static Stream<List<String>> orders(List<String> fields) {
+  private static Stream<List<String>> permutations(List<String> fields) {
     return fields.isEmpty()
         ? Stream.of(List.of())
-        : fields.stream().flatMap(first -> orders(without(fields, first)).map(o -> with(first, o)));
+        : fields.stream()
+            .flatMap(
+                first -> permutations(without(fields, first)).map(rest -> prepend(first, rest)));
   }
 
-  private static List<String> without(List<String> fields, String one) {
-    return fields.stream().filter(field -> !field.equals(one)).toList();
+  private static List<String> without(List<String> fields, String excluded) {
+    return fields.stream().filter(field -> !field.equals(excluded)).toList();
   }
 
-  private static List<String> with(String first, List<String> others) {
+  private static List<String> prepend(String first, List<String> others) {
     List<String> all = new ArrayList<>(List.of(first));
     all.addAll(others);
     return all;
@@ -64,7 +70,7 @@ class KnownBodyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"'delta':[{'x':1}],'to':[]", "'delta':null,'to':[]", "'to':[]"})
-  void aBodyThatDoesNotFitIsRefusedWhenItIsAskedFor(String fields) {
+  void mistypedBodyIsRejectedOnlyWhenItsRecordIsRequested(String fields) {
     Message message = decode("'type':'add'", fields, "'msg_id':7");
     assertThat(message.problem()).isNull();
     assertThat(message.msgId()).isEqualTo(7);
@@ -74,12 +80,12 @@ class KnownBodyTest {
   }
 
   @Test
-  void whatIsNotJsonIsNotJson() {
+  void syntaxErrorIsReportedEvenAfterAMistypedField() {
     assertThat(decode("'type':'add'", "'delta':'x'", "'to':[}").problem()).startsWith("not JSON");
   }
 
   @Test
-  void ofTwoBodiesTheLastOneCounts() {
+  void lastBodyWinsIfALineHasTwo() {
     Message message =
         decode("'type':'add','delta':1,'to':[],'msg_id':7},'body':{'type':'add','to':[],'delta':2");
     assertThat(message.body(Add.class)).isEqualTo(new Add(2, List.of()));
@@ -87,7 +93,17 @@ class KnownBodyTest {
   }
 
   @Test
-  void anotherRecordThanTheExpectedOneCanBeAskedFor() {
+  void recordComponentNamedLikeAReservedFieldDoesNotHideThatField() {
+    record Reply(Optional<Long> inReplyTo) {}
+    byte[] line =
+        "{'src':'a','dest':'b','body':{'type':'t','in_reply_to':3}}"
+            .replace('\'', '"')
+            .getBytes(StandardCharsets.UTF_8);
+    assertThat(Codec.decode(line, 0, line.length, type -> Reply.class).inReplyTo()).isEqualTo(3);
+  }
+
+  @Test
+  void bodyCanBeReadAsARecordOtherThanTheRegisteredOne() {
     record Delta(long delta) {}
     assertThat(decode("'type':'add'", "'delta':1", "'to':[]").body(Delta.class))
         .isEqualTo(new Delta(1));

@@ -18,14 +18,14 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Whatever a client sends comes back as it came. */
+/** Tests that a client's payload, which may be any JSON value, is decoded and encoded unchanged. */
 class PayloadTest {
   record Carrier(Json payload) {}
 
   record Nested(List<List<Json>> payloads) {}
 
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void comesBackByteForByte(
+  void payloadIsEchoedByteForByte(
       @ForAll("json") String payload, @ForAll Random random, @ForAll boolean padded) {
     List<String> fields =
         new ArrayList<>(
@@ -57,7 +57,7 @@ class PayloadTest {
   }
 
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void comesBackFromWithinLists(
+  void payloadsInsideListsAreEchoedByteForByte(
       @ForAll("json") String first, @ForAll("json") String second, @ForAll("json") String third) {
     String payloads = "[[" + first + "," + second + "],[],[" + third + "]]";
     Message message =
@@ -69,17 +69,18 @@ class PayloadTest {
   }
 
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void isFoundAnywhereInABlockOfLines(@ForAll("json") String payload, @ForAll byte[] before) {
-    byte[] line = carrier(payload).getBytes(StandardCharsets.UTF_8);
-    byte[] block = new byte[before.length + line.length + 10];
-    System.arraycopy(before, 0, block, 0, before.length);
-    System.arraycopy(line, 0, block, before.length, line.length);
-    Message message = Codec.decode(block, before.length, line.length);
+  void payloadIsReadFromALineAtAnyOffsetInABuffer(
+      @ForAll("json") String payload, @ForAll byte[] before) {
+    byte[] line = lineWithPayload(payload).getBytes(StandardCharsets.UTF_8);
+    byte[] buffer = new byte[before.length + line.length + 10];
+    System.arraycopy(before, 0, buffer, 0, before.length);
+    System.arraycopy(line, 0, buffer, before.length, line.length);
+    Message message = Codec.decode(buffer, before.length, line.length);
     assertThat(message.body(Carrier.class).payload()).hasToString(payload);
   }
 
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void stringsOfAnyUnicodeSurviveAsText(@ForAll String text) {
+  void anyUnicodeStringSurvivesEncodingAndDecoding(@ForAll String text) {
     String line = encode(new Carrier(Json.of(text)));
     assertThat(line.strip()).doesNotContain("\n");
     Message message = decode(line.strip());
@@ -87,7 +88,7 @@ class PayloadTest {
   }
 
   @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
-  void namesOfAnyUnicodeSurvive(@ForAll String src, @ForAll String dest) {
+  void anyUnicodeNodeIdSurvivesEncodingAndDecoding(@ForAll String src, @ForAll String dest) {
     JsonWriter line = new JsonWriter();
     Codec.encode(line, src, dest, "t", null, null, new Carrier(Json.NULL));
     Message message = decode(line.toString().strip());
@@ -95,12 +96,29 @@ class PayloadTest {
   }
 
   @Example
-  void aBodyWithoutFieldsIsWhole() {
+  void recordWithoutComponentsIsEncodedAsAValidBody() {
     record Ok() {}
 
     assertThat(encode(new Ok()))
         .isEqualTo(
             "{\"src\":\"n1\",\"dest\":\"c1\",\"body\":{\"type\":\"echo_ok\",\"in_reply_to\":7}}\n");
+  }
+
+  @Example
+  void payloadMayHaveAnUnpairedSurrogateInAFieldName() {
+    assertPayloadIsPreserved("{\"\\ud800\":1,\"\\udc00\":2}");
+  }
+
+  @Example
+  void payloadMayExceedJacksonsDefaultSizeLimits() {
+    assertPayloadIsPreserved("9".repeat(2_000));
+    assertPayloadIsPreserved("{\"" + "k".repeat(60_000) + "\":1}");
+    String longString = "x".repeat(20_000_001);
+    assertThat(Json.of(longString).as(String.class).length()).isEqualTo(longString.length());
+  }
+
+  private static void assertPayloadIsPreserved(String payload) {
+    assertThat(decode(lineWithPayload(payload)).body(Carrier.class).payload()).hasToString(payload);
   }
 
   @Provide
@@ -127,7 +145,7 @@ class PayloadTest {
             .map(fields -> "{" + String.join(",", fields) + "}"));
   }
 
-  /** String literals, with characters as they are and escaped. */
+  /** Generates JSON string literals that mix escapes with unescaped characters. */
   private static Arbitrary<String> strings() {
     Arbitrary<String> pieces =
         Arbitraries.oneOf(
@@ -140,7 +158,7 @@ class PayloadTest {
     return pieces.list().ofMaxSize(6).map(list -> "\"" + String.join("", list) + "\"");
   }
 
-  private static String carrier(String payload) {
+  private static String lineWithPayload(String payload) {
     return "{\"src\":\"c1\",\"dest\":\"n1\",\"body\":{\"type\":\"echo\",\"payload\":"
         + payload
         + "}}";

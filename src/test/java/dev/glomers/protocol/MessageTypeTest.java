@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-class BodyTest {
+class MessageTypeTest {
   record Add() {}
 
   record ListCommittedOffsetsOk() {}
@@ -12,13 +12,13 @@ class BodyTest {
   record TxnBody() {}
 
   @Test
-  void isNamedAfterItsRecord() {
+  void messageTypeIsTheRecordNameInSnakeCase() {
     assertThat(Body.type(Add.class)).isEqualTo("add");
     assertThat(Body.type(ListCommittedOffsetsOk.class)).isEqualTo("list_committed_offsets_ok");
   }
 
   @Test
-  void doesNotSayThatItIsOne() {
+  void messageTypeOmitsTheBodySuffixOfTheRecordName() {
     assertThat(Body.type(TxnBody.class)).isEqualTo("txn");
   }
 }

@@ -1,0 +1,84 @@
+package dev.glomers.protocol;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The JSON form of a record class, found once by reflection and used for reading and writing.
+ *
+ * <p>A record is normally an object with one field for each component. A {@link Tuple}, or a record
+ * with {@code @JsonFormat(shape = ARRAY)}, is an array of its components. Every component is
+ * required unless it is an {@code Optional}; in an array, only the last component may be optional.
+ *
+ * @param isArray whether the JSON form is an array and not an object
+ * @param components the record's components, in the order of their declaration
+ * @param constructor the record's canonical constructor
+ */
+record RecordLayout(boolean isArray, List<Component> components, Constructor<?> constructor) {
+  private static final ClassValue<RecordLayout> CACHE =
+      Reflection.cachePerClass(RecordLayout::inspect);
+
+  /**
+   * One component of a record.
+   *
+   * @param jsonName the name of the component's field in a JSON object
+   * @param quotedName {@code jsonName} as a JSON string, encoded once and copied into each message
+   * @param isOptional whether the component is an {@code Optional}, which JSON may omit
+   */
+  record Component(
+      String jsonName, Json quotedName, Type type, boolean isOptional, Method accessor) {
+    Object valueIn(Object record) {
+      return Reflection.callGetter(accessor, record);
+    }
+  }
+
+  static RecordLayout of(Class<?> recordType) {
+    return CACHE.get(recordType);
+  }
+
+  private static RecordLayout inspect(Class<?> type) {
+    if (!type.isRecord()) {
+      throw Reflection.unsupportedType(type);
+    }
+    List<Component> components = new ArrayList<>();
+    List<Class<?>> parameterTypes = new ArrayList<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      Method accessor = component.getAccessor();
+      accessor.setAccessible(true);
+      String name = jsonName(component);
+      boolean isOptional = component.getType() == Optional.class;
+      components.add(
+          new Component(name, Json.of(name), component.getGenericType(), isOptional, accessor));
+      parameterTypes.add(component.getType());
+    }
+    try {
+      Constructor<?> constructor =
+          type.getDeclaredConstructor(parameterTypes.toArray(new Class<?>[0]));
+      constructor.setAccessible(true);
+      return new RecordLayout(isWrittenAsArray(type), components, constructor);
+    } catch (NoSuchMethodException e) {
+      throw new IllegalStateException(type + " has no canonical constructor", e);
+    }
+  }
+
+  private static boolean isWrittenAsArray(Class<?> type) {
+    JsonFormat format = type.getAnnotation(JsonFormat.class);
+    return Tuple.class.isAssignableFrom(type)
+        || (format != null && format.shape() == JsonFormat.Shape.ARRAY);
+  }
+
+  /** Returns the name that {@code @JsonProperty} gives, or else the Java name in snake case. */
+  private static String jsonName(RecordComponent component) {
+    JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
+    return property == null || property.value().isEmpty()
+        ? Reflection.snakeCase(component.getName())
+        : property.value();
+  }
+}

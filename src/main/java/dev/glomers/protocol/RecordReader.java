@@ -1,0 +1,121 @@
+package dev.glomers.protocol;
+
+import dev.glomers.protocol.JsonReader.Value;
+import dev.glomers.protocol.RecordLayout.Component;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads instances of one record class from the JSON form that {@link RecordLayout} describes. */
+final class RecordReader implements Value<Object> {
+  private static final ClassValue<RecordReader> CACHE = Reflection.cachePerClass(RecordReader::new);
+
+  private final RecordLayout layout;
+  private final Map<String, Integer> indexByJsonName = new HashMap<>();
+
+  /**
+   * The reader of each component, or null before the first use. The constructor cannot create the
+   * readers, because a record may contain its own type and would then recurse forever.
+   */
+  private volatile Value<?> @Nullable [] componentReaders;
+
+  private RecordReader(Class<?> recordType) {
+    layout = RecordLayout.of(recordType);
+    List<Component> components = layout.components();
+    for (int i = 0; i < components.size(); i++) {
+      indexByJsonName.put(components.get(i).jsonName(), i);
+    }
+  }
+
+  static RecordReader of(Class<?> recordType) {
+    return CACHE.get(recordType);
+  }
+
+  /** Reads a whole record. Fields that are not components of the record are ignored. */
+  @Override
+  public Object read(JsonReader reader) throws IOException {
+    ValueReaders.requireNotNull(reader);
+    Builder builder = newBuilder();
+    if (layout.isArray()) {
+      builder.readElements(reader);
+    } else {
+      reader.fields(name -> builder.readField(name, reader));
+    }
+    return builder.build();
+  }
+
+  /** Returns an empty builder, for a caller that iterates over an object's fields itself. */
+  Builder newBuilder() {
+    Value<?>[] readers = componentReaders;
+    if (readers == null) {
+      readers =
+          layout.components().stream()
+              .map(component -> ValueReaders.forType(component.type()))
+              .toArray(Value<?>[]::new);
+      componentReaders = readers;
+    }
+    return new Builder(readers);
+  }
+
+  /** Collects the components of one record instance, in any order. */
+  final class Builder {
+    private final Value<?>[] readers;
+
+    /** The constructor's arguments. An argument is null until its component has been read. */
+    private final @Nullable Object[] arguments;
+
+    private Builder(Value<?>[] readers) {
+      this.readers = readers;
+      arguments = new Object[readers.length];
+    }
+
+    /**
+     * Reads the current value as the component with the given JSON name.
+     *
+     * @return false, leaving the value unread, if the record has no such component
+     */
+    boolean readField(String jsonName, JsonReader reader) throws IOException {
+      Integer index = indexByJsonName.get(jsonName);
+      if (index == null) {
+        return false;
+      }
+      arguments[index] = readers[index].read(reader);
+      return true;
+    }
+
+    private void readElements(JsonReader reader) throws IOException {
+      reader.elements(
+          index -> {
+            if (index == readers.length) {
+              throw new JsonTypeException("more than " + readers.length + " elements");
+            }
+            arguments[index] = readers[index].read(reader);
+          });
+    }
+
+    /**
+     * Creates the record.
+     *
+     * @throws JsonTypeException if a required component is missing or the constructor throws
+     */
+    Object build() throws JsonTypeException {
+      for (int i = 0; i < arguments.length; i++) {
+        if (arguments[i] == null) {
+          Component missing = layout.components().get(i);
+          if (!missing.isOptional()) {
+            throw JsonTypeException.missingField(missing.jsonName());
+          }
+          arguments[i] = Optional.empty();
+        }
+      }
+      try {
+        return layout.constructor().newInstance(arguments);
+      } catch (ReflectiveOperationException e) {
+        throw JsonTypeException.rejected(e);
+      }
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package dev.glomers.protocol;
+
+import com.fasterxml.jackson.annotation.JsonCreator;
+import dev.glomers.protocol.JsonReader.Value;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.Type;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Chooses, for a Java type, the function that reads that type from JSON.
+ *
+ * <p>The supported types are {@link Json}, {@code String}, {@code int}, {@code long}, {@code
+ * boolean} and their boxes, {@code BigInteger}, {@code List}, {@code Map} with string keys, {@code
+ * Optional}, records, and classes with a static {@code @JsonCreator} method.
+ *
+ * <p>JSON's {@code null} is a value only for {@link Json}. For an {@code Optional} of any other
+ * type it means that the field is absent, and everywhere else it is an error.
+ */
+final class ValueReaders {
+  private static final ClassValue<Value<?>> CACHE = Reflection.cachePerClass(ValueReaders::forType);
+
+  private ValueReaders() {}
+
+  // Class.cast cannot replace this cast, because long.class would reject a Long.
+  @SuppressWarnings("unchecked")
+  static <T> Value<T> of(Class<T> type) {
+    return (Value<T>) CACHE.get(type);
+  }
+
+  /** Returns the reader for a type that may be generic, such as {@code List<Long>}. */
+  static Value<?> forType(Type type) {
+    return type instanceof ParameterizedType generic
+        ? forGenericType(generic.getRawType(), generic.getActualTypeArguments())
+        : forClass((Class<?>) type);
+  }
+
+  private static Value<?> forGenericType(Type rawType, Type[] typeArguments) {
+    if (rawType == Optional.class) {
+      return optionalReader(typeArguments[0]);
+    } else if (rawType == List.class) {
+      return listReader(forType(typeArguments[0]));
+    } else if (rawType == Map.class && typeArguments[0] == String.class) {
+      return mapReader(forType(typeArguments[1]));
+    }
+    throw Reflection.unsupportedType(rawType);
+  }
+
+  private static Value<?> forClass(Class<?> type) {
+    if (type == Json.class) {
+      return Json::read;
+    } else if (type == String.class) {
+      return reader -> requireNotNull(reader).string();
+    } else if (type == long.class || type == Long.class) {
+      return reader -> requireNotNull(reader).int64();
+    } else if (type == int.class || type == Integer.class) {
+      return reader -> requireNotNull(reader).int32();
+    } else if (type == BigInteger.class) {
+      return reader -> requireNotNull(reader).readBigInteger();
+    } else if (type == boolean.class || type == Boolean.class) {
+      return reader -> requireNotNull(reader).readBoolean();
+    }
+    Optional<Method> creator = Reflection.findAnnotatedMethod(type, JsonCreator.class);
+    return creator.isPresent() ? creatorReader(creator.get()) : RecordReader.of(type);
+  }
+
+  private static Value<Optional<?>> optionalReader(Type valueType) {
+    Value<?> valueReader = forType(valueType);
+    boolean nullMeansAbsent = valueType != Json.class;
+    return reader ->
+        nullMeansAbsent && reader.isNull()
+            ? Optional.empty()
+            : Optional.of(valueReader.read(reader));
+  }
+
+  private static Value<List<?>> listReader(Value<?> elementReader) {
+    return reader -> {
+      List<Object> list = new ArrayList<>(/* initialCapacity= */ 4);
+      requireNotNull(reader).elements(index -> list.add(elementReader.read(reader)));
+      return Collections.unmodifiableList(list);
+    };
+  }
+
+  private static Value<Map<String, ?>> mapReader(Value<?> valueReader) {
+    return reader -> {
+      Map<String, Object> map = new LinkedHashMap<>();
+      requireNotNull(reader).fields(key -> map.put(key, valueReader.read(reader)));
+      return Collections.unmodifiableMap(map);
+    };
+  }
+
+  /** Returns a reader that passes the JSON value to a static factory method with one parameter. */
+  private static Value<?> creatorReader(Method creator) {
+    Value<?> argumentReader = forType(creator.getGenericParameterTypes()[0]);
+    return reader -> {
+      Object argument = argumentReader.read(requireNotNull(reader));
+      try {
+        return creator.invoke(null, argument);
+      } catch (ReflectiveOperationException e) {
+        throw JsonTypeException.rejected(e);
+      }
+    };
+  }
+
+  /** Returns the given reader, or throws if its current value is JSON's {@code null}. */
+  static JsonReader requireNotNull(JsonReader reader) throws JsonTypeException {
+    if (reader.isNull()) {
+      throw new JsonTypeException("null");
+    }
+    return reader;
+  }
+}
