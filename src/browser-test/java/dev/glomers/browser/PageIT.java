@@ -22,129 +22,136 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The page, as people use it. */
+/** End-to-end tests that operate the visualizer in a real browser, with mouse and keyboard. */
 class PageIT {
-  private static final String CALM = "&v=2&rate=10&latency=60&nemesis=none&time-limit=4";
+  /** Address options for a short run without faults. */
+  private static final String NO_FAULTS = "&v=2&rate=10&latency=60&nemesis=none&time-limit=4";
+
   private static final Path RELEASED = Path.of("src/test/resources/released/bb1b943");
 
   private static Playwright driver;
   private static Browser chromium;
 
   private Tab tab;
-  private final List<Process> started = new ArrayList<>();
+  private final List<Process> processes = new ArrayList<>();
   @TempDir Path directory;
 
   @BeforeAll
-  static void launch() {
-    driver = Tab.driver();
-    chromium = Tab.chromium(driver);
+  static void launchBrowser() {
+    driver = Tab.startPlaywright();
+    chromium = Tab.launchChromium(driver);
   }
 
   @AfterAll
-  static void quit() {
+  static void closeBrowser() {
     driver.close();
   }
 
   @BeforeEach
-  void open() {
+  void openTab() {
     tab = new Tab(chromium);
   }
 
   @AfterEach
-  void close() {
-    started.forEach(Process::destroy);
+  void stopProcessesAndCloseTab() {
+    processes.forEach(Process::destroy);
     tab.close();
   }
 
   @Test
-  void itIsOneSmallFile() throws IOException {
-    assertThat(Files.size(Tab.FILE)).isLessThanOrEqualTo(1_000_000);
+  void visualizerFileIsAtMostOneMegabyte() throws IOException {
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_000_000);
   }
 
   @Test
-  void aFirstVisitEndsInALinkThatWatchOpensToo() throws IOException {
-    Object run = visit(tab);
-    tab.open(addressOf(glomers("watch", tab.copiedBy("#link"))));
-    assertThat(tab.run()).isEqualTo(run);
+  void linkCopiedInTheBrowserOpensTheSameRunInGlomersWatch() throws IOException {
+    Object run = takeTour(tab);
+    tab.open(readUrlFrom(startGlomers("watch", tab.clickAndReadClipboard("#link"))));
+    assertThat(tab.runSnapshot()).isEqualTo(run);
   }
 
   @Test
-  void aFirstVisitInFirefox() {
+  void linkCopiedInFirefoxOpensTheSameRunInChromium() {
     try (Browser firefox =
-            Tab.firefox(driver).orElseGet(() -> abort("no firefox-esr on the path"));
+            Tab.launchFirefox(driver).orElseGet(() -> abort("no firefox-esr on the path"));
         Tab other = new Tab(firefox)) {
-      Object run = visit(other);
-      tab.open(other.copiedBy("#link"));
-      assertThat(tab.run()).isEqualTo(run);
+      Object run = takeTour(other);
+      tab.open(other.clickAndReadClipboard("#link"));
+      assertThat(tab.runSnapshot()).isEqualTo(run);
     }
   }
 
-  /** Choose, step, kill, cut, ask, follow, share, open again. */
-  private static Object visit(Tab tab) {
-    tab.page.navigate(Tab.FILE.toUri().toString());
+  /**
+   * Acts as a first-time user: picks an example, steps through it, kills a node, partitions
+   * another, sends a request, traces the request's value, and reopens the run from its link.
+   *
+   * @return the {@link Tab#runSnapshot} of the resulting run
+   */
+  private static Object takeTour(Tab tab) {
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     tab.page.getByText("Broadcast through a cut").click();
-    tab.shows("#verdict.ok", "valid");
+    tab.assertShows("#verdict.ok", "valid");
     tab.press("Home", "Shift+ArrowRight", "ArrowRight");
-    tab.shows("#happenings", "the clients begin");
+    tab.assertShows("#happenings", "the clients begin");
     tab.node("n1").click();
     tab.page.click("#kill");
     assertThat(tab.node("n1")).containsText("killed");
     tab.node("n3").click();
     tab.page.click("#cut");
-    tab.shows("#cut", "Mend");
+    tab.assertShows("#cut", "Mend");
     tab.node("n0").click();
     tab.page.fill("#request", "{\"type\":\"broadcast\",\"message\":\"<b>pear\"}");
     tab.press("Enter");
-    tab.shows("#verdict", "not checked");
+    tab.assertShows("#verdict", "not checked");
     tab.page.click("#operations .value:has-text('<b>pear')");
-    tab.shows(
+    tab.assertShows(
         "#way",
         "n0 has it first",
         "n2, n4 get it from n0",
         "from n0 to n3 is lost with it (cut n3)");
     tab.press("Shift+ArrowRight", "Shift+ArrowRight");
-    tab.shows("#whereabouts", "Still without it: n1, n3.");
-    Object run = tab.run();
-    tab.open(tab.copiedBy("#link"));
-    tab.shows("#whereabouts", "Still without it: n1, n3.");
-    assertThat(tab.run()).isEqualTo(run);
+    tab.assertShows("#whereabouts", "Still without it: n1, n3.");
+    Object run = tab.runSnapshot();
+    tab.open(tab.clickAndReadClipboard("#link"));
+    tab.assertShows("#whereabouts", "Still without it: n1, n3.");
+    assertThat(tab.runSnapshot()).isEqualTo(run);
     return run;
   }
 
   @Test
-  void aSlipStandsBesideItsTextAndChangesNothing() {
-    tab.open("part=3c" + CALM + "&at=4");
-    Object before = tab.run();
+  void malformedRequestShowsAnErrorAndLeavesTheRunUnchanged() {
+    tab.open("part=3c" + NO_FAULTS + "&at=4");
+    Object before = tab.runSnapshot();
     tab.node("n0").press("Enter");
-    tab.shows("#name", "n0");
+    tab.assertShows("#name", "n0");
     tab.press("o");
     tab.page.keyboard().type("{\"type\":\"broadcast\",\"message\":7\n");
-    tab.shows("#slip", "not JSON");
-    assertThat(tab.run()).isEqualTo(before);
+    tab.assertShows("#slip", "not JSON");
+    assertThat(tab.runSnapshot()).isEqualTo(before);
     tab.page.keyboard().type("}\n");
-    tab.shows("#happenings", "by hand: ask n0");
+    tab.assertShows("#happenings", "by hand: ask n0");
     assertThat(tab.page.locator("#request")).isFocused();
   }
 
   @Test
-  void keysAloneLoseAMessage() {
-    tab.open("part=3c" + CALM + "&at=3");
+  void userCanDropAMessageWithTheKeyboardAlone() {
+    tab.open("part=3c" + NO_FAULTS + "&at=3");
     tab.page.focus("#help");
     tab.press("Tab", "Tab", "Enter", "Tab", "Shift+Enter", "l");
-    tab.shows("#happenings", "by hand: lose n0 n1");
+    tab.assertShows("#happenings", "by hand: lose n0 n1");
   }
 
   @Test
-  void settingsAreRefusedInWordsOrRun() {
-    tab.open("part=3c" + CALM + "&at=4");
+  void settingsDialogExplainsInvalidValuesAndAppliesValidOnes() {
+    tab.open("part=3c" + NO_FAULTS + "&at=4");
     tab.page.click("#change");
     tab.page.fill("[name=node-count]", "few");
     tab.page.click("#apply");
-    tab.shows("#refusal", "node-count", "few");
+    tab.assertShows("#refusal", "node-count", "few");
     tab.page.fill("[name=node-count]", "7");
     tab.page.check("[value=one-way]");
     tab.page.click("#apply");
-    tab.shows("#about", "7 nodes", "one-way");
+    tab.assertShows("#about", "7 nodes", "one-way");
   }
 
   @ParameterizedTest
@@ -154,33 +161,33 @@ class PageIT {
     "6c, n0, an interval is over",
     "txn-list-append, n0, because"
   })
-  void aValueOfEachEngineIsFollowedThroughACut(String part, String node, String reason) {
-    tab.open("part=" + part + CALM + "&do=3 cut n1&at=3.8");
+  void valueIsTracedAcrossAPartitionForEachKindOfSolution(String part, String node, String reason) {
+    tab.open("part=" + part + NO_FAULTS + "&do=3 cut n1&at=3.8");
     tab.node(node).click();
     tab.press("f");
-    tab.shows("#way", "has it first", "is lost with it (cut n1)", "gets it from");
-    tab.shows("#held", reason);
+    tab.assertShows("#way", "has it first", "is lost with it (cut n1)", "gets it from");
+    tab.assertShows("#held", reason);
     tab.press("End");
-    tab.shows("#whereabouts", "All nodes have it.");
+    tab.assertShows("#whereabouts", "All nodes have it.");
   }
 
   @Test
-  void aFollowerOfADeadLeaderIsExplained() {
-    tab.open("part=lin-kv" + CALM + "&do=4 kill n0&at=4.1");
-    tab.shows("#remark", "n1 has not noticed that n0 leads no more");
+  void visualizerExplainsThatAFollowerHasNotNoticedItsLeadersCrash() {
+    tab.open("part=lin-kv" + NO_FAULTS + "&do=4 kill n0&at=4.1");
+    tab.assertShows("#remark", "n1 has not noticed that n0 leads no more");
   }
 
   @Test
-  void aNodeThatHasNotStartedIsNotKilled() {
-    tab.open("part=3c" + CALM + "&at=0:0");
+  void nodeThatHasNotStartedIsLabeledNotStarted() {
+    tab.open("part=3c" + NO_FAULTS + "&at=0:0");
     assertThat(tab.node("n0")).containsText("not started");
   }
 
   @ParameterizedTest
   @CsvSource({"5b, 2", "3c, 5", "4, 9", "3d, 25", "3d, 60"})
-  void nodesDoNotOverlapOnAPhone(String part, int nodes) {
+  void nodesDoNotOverlapOnAPhoneScreen(String part, int nodes) {
     tab.page.setViewportSize(390, 844);
-    tab.open("part=" + part + CALM + "&at=4&node-count=" + nodes);
+    tab.open("part=" + part + NO_FAULTS + "&at=4&node-count=" + nodes);
     String overlaps =
         """
         cards => cards.map(card => card.getBoundingClientRect()).filter((a, i, all) => a.left < 0 || a.right > 390
@@ -192,37 +199,37 @@ class PageIT {
   }
 
   @Test
-  void aLinkThatCannotFinishIsRefusedWithTheLimit() {
-    tab.page.navigate(Tab.FILE.toUri() + "#part=3b&node-count=100000");
-    tab.shows("#failure", "--node-count", "1500");
+  void linkWithTooManyNodesIsRejectedWithTheLimit() {
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#part=3b&node-count=100000");
+    tab.assertShows("#failure", "--node-count", "1500");
   }
 
   @Test
-  void aReleasedAddressOpens() throws IOException {
+  void linkFromAnEarlierReleaseStillOpens() throws IOException {
     tab.open(
         Files.readString(RELEASED.resolve("watch-address.txt")).strip().replaceFirst(".*#", ""));
-    tab.shows("#time", "3.400 s");
-    tab.shows("#tables", "kill n0", "cut n1 n2", "ask n1");
+    tab.assertShows("#time", "3.400 s");
+    tab.assertShows("#tables", "kill n0", "cut n1 n2", "ask n1");
   }
 
   @Test
-  void aSavedFailureOpensWhereItsValueIsLost() throws IOException {
+  void savedFailureOpensAtTheMomentWhenItsValueIsLost() throws IOException {
     String text = Files.readString(RELEASED.resolve("failure-properties.json")) + "a remark {}\r\n";
-    tab.page.navigate(Tab.FILE.toUri().toString());
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     tab.page.setInputFiles(
         "#saved", Files.writeString(directory.resolve("failure.json"), text, UTF_16));
-    tab.shows("#time", "5.907 s");
-    tab.shows("#followed", "message=9", "No node has it", "is killed, and forgets it");
+    tab.assertShows("#time", "5.907 s");
+    tab.assertShows("#followed", "message=9", "No node has it", "is killed, and forgets it");
   }
 
   @Test
-  void aReportShowsTheWholeRun() throws Exception {
+  void htmlReportShowsTheVerdictAnomaliesFiguresAndEvents() throws Exception {
     Path report = directory.resolve("report.html");
-    glomers("simulate", "--replay", RELEASED + "/failure.json", "--report", report.toString())
+    startGlomers("simulate", "--replay", RELEASED + "/failure.json", "--report", report.toString())
         .waitFor();
     tab.open(report.toUri().toString());
-    tab.shows("#verdict", "invalid");
-    tab.shows(
+    tab.assertShows("#verdict", "invalid");
+    tab.assertShows(
         "#results",
         "One anomaly",
         "9 was known since",
@@ -233,8 +240,8 @@ class PageIT {
   }
 
   @Test
-  void processesAreShownLiveAndAfterTheirTest() throws IOException {
-    // Nodes that acknowledge values, and tell nobody within the test
+  void testOfRealProcessesIsShownWhileItRunsAndAfterItEnds() throws IOException {
+    // With a gossip interval of one hour, nodes acknowledge values but never forward them.
     Path node =
         Files.writeString(
             directory.resolve("node"),
@@ -242,7 +249,7 @@ class PageIT {
                 .formatted(Path.of("target/nodes/3b-broadcast").toAbsolutePath()));
     assertThat(node.toFile().setExecutable(true)).isTrue();
     Process test =
-        glomers(
+        startGlomers(
             "test",
             "3b",
             "--bin=" + node,
@@ -252,29 +259,30 @@ class PageIT {
             "--seed=1",
             "--shrink=0s",
             "--watch");
-    String address = addressOf(test);
+    String address = readUrlFrom(test);
     tab.open(address);
     assertThat(test.inputReader(UTF_8).lines().anyMatch(line -> line.contains("Ctrl-C"))).isTrue();
     tab.open(address);
     tab.press("End");
     tab.node("n1").click();
-    tab.shows("#held", "last answer", "_ok");
+    tab.assertShows("#held", "last answer", "_ok");
     assertThat(tab.node("n1")).containsText("lacks 0");
   }
 
-  private Process glomers(String... arguments) throws IOException {
+  private Process startGlomers(String... arguments) throws IOException {
     ProcessBuilder command = new ProcessBuilder(arguments).redirectErrorStream(true);
     command.command().add(0, "target/glomers");
-    started.add(0, command.start());
-    return started.get(0);
+    processes.add(0, command.start());
+    return processes.get(0);
   }
 
-  private static String addressOf(Process server) {
+  /** Returns the first URL that a process prints. */
+  private static String readUrlFrom(Process server) {
     String line =
         server
             .inputReader(UTF_8)
             .lines()
-            .filter(each -> each.contains("http:"))
+            .filter(candidate -> candidate.contains("http:"))
             .findFirst()
             .orElseThrow();
     return line.substring(line.indexOf("http:"));

@@ -19,38 +19,41 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A tab of a browser that is installed on this machine. No script may fail in it. */
+/**
+ * A browser tab in which a test operates the visualizer, driven by Playwright. Closing the tab
+ * fails the test if any script in it has thrown an error.
+ */
 final class Tab implements AutoCloseable {
-  static final Path FILE = Path.of("target/glomers.html");
+  static final Path VISUALIZER_FILE = Path.of("target/glomers.html");
 
-  /** Only a test that fails waits so long. */
-  private static final int PATIENCE_MILLIS = 90_000;
+  /** The limit for every wait. It is generous because only a failing test waits this long. */
+  private static final int TIMEOUT_MILLIS = 90_000;
 
   final Page page;
-  private final List<String> errors = new ArrayList<>();
+  private final List<String> scriptErrors = new ArrayList<>();
 
   Tab(Browser browser) {
     page = browser.newPage();
-    page.setDefaultTimeout(PATIENCE_MILLIS);
-    page.onPageError(errors::add);
+    page.setDefaultTimeout(TIMEOUT_MILLIS);
+    page.onPageError(scriptErrors::add);
   }
 
-  static Playwright driver() {
-    PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
+  static Playwright startPlaywright() {
+    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT_MILLIS);
     return Playwright.create(
         new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
   }
 
-  /** Chromium from the path, or else Chrome where it is usually installed. */
-  static Browser chromium(Playwright driver) {
+  /** Launches Chromium from the PATH, or else Chrome from its standard location. */
+  static Browser launchChromium(Playwright driver) {
     LaunchOptions options = new LaunchOptions();
-    onPath("chromium")
+    findOnPath("chromium")
         .ifPresentOrElse(options::setExecutablePath, () -> options.setChannel("chrome"));
     return driver.chromium().launch(options);
   }
 
-  static Optional<Browser> firefox(Playwright driver) {
-    return onPath("firefox-esr")
+  static Optional<Browser> launchFirefox(Playwright driver) {
+    return findOnPath("firefox-esr")
         .map(
             program ->
                 driver
@@ -59,18 +62,27 @@ final class Tab implements AutoCloseable {
                         new LaunchOptions().setChannel("moz-firefox").setExecutablePath(program)));
   }
 
-  private static Optional<Path> onPath(String program) {
+  private static Optional<Path> findOnPath(String program) {
     return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(folder -> Path.of(folder, program))
+        .map(directory -> Path.of(directory, program))
         .filter(Files::isExecutable)
         .findFirst();
   }
 
-  /** Opens a link, or what follows its # in the file, and waits for the run's verdict. */
+  /**
+   * Opens a run and waits until its verdict appears.
+   *
+   * @param link a full URL, or a fragment starting with "part=" that is opened in the built file
+   */
   void open(String link) {
     page.navigate("about:blank");
-    page.navigate(link.startsWith("part=") ? FILE.toUri() + "#" + link : link);
-    shows("#verdict", "\u2193");
+    page.navigate(link.startsWith("part=") ? VISUALIZER_FILE.toUri() + "#" + link : link);
+    awaitVerdict();
+  }
+
+  /** Waits until the run has finished, which a downward arrow beside the verdict indicates. */
+  private void awaitVerdict() {
+    assertShows("#verdict", "\u2193");
   }
 
   Locator node(String id) {
@@ -81,21 +93,22 @@ final class Tab implements AutoCloseable {
     Stream.of(keys).forEach(page.keyboard()::press);
   }
 
-  void shows(String where, String... texts) {
-    assertThat(page.locator(where)).isVisible();
-    Stream.of(texts).forEach(assertThat(page.locator(where))::containsText);
+  /** Asserts that the element is, or soon becomes, visible and contains all the given texts. */
+  void assertShows(String selector, String... texts) {
+    assertThat(page.locator(selector)).isVisible();
+    Stream.of(texts).forEach(assertThat(page.locator(selector))::containsText);
   }
 
-  /** What a button puts on the clipboard. */
-  String copiedBy(String button) {
+  /** Clicks a button, and returns the text that the button copies to the clipboard. */
+  String clickAndReadClipboard(String button) {
     page.evaluate("() => { navigator.clipboard.writeText = text => window.copied = text }");
     page.click(button);
     return String.valueOf(page.evaluate("window.copied"));
   }
 
-  /** All events of the run, and the moment that is shown. */
-  Object run() {
-    shows("#verdict", "\u2193");
+  /** Returns the run's events and result and the displayed time, as a value to compare. */
+  Object runSnapshot() {
+    awaitVerdict();
     return Objects.requireNonNull(
         page.evaluate("JSON.stringify([view.now, view.index, view.run.result, view.run.events])"));
   }
@@ -103,6 +116,6 @@ final class Tab implements AutoCloseable {
   @Override
   public void close() {
     page.close();
-    assertEquals(List.of(), errors);
+    assertEquals(List.of(), scriptErrors);
   }
 }

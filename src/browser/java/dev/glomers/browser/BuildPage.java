@@ -20,31 +20,32 @@ import org.teavm.tooling.TeaVMTool;
 import org.teavm.vm.TeaVMOptimizationLevel;
 
 /**
- * Writes {@code target/glomers.html}: TeaVM compiles the {@link Simulator} to WebAssembly, from the
- * same classes that run on the JVM. What its library lacks is in {@link JdkMethods} and in {@code
- * org.teavm.classlib}, where it looks for the JDK's classes.
+ * The build step that writes {@code target/glomers.html}. TeaVM compiles {@link Simulator} to
+ * WebAssembly, from the same classes that run on the JVM. The result is embedded in the visualizer,
+ * together with TeaVM's loader script and the configuration of all parts.
  */
 public final class BuildPage {
-  private static final String LOADER = "/org/teavm/backend/wasm/wasm-gc-runtime.min.js";
+  private static final String LOADER_SCRIPT = "/org/teavm/backend/wasm/wasm-gc-runtime.min.js";
 
   private BuildPage() {}
 
-  public static void main(String... none) throws Exception {
+  public static void main(String... unused) throws Exception {
     Map<String, Map<String, String>> parts = new TreeMap<>();
-    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.rawProperties()));
-    String table = Json.of(new PartTable(parts)).toString();
-    try (InputStream in = Objects.requireNonNull(TeaVMTool.class.getResourceAsStream(LOADER))) {
+    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.written()));
+    String partTableJson = Json.of(new PartTable(parts)).toString();
+    try (InputStream in =
+        Objects.requireNonNull(TeaVMTool.class.getResourceAsStream(LOADER_SCRIPT))) {
       String loader = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       Files.writeString(
           Path.of("target/glomers.html"),
           VisualizerHtml.withSimulator(
               List.copyOf(parts.keySet()),
-              compiled(),
-              loader + "\nvar config = " + Json.of(table)));
+              compileSimulator(),
+              loader + "\nvar config = " + Json.of(partTableJson)));
     }
   }
 
-  private static byte[] compiled() throws Exception {
+  private static byte[] compileSimulator() throws Exception {
     TeaVMTool tool = new TeaVMTool();
     tool.setTargetType(TeaVMTargetType.WEBASSEMBLY_GC);
     tool.setTargetDirectory(new File("target/browser"));
@@ -56,7 +57,7 @@ public final class BuildPage {
     tool.getTransformers().add(Patcher.class.getName());
     tool.setOptimizationLevel(TeaVMOptimizationLevel.ADVANCED);
     tool.setObfuscated(true);
-    // A null or a wrong index must be an exception, as on the JVM.
+    // A null dereference or an index out of bounds must throw an exception, as on the JVM.
     tool.setStrict(true);
     tool.generate();
 
@@ -65,7 +66,8 @@ public final class BuildPage {
           tool.getDependencyInfo().getCallGraph(),
           tool.getProblemProvider(),
           new ConsoleTeaVMToolLog(false));
-      throw new IllegalStateException("the browser lacks these: add them to JdkMethods");
+      throw new IllegalStateException(
+          "TeaVM could not compile the code listed above; add missing JDK methods to JdkPatches");
     }
     return Files.readAllBytes(Path.of("target/browser/classes.wasm"));
   }

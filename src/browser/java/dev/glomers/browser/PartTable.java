@@ -21,55 +21,72 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Stands in for {@code config/} and SmallRye Config. A simulator has one run at a time, and so one
- * part.
+ * The configuration of all parts (stages of a challenge, such as 3d) in the browser build, which
+ * has neither the {@code config} directory nor SmallRye Config. {@link BuildPage} embeds the table
+ * as JSON, and the patches below make {@link Part} read its properties from the table.
  *
- * @param parts all properties of each part, as written; empty if one has no value
+ * <p>The state can be static because the browser simulates only one run, of one part, at a time.
+ *
+ * @param parts each part's properties by name, with references such as <code>${other}</code> still
+ *     unresolved. A property without a value is the empty string.
  */
 public record PartTable(Map<String, Map<String, String>> parts) {
-  private static PartTable table = new PartTable(Map.of());
-  private static Map<String, String> overridden = Map.of();
+  /** The length of each unit of duration in milliseconds. A bare number means seconds. */
+  private static final Map<String, Integer> MILLIS_PER_UNIT =
+      Map.of("ms", 1, "", 1000, "s", 1000, "m", 60_000, "h", 3_600_000);
 
-  static PartTable read(String json) {
-    table = Json.ofTrustedText(json).as(PartTable.class);
-    return table;
+  /** The table that the patched methods of {@link Part} read. */
+  private static PartTable installed = new PartTable(Map.of());
+
+  /** The properties that the current run's address sets. They take precedence over the table. */
+  private static Map<String, String> overrides = Map.of();
+
+  /** Parses a table, and makes it the source of all parts' properties. */
+  static PartTable install(String json) {
+    installed = Json.ofTrustedText(json).as(PartTable.class);
+    return installed;
   }
 
-  Part part(String name) {
-    return parts.keySet().stream()
-        .filter(each -> each.equals(name) || (each.matches("\\d.*") && each.startsWith(name + "-")))
-        .map(each -> new Part(each, List.of()))
-        .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no part " + name));
+  /** Finds a part by its full name, such as {@code 3d-broadcast}, or its number, such as "3d". */
+  Part findPart(String name) {
+    for (String fullName : parts.keySet()) {
+      boolean hasNumber = fullName.matches("\\d.*");
+      if (fullName.equals(name) || (hasNumber && fullName.startsWith(name + "-"))) {
+        return new Part(fullName, List.of());
+      }
+    }
+    throw new IllegalArgumentException("unknown part: " + name);
   }
 
   @Patch(Part.class)
   public static Part with(Part self, Map<String, String> properties) {
-    overridden = new TreeMap<>(properties);
-    properties.keySet().forEach(name -> text(self, name));
+    overrides = new TreeMap<>(properties);
+    // Reading each property makes an unknown name fail at once.
+    properties.keySet().forEach(name -> property(self, name));
     return self;
   }
 
   @Patch(Part.class)
   public static Map<String, String> overridden(Part self) {
-    return overridden;
+    return overrides;
   }
 
   @Patch(Part.class)
   public static String challenge(Part self) {
-    return text(self, "glomers.challenge");
+    return property(self, "glomers.challenge");
   }
 
   @Patch(Part.class)
   public static List<OfficialTest> tests(Part self) {
-    OfficialTest test = OfficialTest.of(text(self, "glomers.part.workload")).build();
+    OfficialTest test = OfficialTest.of(property(self, "glomers.part.workload")).build();
     List<OfficialTest> tests = new ArrayList<>();
+    // A part's second test starts from the options of the first and overrides some of them.
     for (String prefix : List.of("glomers.part.", "glomers.part.again.")) {
-      OfficialTest.Builder next = test.but();
+      OfficialTest.Builder builder = test.but();
       TestOption.ALL.stream()
-          .filter(option -> !text(self, prefix + option.name()).isEmpty())
-          .forEach(option -> next.read(option, text(self, prefix + option.name())));
-      test = next.build();
+          .filter(option -> !property(self, prefix + option.name()).isEmpty())
+          .forEach(option -> builder.read(option, property(self, prefix + option.name())));
+      test = builder.build();
       tests.add(test);
     }
     return tests;
@@ -77,48 +94,61 @@ public record PartTable(Map<String, Map<String, String>> parts) {
 
   @Patch(Part.class)
   public static Object config(Part self, Class<?> mapping) {
-    return value(self, mapping.getAnnotation(ConfigMapping.class).prefix(), mapping);
+    return configValue(self, mapping.getAnnotation(ConfigMapping.class).prefix(), mapping);
   }
 
-  private static String text(Part part, String name) {
-    String written = Objects.requireNonNull(table.parts.get(part.name())).get(name);
-    if (written == null) {
+  /** Returns the text of a property, applying any override and following any reference. */
+  private static String property(Part part, String name) {
+    String configured = Objects.requireNonNull(installed.parts.get(part.name())).get(name);
+    if (configured == null) {
       throw new IllegalArgumentException(name + ": no such property");
     }
-    String text = overridden.getOrDefault(name, written);
-    return text.startsWith("${") ? text(part, text.substring(2).split("[:}]", -1)[0]) : text;
+    String text = overrides.getOrDefault(name, configured);
+    if (text.startsWith("${")) {
+      String referencedName = text.substring(2).split("[:}]", -1)[0];
+      return property(part, referencedName);
+    }
+    return text;
   }
 
-  private static Object value(Part part, String name, Type type) {
+  /**
+   * Returns a property converted to the given type. For a configuration interface, returns a proxy
+   * whose methods return the properties that have the given name as their prefix.
+   */
+  private static Object configValue(Part part, String name, Type type) {
     if (type instanceof Class<?> group && group.isInterface()) {
       Map<String, Object> values = new HashMap<>();
       for (var method : group.getMethods()) {
-        String own = method.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
-        values.put(method.getName(), value(part, name + "." + own, method.getGenericReturnType()));
+        String kebabCaseName = method.getName().replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+        values.put(
+            method.getName(),
+            configValue(part, name + "." + kebabCaseName, method.getGenericReturnType()));
       }
       return Proxy.newProxyInstance(
           group.getClassLoader(),
           new Class<?>[] {group},
-          (proxy, method, none) -> values.get(method.getName()));
+          (proxy, method, arguments) -> values.get(method.getName()));
     }
-    String text = text(part, name);
+    String text = property(part, name);
     try {
-      return converted(text, type);
+      return convert(text, type);
     } catch (RuntimeException e) {
       throw new IllegalArgumentException(name + ": cannot be " + text, e);
     }
   }
 
-  private static Object converted(String text, Type type) {
+  private static Object convert(String text, Type type) {
     if (type instanceof ParameterizedType generic) {
-      Type element = generic.getActualTypeArguments()[0];
+      Type elementType = generic.getActualTypeArguments()[0];
       return generic.getRawType() == Optional.class
-          ? Optional.of(text).filter(any -> !any.isEmpty()).map(any -> converted(any, element))
-          : Stream.of(text.split(",")).map(each -> converted(each, element)).toList();
+          ? Optional.of(text)
+              .filter(value -> !value.isEmpty())
+              .map(value -> convert(value, elementType))
+          : Stream.of(text.split(",")).map(item -> convert(item, elementType)).toList();
     } else if (type == OptionalDouble.class) {
       return text.isEmpty() ? OptionalDouble.empty() : OptionalDouble.of(Double.parseDouble(text));
     } else if (type == Duration.class) {
-      return duration(text.toLowerCase(Locale.ROOT));
+      return parseDuration(text.toLowerCase(Locale.ROOT));
     } else if (type == int.class) {
       return Integer.valueOf(text);
     } else if (type == long.class) {
@@ -129,17 +159,16 @@ public record PartTable(Map<String, Map<String, String>> parts) {
       return text;
     }
     return Stream.of(((Class<?>) type).getEnumConstants())
-        .filter(each -> ((Enum<?>) each).name().equalsIgnoreCase(text.replace('-', '_')))
+        .filter(constant -> ((Enum<?>) constant).name().equalsIgnoreCase(text.replace('-', '_')))
         .findFirst()
         .orElseThrow();
   }
 
-  private static Duration duration(String text) {
+  /** Parses a lower-case duration with a single unit, such as "1.5s", "200ms" or "pt1m". */
+  private static Duration parseDuration(String text) {
     String unit = text.replaceFirst("(pt)?[\\d.]+", "");
-    int millis =
-        Objects.requireNonNull(
-            Map.of("ms", 1, "", 1000, "s", 1000, "m", 60_000, "h", 3_600_000).get(unit));
-    return Duration.ofNanos(
-        Math.round(Double.parseDouble(text.replaceAll("[a-z]", "")) * millis * 1e6));
+    int millisPerUnit = Objects.requireNonNull(MILLIS_PER_UNIT.get(unit));
+    double amount = Double.parseDouble(text.replaceAll("[a-z]", ""));
+    return Duration.ofNanos(Math.round(amount * millisPerUnit * 1e6));
   }
 }

@@ -4,8 +4,8 @@ import dev.glomers.part.ClassIndex;
 import jakarta.inject.Named;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.teavm.classlib.java.lang.reflect.TParameter;
 import org.teavm.classlib.java.lang.reflect.TRecordComponent;
@@ -20,74 +20,98 @@ import org.teavm.model.MethodReference;
 import org.teavm.model.emit.ProgramEmitter;
 import org.teavm.model.emit.ValueEmitter;
 
-/** Applies each {@link Patch} while TeaVM reads its class. */
+/** A TeaVM plugin that applies every {@link Patch} to its target class as TeaVM loads the class. */
 public final class Patcher implements ClassHolderTransformer {
   private final List<Method> patches =
       Stream.of(
-              Simulator.class,
+              JacksonPatches.class,
+              StringJsonParser.class,
               PartTable.class,
-              JdkMethods.class,
+              JdkPatches.class,
               TParameter.class,
               TRecordComponent.class)
-          .flatMap(each -> Stream.of(each.getMethods()))
+          .flatMap(declaringClass -> Stream.of(declaringClass.getMethods()))
           .filter(method -> method.isAnnotationPresent(Patch.class))
           .toList();
 
   @Override
   public void transformClass(ClassHolder target, ClassHolderTransformerContext context) {
     if (target.getName().equals(ClassIndex.class.getName())) {
-      listChallenges(target, context);
+      hardCodeChallengeClasses(target, context);
     }
-    patches.stream()
-        .filter(
-            patch -> patch.getAnnotation(Patch.class).value().getName().equals(target.getName()))
-        .forEach(patch -> apply(patch, target, context));
+    for (Method patch : patches) {
+      if (patch.getAnnotation(Patch.class).value().getName().equals(target.getName())) {
+        apply(patch, target, context);
+      }
+    }
   }
 
-  /** A simulation asks the index only for the challenges: it becomes a list of them. */
-  private static void listChallenges(ClassHolder index, ClassHolderTransformerContext context) {
+  /**
+   * Makes {@link ClassIndex#annotatedBy} return a fixed list of the challenge classes. The browser
+   * cannot read the index file, and a simulation looks up nothing else in the index.
+   */
+  private static void hardCodeChallengeClasses(
+      ClassHolder index, ClassHolderTransformerContext context) {
     index.removeMethod(index.getMethod(new MethodDescriptor("<clinit>", void.class)));
     MethodHolder method =
         index.getMethod(new MethodDescriptor("annotatedBy", Class.class, List.class));
     ProgramEmitter body = ProgramEmitter.create(method, context.getHierarchy());
-    ValueEmitter all = body.construct(ArrayList.class);
+    ValueEmitter challenges = body.construct(ArrayList.class);
     for (Class<?> challenge : ClassIndex.annotatedBy(Named.class)) {
-      all.invokeVirtual("add", boolean.class, body.constant(challenge).cast(Object.class));
+      challenges.invokeVirtual("add", boolean.class, body.constant(challenge).cast(Object.class));
     }
-    all.cast(List.class).returnValue();
+    challenges.cast(List.class).returnValue();
   }
 
+  /** Gives the target class a method that passes its arguments to the patch. */
   private static void apply(
       Method patch, ClassHolder target, ClassHolderTransformerContext context) {
-    Class<?>[] types =
+    // TeaVM describes a signature as the parameter types followed by the return type.
+    Class<?>[] patchSignature =
         Stream.concat(Stream.of(patch.getParameterTypes()), Stream.of(patch.getReturnType()))
             .toArray(Class<?>[]::new);
-    int self = types.length > 1 && patch.getParameters()[0].getName().equals("self") ? 1 : 0;
-    MethodHolder method =
-        new MethodHolder(
-            new MethodDescriptor(
-                patch.getName(), Stream.of(types).skip(self).toArray(Class<?>[]::new)));
+    boolean isInstanceMethod =
+        patch.getParameterCount() > 0 && patch.getParameters()[0].getName().equals("self");
+    Class<?>[] targetSignature =
+        isInstanceMethod
+            ? Arrays.copyOfRange(patchSignature, 1, patchSignature.length)
+            : patchSignature;
+
+    MethodHolder method = new MethodHolder(new MethodDescriptor(patch.getName(), targetSignature));
     method.setLevel(AccessLevel.PUBLIC);
-    if (self == 0) {
+    if (!isInstanceMethod) {
       method.getModifiers().add(ElementModifier.STATIC);
     }
-    Stream.ofNullable(target.getMethod(method.getDescriptor())).forEach(target::removeMethod);
+    MethodHolder original = target.getMethod(method.getDescriptor());
+    if (original != null) {
+      target.removeMethod(original);
+    }
     target.addMethod(method);
 
+    // In TeaVM, variable 0 is "this", and the parameters start at 1 even in a static method.
+    int firstVariable = isInstanceMethod ? 0 : 1;
     ProgramEmitter body = ProgramEmitter.create(method, context.getHierarchy());
-    ValueEmitter[] arguments =
-        IntStream.range(0, types.length - 1)
-            .mapToObj(i -> body.var(i + 1 - self, types[i]))
-            .toArray(ValueEmitter[]::new);
-    String owner =
-        patch.getDeclaringClass().getName().replaceFirst("org.teavm.classlib.(.*)T", "$1");
-    ValueEmitter result =
-        body.invoke(
-            new MethodReference(owner, new MethodDescriptor(patch.getName(), types)), arguments);
+    ValueEmitter[] arguments = new ValueEmitter[patch.getParameterCount()];
+    for (int i = 0; i < arguments.length; i++) {
+      arguments[i] = body.var(firstVariable + i, patchSignature[i]);
+    }
+    MethodReference patchReference =
+        new MethodReference(
+            compiledName(patch.getDeclaringClass()),
+            new MethodDescriptor(patch.getName(), patchSignature));
+    ValueEmitter result = body.invoke(patchReference, arguments);
     if (patch.getReturnType() == void.class) {
       body.exit();
     } else {
       result.returnValue();
     }
+  }
+
+  /**
+   * Returns a class's name in the compiled program. TeaVM renames a class such as {@code
+   * org.teavm.classlib.java.util.TFoo} to {@code java.util.Foo}; other classes keep their names.
+   */
+  private static String compiledName(Class<?> type) {
+    return type.getName().replaceFirst("org.teavm.classlib.(.*)T", "$1");
   }
 }

@@ -1,80 +1,57 @@
 package dev.glomers.browser;
 
-import com.fasterxml.jackson.core.base.ParserBase;
-import com.fasterxml.jackson.core.io.NumberInput;
-import dev.glomers.page.EventSink;
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
-import dev.glomers.protocol.Json;
+import dev.glomers.page.Address;
+import dev.glomers.page.Viewer;
+import dev.glomers.page.WatchedRun;
 import dev.glomers.simulation.network.JsonLinesTrace;
-import dev.glomers.simulation.workload.JepsenForm;
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
-/** What the page's script calls. */
+/**
+ * The functions that the WebAssembly module exports to the visualizer's JavaScript.
+ *
+ * <p>Each function takes a {@link PartTable} as JSON, and the address of a run: the fragment of a
+ * visualizer URL, such as {@code part=3c&seed=7}.
+ */
 public final class Simulator {
   private Simulator() {}
 
+  /** A JavaScript callback that receives the output one line at a time. */
   @JSFunctor
-  public interface Lines extends JSObject {
-    void take(String line);
+  public interface LineConsumer extends JSObject {
+    void accept(String line);
   }
 
-  /** No history is written here, and Jackson's data binding cannot be compiled. */
-  @Patch(JepsenForm.class)
-  public static Object plain(Json json) {
-    return json;
-  }
-
-  // Jackson's quick parsers of huge numbers would be a twentieth of the page.
-
-  @Patch(NumberInput.class)
-  public static BigInteger parseBigInteger(String text, boolean quickly) {
-    return new BigInteger(text);
-  }
-
-  @Patch(ParserBase.class)
-  public static void _parseSlowFloat(ParserBase self, int type) {
-    throw new UnsupportedOperationException("decimals are only read as text");
-  }
-
-  @Patch(NumberInput.class)
-  public static BigDecimal parseBigDecimal(String text, boolean quickly) {
-    return new BigDecimal(text);
-  }
-
-  @Patch(NumberInput.class)
-  public static double parseDouble(String text, boolean quickly) {
-    return Double.parseDouble(text);
-  }
-
-  @Patch(NumberInput.class)
-  public static float parseFloat(String text, boolean quickly) {
-    return (float) Double.parseDouble(text);
-  }
-
-  /** The lines that {@code --trace} writes, to compare them with the JVM's. */
+  /**
+   * Simulates a run and outputs the lines that {@code --trace} would write. Tests compare these
+   * lines with the JVM's.
+   */
   @JSExport
-  public static void trace(String config, String address, Lines lines) {
-    SimulatedRun run = SimulatedRun.of(RunAddress.parse(address), PartTable.read(config)::part);
-    run.simulation().run(run.seed(), new JsonLinesTrace(line -> lines.take(line)));
+  public static void trace(String partTableJson, String address, LineConsumer output) {
+    WatchedRun run = runAt(address, partTableJson);
+    run.simulation().run(run.seed(), new JsonLinesTrace(line -> output.accept(line)));
   }
 
-  /** Tells the run of an address, as the server does; {@code config} is a {@link PartTable}. */
+  /**
+   * Simulates a run and outputs its events for the visualizer, in the format that the server of
+   * {@code glomers watch} sends. An error, such as an invalid address, is output as an event too.
+   */
   @JSExport
-  public static void run(String config, String address, Lines lines) {
-    EventSink page =
+  public static void run(String partTableJson, String address, LineConsumer output) {
+    Viewer viewer =
         line -> {
-          lines.take(line);
+          output.accept(line);
           return true;
         };
     try {
-      SimulatedRun.of(RunAddress.parse(address), PartTable.read(config)::part).streamTo(page);
-    } catch (RuntimeException wrong) {
-      page.sendFailure(wrong);
+      runAt(address, partTableJson).tell(viewer);
+    } catch (RuntimeException e) {
+      viewer.failed(e);
     }
+  }
+
+  private static WatchedRun runAt(String address, String partTableJson) {
+    return WatchedRun.of(Address.parse(address), PartTable.install(partTableJson)::findPart);
   }
 }

@@ -3,6 +3,7 @@ package org.teavm.classlib.java.lang;
 import java.util.HashMap;
 import java.util.Map;
 
+/** The browser's {@link ClassValue}: a cache with one value per class, for a single thread. */
 public abstract class TClassValue<T> {
   private final Map<Class<?>, T> values = new HashMap<>();
 

@@ -1,5 +1,6 @@
 package org.teavm.classlib.java.util;
 
+/** The browser's {@link java.util.HexFormat}, which only formats numbers as fixed-width digits. */
 public final class THexFormat {
   public static THexFormat of() {
     return new THexFormat();
@@ -14,6 +15,7 @@ public final class THexFormat {
   }
 
   public String toHexDigits(short value) {
+    // The extra high bit preserves leading zeros, and its digit is then removed.
     return Integer.toHexString(0x10000 | (value & 0xffff)).substring(1);
   }
 }

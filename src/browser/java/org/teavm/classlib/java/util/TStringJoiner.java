@@ -3,29 +3,30 @@ package org.teavm.classlib.java.util;
 import java.util.ArrayList;
 import java.util.List;
 
+/** The browser's {@link java.util.StringJoiner}. */
 public final class TStringJoiner {
-  private final List<String> parts = new ArrayList<>();
-  private final CharSequence between;
-  private final CharSequence before;
-  private final CharSequence after;
+  private final List<String> elements = new ArrayList<>();
+  private final CharSequence delimiter;
+  private final CharSequence prefix;
+  private final CharSequence suffix;
 
-  public TStringJoiner(CharSequence between) {
-    this(between, "", "");
+  public TStringJoiner(CharSequence delimiter) {
+    this(delimiter, "", "");
   }
 
-  public TStringJoiner(CharSequence between, CharSequence before, CharSequence after) {
-    this.between = between;
-    this.before = before;
-    this.after = after;
+  public TStringJoiner(CharSequence delimiter, CharSequence prefix, CharSequence suffix) {
+    this.delimiter = delimiter;
+    this.prefix = prefix;
+    this.suffix = suffix;
   }
 
-  public TStringJoiner add(CharSequence part) {
-    parts.add(String.valueOf(part));
+  public TStringJoiner add(CharSequence element) {
+    elements.add(String.valueOf(element));
     return this;
   }
 
   @Override
   public String toString() {
-    return before + String.join(between, parts) + after;
+    return prefix + String.join(delimiter, elements) + suffix;
   }
 }

@@ -7,17 +7,18 @@ import java.lang.reflect.Parameter;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+/** The browser's {@link Parameter}, with only the methods that dependency injection needs. */
 public final class TParameter {
-  private final Executable of;
+  private final Executable executable;
   private final int index;
 
-  public TParameter(Executable of, int index) {
-    this.of = of;
+  public TParameter(Executable executable, int index) {
+    this.executable = executable;
     this.index = index;
   }
 
   public Executable getDeclaringExecutable() {
-    return of;
+    return executable;
   }
 
   @Patch(Executable.class)
@@ -28,7 +29,7 @@ public final class TParameter {
   }
 
   public Class<?> getType() {
-    return of.getParameterTypes()[index];
+    return executable.getParameterTypes()[index];
   }
 
   public boolean isAnnotationPresent(Class<?> type) {
@@ -36,7 +37,7 @@ public final class TParameter {
   }
 
   public Annotation getAnnotation(Class<?> type) {
-    return Stream.of(of.getParameterAnnotations()[index])
+    return Stream.of(executable.getParameterAnnotations()[index])
         .filter(type::isInstance)
         .findFirst()
         .orElse(null);

@@ -7,6 +7,10 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.stream.Stream;
 
+/**
+ * The browser's {@link RecordComponent}. TeaVM keeps no metadata about records, so each component
+ * is derived from the record's field of the same name.
+ */
 public final class TRecordComponent {
   private final Field field;
 

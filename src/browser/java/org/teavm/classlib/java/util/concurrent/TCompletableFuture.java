@@ -8,9 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A future for one thread. Dependents run in the order that one sees on the JVM, since messages
- * leave in that order: the latest first, but the earliest first if the future is itself a
- * dependent.
+ * The browser's {@link java.util.concurrent.CompletableFuture}, for a single thread.
+ *
+ * <p>Callbacks must run in the same order as on the JVM, because that order determines the order in
+ * which nodes send messages. The callbacks of a future that is completed directly run newest first.
+ * The callbacks of a future that completes because another future did run oldest first.
  */
 public final class TCompletableFuture<T> implements TCompletionStage<T> {
   private final Deque<Dependent> dependents = new ArrayDeque<>(2);
@@ -18,75 +20,79 @@ public final class TCompletableFuture<T> implements TCompletionStage<T> {
   private T value;
   private Throwable failure;
 
-  /** Runs, and returns the future that it may have settled. */
+  /** A callback that waits for this future. */
   private interface Dependent {
+    /** Runs the callback, and returns the downstream future that it may have completed. */
     TCompletableFuture<?> run();
   }
 
   public static <U> TCompletableFuture<U> completedFuture(U value) {
-    TCompletableFuture<U> made = new TCompletableFuture<>();
-    made.settle(value, null);
-    return made;
+    TCompletableFuture<U> future = new TCompletableFuture<>();
+    future.setOutcome(value, null);
+    return future;
   }
 
-  public static <U> TCompletableFuture<U> failedFuture(Throwable why) {
-    TCompletableFuture<U> made = new TCompletableFuture<>();
-    made.settle(null, why);
-    return made;
+  public static <U> TCompletableFuture<U> failedFuture(Throwable cause) {
+    TCompletableFuture<U> future = new TCompletableFuture<>();
+    future.setOutcome(null, cause);
+    return future;
   }
 
   public static <U> TCompletionStage<U> completedStage(U value) {
     return completedFuture(value);
   }
 
-  public static <U> TCompletionStage<U> failedStage(Throwable why) {
-    return failedFuture(why);
+  public static <U> TCompletionStage<U> failedStage(Throwable cause) {
+    return failedFuture(cause);
   }
 
-  public static TCompletableFuture<Void> allOf(TCompletableFuture<?>... all) {
+  public static TCompletableFuture<Void> allOf(TCompletableFuture<?>... futures) {
     TCompletableFuture<Void> joined = completedFuture(null);
-    for (TCompletableFuture<?> each : all) {
-      TCompletableFuture<Void> before = joined;
-      joined = each.then(to -> to.follow(before.thenRun(each::join)));
+    for (TCompletableFuture<?> future : futures) {
+      TCompletableFuture<Void> previous = joined;
+      joined =
+          future.newDependentStage(target -> target.completeLike(previous.thenRun(future::join)));
     }
     return joined;
   }
 
   public boolean complete(T result) {
-    return finish(result, null);
+    return completeAndRunDependents(result, null);
   }
 
-  public boolean completeExceptionally(Throwable why) {
-    return finish(null, why);
+  public boolean completeExceptionally(Throwable cause) {
+    return completeAndRunDependents(null, cause);
   }
 
-  private boolean finish(T result, Throwable why) {
-    boolean first = !done;
-    settle(result, why);
+  private boolean completeAndRunDependents(T result, Throwable cause) {
+    boolean wasPending = !done;
+    setOutcome(result, cause);
     while (!dependents.isEmpty()) {
-      TCompletableFuture<?> next = dependents.pop().run();
-      while (next.done && !next.dependents.isEmpty()) {
-        dependents.push(next.dependents.pop());
+      TCompletableFuture<?> downstream = dependents.pop().run();
+      // Moving the callbacks from one stack to another reverses their order, as on the JVM.
+      while (downstream.done && !downstream.dependents.isEmpty()) {
+        dependents.push(downstream.dependents.pop());
       }
     }
-    return first;
+    return wasPending;
   }
 
-  private void settle(T result, Throwable why) {
+  /** Stores the result or failure, unless this future is done. Runs no callbacks. */
+  private void setOutcome(T result, Throwable cause) {
     if (!done) {
       done = true;
       value = result;
-      failure = why;
+      failure = cause;
     }
   }
 
-  private static TCompletionException wrapped(Throwable why) {
-    return why == null || why instanceof TCompletionException
-        ? (TCompletionException) why
-        : new TCompletionException(why);
+  private static TCompletionException wrap(Throwable cause) {
+    return cause == null || cause instanceof TCompletionException
+        ? (TCompletionException) cause
+        : new TCompletionException(cause);
   }
 
-  private void add(Dependent dependent) {
+  private void addDependent(Dependent dependent) {
     if (done) {
       dependent.run();
     } else {
@@ -94,36 +100,38 @@ public final class TCompletableFuture<T> implements TCompletionStage<T> {
     }
   }
 
-  private void follow(TCompletionStage<T> stage) {
+  /** Gives this future the outcome of another stage, once that stage completes. */
+  private void completeLike(TCompletionStage<T> stage) {
     TCompletableFuture<T> other = stage.toCompletableFuture();
-    other.add(
+    other.addDependent(
         () -> {
-          settle(other.value, wrapped(other.failure));
+          setOutcome(other.value, wrap(other.failure));
           return this;
         });
   }
 
-  private <U> TCompletableFuture<U> then(Consumer<TCompletableFuture<U>> step) {
-    TCompletableFuture<U> to = new TCompletableFuture<>();
-    add(
+  /** Returns a new future, which {@code step} must complete once this future is done. */
+  private <U> TCompletableFuture<U> newDependentStage(Consumer<TCompletableFuture<U>> step) {
+    TCompletableFuture<U> target = new TCompletableFuture<>();
+    addDependent(
         () -> {
           try {
-            step.accept(to);
+            step.accept(target);
           } catch (RuntimeException | Error e) {
-            to.settle(null, wrapped(e));
+            target.setOutcome(null, wrap(e));
           }
-          return to;
+          return target;
         });
-    return to;
+    return target;
   }
 
-  private <U> TCompletableFuture<U> ifSucceeded(Consumer<TCompletableFuture<U>> step) {
-    return then(
-        to -> {
+  private <U> TCompletableFuture<U> onSuccess(Consumer<TCompletableFuture<U>> step) {
+    return newDependentStage(
+        target -> {
           if (failure == null) {
-            step.accept(to);
+            step.accept(target);
           } else {
-            to.settle(null, wrapped(failure));
+            target.setOutcome(null, wrap(failure));
           }
         });
   }
@@ -136,15 +144,16 @@ public final class TCompletableFuture<T> implements TCompletionStage<T> {
     return failure != null;
   }
 
-  public T getNow(T otherwise) {
-    return done ? join() : otherwise;
+  public T getNow(T valueIfAbsent) {
+    return done ? join() : valueIfAbsent;
   }
 
   public T join() {
     if (!done) {
-      throw new IllegalStateException("the only thread would wait for ever");
+      throw new IllegalStateException(
+          "join() on an incomplete future would block the only thread forever");
     } else if (failure != null) {
-      throw wrapped(failure);
+      throw wrap(failure);
     }
     return value;
   }
@@ -155,53 +164,55 @@ public final class TCompletableFuture<T> implements TCompletionStage<T> {
   }
 
   @Override
-  public <U> TCompletableFuture<U> thenApply(Function<T, U> next) {
-    return ifSucceeded(to -> to.settle(next.apply(value), null));
+  public <U> TCompletableFuture<U> thenApply(Function<T, U> callback) {
+    return onSuccess(target -> target.setOutcome(callback.apply(value), null));
   }
 
   @Override
-  public TCompletableFuture<Void> thenAccept(Consumer<T> next) {
-    return thenRun(() -> next.accept(value));
+  public TCompletableFuture<Void> thenAccept(Consumer<T> callback) {
+    return thenRun(() -> callback.accept(value));
   }
 
   @Override
-  public TCompletableFuture<Void> thenRun(Runnable next) {
+  public TCompletableFuture<Void> thenRun(Runnable callback) {
     return thenApply(
-        any -> {
-          next.run();
+        unused -> {
+          callback.run();
           return null;
         });
   }
 
   @Override
-  public <U> TCompletableFuture<U> thenCompose(Function<T, TCompletionStage<U>> next) {
-    return ifSucceeded(to -> to.follow(next.apply(value)));
+  public <U> TCompletableFuture<U> thenCompose(Function<T, TCompletionStage<U>> callback) {
+    return onSuccess(target -> target.completeLike(callback.apply(value)));
   }
 
   @Override
-  public <U> TCompletableFuture<U> handle(BiFunction<T, Throwable, U> next) {
-    return then(to -> to.settle(next.apply(value, failure), null));
+  public <U> TCompletableFuture<U> handle(BiFunction<T, Throwable, U> callback) {
+    return newDependentStage(target -> target.setOutcome(callback.apply(value, failure), null));
   }
 
   @Override
-  public TCompletableFuture<T> whenComplete(BiConsumer<T, Throwable> next) {
-    return then(
-        to -> {
+  public TCompletableFuture<T> whenComplete(BiConsumer<T, Throwable> callback) {
+    return newDependentStage(
+        target -> {
           if (failure != null) {
-            to.follow(this);
+            target.completeLike(this);
           }
-          next.accept(value, failure);
-          to.follow(this);
+          callback.accept(value, failure);
+          target.completeLike(this);
         });
   }
 
   @Override
-  public TCompletableFuture<T> exceptionally(Function<Throwable, T> next) {
-    return handle((result, why) -> why == null ? result : next.apply(why));
+  public TCompletableFuture<T> exceptionally(Function<Throwable, T> callback) {
+    return handle((result, cause) -> cause == null ? result : callback.apply(cause));
   }
 
   @Override
-  public TCompletableFuture<T> exceptionallyCompose(Function<Throwable, TCompletionStage<T>> next) {
-    return then(to -> to.follow(failure == null ? this : next.apply(failure)));
+  public TCompletableFuture<T> exceptionallyCompose(
+      Function<Throwable, TCompletionStage<T>> callback) {
+    return newDependentStage(
+        target -> target.completeLike(failure == null ? this : callback.apply(failure)));
   }
 }

@@ -1,6 +1,9 @@
 package org.teavm.classlib.java.util.concurrent.atomic;
 
-/** For Jackson; the simulator has one thread. */
+/**
+ * The browser's {@link java.util.concurrent.atomic.AtomicReferenceArray}, which Jackson needs. A
+ * plain array suffices, because the simulator has only one thread.
+ */
 public final class TAtomicReferenceArray {
   private final Object[] values;
 
@@ -17,8 +20,8 @@ public final class TAtomicReferenceArray {
   }
 
   public Object getAndSet(int index, Object value) {
-    Object before = values[index];
+    Object previous = values[index];
     values[index] = value;
-    return before;
+    return previous;
   }
 }

@@ -1,6 +1,9 @@
 package org.teavm.classlib.java.util.concurrent.locks;
 
-/** For Jackson; the simulator has one thread. */
+/**
+ * The browser's {@link java.util.concurrent.locks.ReentrantLock}, which Jackson needs. Locking does
+ * nothing, because the simulator has only one thread.
+ */
 public final class TReentrantLock {
   public boolean tryLock() {
     return true;

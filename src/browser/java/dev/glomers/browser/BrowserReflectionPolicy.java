@@ -1,0 +1,58 @@
+package dev.glomers.browser;
+
+import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonWriter;
+import jakarta.inject.Singleton;
+import org.teavm.extension.introspect.IntrospectClass;
+import org.teavm.extension.introspect.IntrospectMethod;
+import org.teavm.extension.spi.reflection.SimpleReflectionPolicy;
+
+/**
+ * Selects the classes that support reflection in the browser build; TeaVM removes the metadata of
+ * all others. The JSON mapping needs records, dependency injection needs the constructors of beans,
+ * and {@link PartTable} needs the configuration interfaces.
+ */
+public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
+  @Override
+  protected void setup() {
+    selectClasses(
+            type ->
+                isProjectClass(type)
+                    && type.isRecord()
+                    && type.declaredFields().stream()
+                        .filter(INSTANCE)
+                        .allMatch(field -> mayAppearInJson(field.type())))
+        .reflectableFields(INSTANCE)
+        .reflectableMethods(method -> method.isConstructor() || isAccessor(method));
+    selectClasses(withAnnotation(Singleton.class))
+        .reflectableMethods(IntrospectMethod::isConstructor);
+    selectClasses(
+            type -> isProjectClass(type) && type.isInterface() && type.name().contains("Config"))
+        .reflectableMethods(ABSTRACT)
+        .proxyable();
+  }
+
+  private static boolean isProjectClass(IntrospectClass<?> type) {
+    return type.name().startsWith("dev.glomers.");
+  }
+
+  /**
+   * Returns whether a message could have a component of this type. A record that holds a function,
+   * a future, a time or one of our stateful objects is never written as JSON, so its metadata would
+   * only enlarge the build.
+   */
+  private static boolean mayAppearInJson(IntrospectClass<?> type) {
+    if (!isProjectClass(type)) {
+      return !type.name().matches("java.(time|util.function|util.concurrent).*");
+    }
+    return type.isRecord()
+        || type.name().equals(Json.class.getName())
+        // TRANSITIONAL: delete this line together with JsonWriter.Writable.
+        || type.name().equals(JsonWriter.Writable.class.getName());
+  }
+
+  private static boolean isAccessor(IntrospectMethod method) {
+    return method.parameters().isEmpty()
+        && method.declaringClass().declaredField(method.name()) != null;
+  }
+}
