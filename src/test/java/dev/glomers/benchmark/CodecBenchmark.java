@@ -20,7 +20,7 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 
-/** One message to and from its line, on the JVM as a node configures it. */
+/** Measures the time to decode and encode one message, with the JIT and GC that a node uses. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -30,21 +30,21 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 3, time = 1)
 public class CodecBenchmark {
-  /** A request with a payload. */
+  /** The body of an echo request, whose payload is copied without being interpreted. */
   public record Echo(Json echo) {}
 
-  /** A message of nested lists. */
+  /** A body with nested lists of numbers, similar to a gossip batch. */
   public record Batch(long seq, List<List<Long>> entries) {}
 
-  private final byte[] echo =
+  private final byte[] echoLine =
       bytes(
           "{\"id\":42,\"src\":\"c1\",\"dest\":\"n0\",\"body\":{\"echo\":\"Please echo 35\","
               + "\"type\":\"echo\",\"msg_id\":7}}");
-  private final byte[] batch =
+  private final byte[] batchLine =
       bytes(
           "{\"src\":\"n1\",\"dest\":\"n0\",\"body\":{\"type\":\"batch\",\"seq\":9,\"entries\":[[1,2],"
               + "[3,4],[5,6],[7,8]]}}");
-  private final Batch entries =
+  private final Batch batch =
       new Batch(9, List.of(List.of(1L, 2L), List.of(3L, 4L), List.of(5L, 6L), List.of(7L, 8L)));
   private final JsonWriter line = new JsonWriter();
 
@@ -54,12 +54,12 @@ public class CodecBenchmark {
 
   @Benchmark
   public Message decodeEnvelope() {
-    return Codec.decode(echo, 0, echo.length);
+    return Codec.decode(echoLine, 0, echoLine.length);
   }
 
   @Benchmark
   public JsonWriter answerEcho() {
-    Echo request = Codec.decode(echo, 0, echo.length).body(Echo.class);
+    Echo request = Codec.decode(echoLine, 0, echoLine.length).body(Echo.class);
     line.clear();
     Codec.encode(line, "n0", "c1", null, 7L, request);
     return line;
@@ -67,13 +67,13 @@ public class CodecBenchmark {
 
   @Benchmark
   public Batch decodeBatch() {
-    return Codec.decode(batch, 0, batch.length).body(Batch.class);
+    return Codec.decode(batchLine, 0, batchLine.length).body(Batch.class);
   }
 
   @Benchmark
   public JsonWriter encodeBatch() {
     line.clear();
-    Codec.encode(line, "n1", "n0", null, null, entries);
+    Codec.encode(line, "n1", "n0", null, null, batch);
     return line;
   }
 

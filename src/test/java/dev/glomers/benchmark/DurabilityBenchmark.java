@@ -18,17 +18,18 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What a log costs that is kept on disk: sends a second and their latency beside those in memory
- * and what the disk itself can sync, and a start from a million entries.
+ * Measures what it costs a Kafka node to keep its log on disk. The benchmark compares the
+ * throughput and latency of {@code send} requests on disk with those in memory, and with the disk's
+ * raw rate of syncs. It also times a restart from a journal of a million entries.
  *
- * <p>Arguments: the launcher of a node of 5a, and a directory on the disk. Compare ratios of one
- * run: seconds are the machine's.
+ * <p>The arguments are the executable of a node of part 5a, and a directory on the disk to measure.
+ * Absolute times depend on the machine, so compare only figures from the same run.
  */
 public final class DurabilityBenchmark {
-  private static final long SECOND = 1_000_000_000;
-  private static final long WARM_UP = 3 * SECOND;
-  private static final long MEASURED = 5 * SECOND;
-  private static final int ENTRIES = 1_000_000;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+  private static final long WARM_UP_NANOS = 3 * NANOS_PER_SECOND;
+  private static final long MEASUREMENT_NANOS = 5 * NANOS_PER_SECOND;
+  private static final int JOURNAL_ENTRIES = 1_000_000;
   private static final int RECORD_BYTES = 40;
 
   private final String launcher;
@@ -43,8 +44,8 @@ public final class DurabilityBenchmark {
     Path directory = Files.createTempDirectory(Path.of(arguments[1]), "durability");
     try {
       DurabilityBenchmark benchmark = new DurabilityBenchmark(arguments[0], directory);
-      benchmark.sends();
-      benchmark.starts();
+      benchmark.measureSends();
+      benchmark.measureRestarts();
     } finally {
       try (Stream<Path> files = Files.walk(directory)) {
         files.sorted(Comparator.reverseOrder()).forEach(path -> path.toFile().delete());
@@ -52,7 +53,7 @@ public final class DurabilityBenchmark {
     }
   }
 
-  private NodeProcess node(String durability) throws IOException {
+  private NodeProcess startNode(String durability) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(launcher).redirectError(Redirect.INHERIT);
     builder
         .environment()
@@ -60,7 +61,7 @@ public final class DurabilityBenchmark {
     return new NodeProcess(builder);
   }
 
-  private void sends() throws IOException {
+  private void measureSends() throws IOException {
     System.out.printf(
         "%-8s %10s %10s %10s %12s %10s %20s %18s%n",
         "clients",
@@ -73,8 +74,8 @@ public final class DurabilityBenchmark {
         "disk");
     for (int clients : new int[] {1, 16, 64}) {
       double syncs = syncsPerSecond();
-      Load memory = load("memory", clients);
-      Load disk = load("disk", clients);
+      Load memory = measureLoad("memory", clients);
+      Load disk = measureLoad("disk", clients);
       System.out.printf(
           "%-8d %,10.0f %,10.0f %,10.0f %12.3f %10.2f %20s %18s%n",
           clients,
@@ -88,120 +89,126 @@ public final class DurabilityBenchmark {
     }
   }
 
-  /** What a plain loop can append and sync. */
+  /** Measures the disk itself: how often per second a loop can append a record and sync it. */
   private double syncsPerSecond() throws IOException {
     try (FileChannel file = FileChannel.open(directory.resolve("plain"), CREATE, WRITE)) {
-      long began = System.nanoTime();
+      long startNanos = System.nanoTime();
       int count = 0;
-      for (; System.nanoTime() - began < MEASURED; count++) {
+      for (; System.nanoTime() - startNanos < MEASUREMENT_NANOS; count++) {
         file.write(ByteBuffer.allocate(RECORD_BYTES), (long) count * RECORD_BYTES);
         file.force(true);
       }
-      return count / since(began);
+      return count / secondsSince(startNanos);
     }
   }
 
-  private record Load(double perSecond, double median, double most) {
+  /** The throughput and latency of {@code send} requests under a constant load. */
+  private record Load(double perSecond, double medianMillis, double p99Millis) {
     String latency() {
-      return "%.2f, %.2f ms".formatted(median, most);
+      return "%.2f, %.2f ms".formatted(medianMillis, p99Millis);
     }
   }
 
-  /** As many clients as that, each of which sends as soon as it is answered. */
-  private Load load(String durability, int clients) throws IOException {
-    try (NodeProcess node = node(durability)) {
-      node.call(send(0));
-      long began = System.nanoTime();
-      Pump pump = new Pump(node, clients);
-      pump.run(() -> System.nanoTime() - began < WARM_UP);
-      int before = pump.count;
-      pump.run(() -> System.nanoTime() - began < WARM_UP + MEASURED);
-      long[] latencies = Arrays.copyOfRange(pump.latencies, before, pump.count);
+  /** Measures a node under clients that each send a new request as soon as they get a reply. */
+  private Load measureLoad(String durability, int clients) throws IOException {
+    try (NodeProcess node = startNode(durability)) {
+      node.ask(sendRequest(0));
+      long startNanos = System.nanoTime();
+      LoadGenerator generator = new LoadGenerator(node, clients);
+      generator.runWhile(() -> System.nanoTime() - startNanos < WARM_UP_NANOS);
+      int warmUpCount = generator.replyCount;
+      generator.runWhile(() -> System.nanoTime() - startNanos < WARM_UP_NANOS + MEASUREMENT_NANOS);
+      long[] latencies = Arrays.copyOfRange(generator.latencies, warmUpCount, generator.replyCount);
       Arrays.sort(latencies);
       return new Load(
-          latencies.length * (double) SECOND / MEASURED,
+          latencies.length * (double) NANOS_PER_SECOND / MEASUREMENT_NANOS,
           latencies[latencies.length / 2] / 1e6,
           latencies[latencies.length * 99 / 100] / 1e6);
     }
   }
 
-  private static String send(int message) {
+  private static String sendRequest(int message) {
     return "\"type\":\"send\",\"key\":\"" + message % 10 + "\",\"msg\":" + message;
   }
 
-  /** Keeps a number of sends on the way. */
-  private static final class Pump {
+  /** Keeps a fixed number of {@code send} requests in flight, and records their latencies. */
+  private static final class LoadGenerator {
     private final NodeProcess node;
-    private long[] begun = new long[1 << 20];
-    long[] latencies = new long[1 << 20];
-    int count;
-    private int sent;
 
-    Pump(NodeProcess node, int clients) throws IOException {
+    /** The time at which each request was sent, indexed by its {@code msg_id}. */
+    private long[] sentAtNanos = new long[1 << 20];
+
+    /** The latency of each reply in nanoseconds. The first {@code replyCount} are valid. */
+    long[] latencies = new long[1 << 20];
+
+    int replyCount;
+    private int sentCount;
+
+    LoadGenerator(NodeProcess node, int clients) throws IOException {
       this.node = node;
       for (int client = 0; client < clients; client++) {
-        next();
+        sendNext();
       }
       node.flush();
     }
 
-    private void next() throws IOException {
-      int id = (int) node.send(send(++sent));
-      if (id >= begun.length) {
-        begun = Arrays.copyOf(begun, 2 * id);
+    private void sendNext() throws IOException {
+      int id = (int) node.request(sendRequest(++sentCount));
+      if (id >= sentAtNanos.length) {
+        sentAtNanos = Arrays.copyOf(sentAtNanos, 2 * id);
       }
-      begun[id] = System.nanoTime();
+      sentAtNanos[id] = System.nanoTime();
     }
 
-    void run(BooleanSupplier goesOn) throws IOException {
-      while (goesOn.getAsBoolean()) {
-        Message reply = node.readMessage();
+    void runWhile(BooleanSupplier condition) throws IOException {
+      while (condition.getAsBoolean()) {
+        Message reply = node.reply();
         if (reply == null || reply.inReplyTo() == null || !"send_ok".equals(reply.type())) {
-          throw new IOException("expected send_ok, not " + reply);
+          throw new IOException("expected send_ok, but received " + reply);
         }
-        if (count == latencies.length) {
-          latencies = Arrays.copyOf(latencies, 2 * count);
+        if (replyCount == latencies.length) {
+          latencies = Arrays.copyOf(latencies, 2 * replyCount);
         }
-        latencies[count++] = System.nanoTime() - begun[reply.inReplyTo().intValue()];
-        next();
-        if (!node.hasOutput()) {
+        latencies[replyCount++] = System.nanoTime() - sentAtNanos[reply.inReplyTo().intValue()];
+        sendNext();
+        if (!node.isReady()) {
           node.flush();
         }
       }
     }
   }
 
-  private void starts() throws IOException {
+  private void measureRestarts() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
       files.forEach(path -> path.toFile().delete());
     }
-    start("an empty journal");
-    try (NodeProcess node = node("disk")) {
-      node.call(send(0));
-      Pump pump = new Pump(node, 1000);
-      pump.run(() -> pump.count < ENTRIES);
+    measureRestart("an empty journal");
+    try (NodeProcess node = startNode("disk")) {
+      node.ask(sendRequest(0));
+      LoadGenerator generator = new LoadGenerator(node, 1000);
+      generator.runWhile(() -> generator.replyCount < JOURNAL_ENTRIES);
     }
-    start("a million entries");
-    start("the same again");
+    measureRestart("a million entries");
+    measureRestart("the same million entries again");
   }
 
-  private void start(String name) throws IOException {
+  private void measureRestart(String description) throws IOException {
     Path journal = directory.resolve("n0.journal");
     double megabytes = Files.exists(journal) ? Files.size(journal) / 1e6 : 0;
-    long began = System.nanoTime();
-    try (NodeProcess node = node("disk")) {
-      node.call("\"type\":\"poll\",\"offsets\":{\"0\":" + (ENTRIES / 10 - 3) + "}");
-      double first = since(began);
-      node.call(send(0));
-      double second = since(began);
+    long startNanos = System.nanoTime();
+    try (NodeProcess node = startNode("disk")) {
+      node.ask("\"type\":\"poll\",\"offsets\":{\"0\":" + (JOURNAL_ENTRIES / 10 - 3) + "}");
+      double firstPollSeconds = secondsSince(startNanos);
+      node.ask(sendRequest(0));
+      double firstSendSeconds = secondsSince(startNanos);
       System.out.printf(
           "a start from %s (%.0f MB): %.2f s to the first poll, %.2f s to the first send,"
-              + " %.0f MB of memory at most%n",
-          name, megabytes, first, second, peakMegabytes(node.pid()));
+              + " %.0f MB of peak memory%n",
+          description, megabytes, firstPollSeconds, firstSendSeconds, peakMegabytes(node.pid()));
     }
   }
 
-  /** Reads the peak from Linux's {@code /proc}; returns NaN on other systems. */
+  /** Reads a process's peak resident memory from Linux's {@code /proc}; NaN on other systems. */
   private static double peakMegabytes(long pid) throws IOException {
     Path status = Path.of("/proc", Long.toString(pid), "status");
     if (!Files.exists(status)) {
@@ -213,7 +220,7 @@ public final class DurabilityBenchmark {
         .sum();
   }
 
-  private static double since(long began) {
-    return (System.nanoTime() - began) / 1e9;
+  private static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 }

@@ -15,13 +15,14 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Start-up, memory and throughput of echo nodes, as medians.
+ * Measures the startup time, memory and throughput of echo nodes, and prints the medians.
  *
- * <p>Arguments: the launcher of a node, then that of another to measure beside it, such as the echo
- * demo of Maelstrom's Go library. Compare ratios of one run: seconds are the machine's.
+ * <p>Each argument is an executable that starts a node: ours first, then optionally another for
+ * comparison, such as the echo demo of Maelstrom's Go library. Absolute times depend on the
+ * machine, so compare only figures from the same run.
  */
 public final class NodeBenchmark {
-  private static final int ECHOES = 500_000;
+  private static final int ECHO_COUNT = 500_000;
   private static final String INIT =
       "{\"src\":\"c0\",\"dest\":\"n0\",\"body\":{\"type\":\"init\",\"msg_id\":1,"
           + "\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}}\n";
@@ -33,40 +34,43 @@ public final class NodeBenchmark {
         "%-28s %12s %12s %12s %14s%n",
         "start to init_ok", "1 node", "25 nodes", "resident", "500k echoes");
     for (String launcher : launchers) {
-      start(1, launcher); // warms the file cache
-      Start one = medianStart(1, 15, launcher);
-      Start many = medianStart(25, 3, launcher);
+      measureStartup(1, launcher); // Warms the operating system's file cache.
+      Startup singleNode = medianStartup(1, 15, launcher);
+      Startup cluster = medianStartup(25, 3, launcher);
       System.out.printf(
           Locale.ROOT,
           "%-28s %9.0f ms %10.2f s %9.1f MB %12.2f s%n",
           Path.of(launcher).getFileName(),
-          one.seconds() * 1000,
-          many.seconds(),
-          one.megabytes(),
-          medianEchoes(3, launcher));
+          singleNode.seconds() * 1000,
+          cluster.seconds(),
+          singleNode.megabytes(),
+          medianEchoSeconds(3, launcher));
     }
   }
 
   /**
-   * @param seconds from the start of the first node to the last answer
-   * @param megabytes resident memory of the largest node
+   * The cost of starting a group of nodes at the same time.
+   *
+   * @param seconds the time from launching the first node until the last {@code init_ok}
+   * @param megabytes the resident memory of the largest node
    */
-  private record Start(double seconds, double megabytes) {}
+  private record Startup(double seconds, double megabytes) {}
 
-  private static Start medianStart(int nodes, int runs, String launcher)
+  private static Startup medianStartup(int nodes, int runs, String launcher)
       throws IOException, InterruptedException {
     List<Double> seconds = new ArrayList<>();
     List<Double> megabytes = new ArrayList<>();
     for (int i = 0; i < runs; i++) {
-      Start start = start(nodes, launcher);
-      seconds.add(start.seconds());
-      megabytes.add(start.megabytes());
+      Startup startup = measureStartup(nodes, launcher);
+      seconds.add(startup.seconds());
+      megabytes.add(startup.megabytes());
     }
-    return new Start(median(seconds), median(megabytes));
+    return new Startup(median(seconds), median(megabytes));
   }
 
-  private static Start start(int count, String launcher) throws IOException, InterruptedException {
-    long began = System.nanoTime();
+  private static Startup measureStartup(int count, String launcher)
+      throws IOException, InterruptedException {
+    long startNanos = System.nanoTime();
     List<Process> nodes = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       Process node = new ProcessBuilder(launcher).redirectError(Redirect.DISCARD).start();
@@ -77,7 +81,7 @@ public final class NodeBenchmark {
     for (Process node : nodes) {
       expectInitOk(node.inputReader(StandardCharsets.UTF_8));
     }
-    double seconds = since(began);
+    double seconds = secondsSince(startNanos);
     double megabytes = 0;
     for (Process node : nodes) {
       megabytes = Math.max(megabytes, residentMegabytes(node));
@@ -86,17 +90,17 @@ public final class NodeBenchmark {
       node.getOutputStream().close();
       node.waitFor();
     }
-    return new Start(seconds, megabytes);
+    return new Startup(seconds, megabytes);
   }
 
   private static void expectInitOk(BufferedReader out) throws IOException {
     String reply = out.readLine();
     if (reply == null || !reply.contains("init_ok")) {
-      throw new IOException("expected init_ok, not " + reply);
+      throw new IOException("expected init_ok, but received " + reply);
     }
   }
 
-  /** From Linux's {@code /proc}; not a number elsewhere. */
+  /** Reads a process's resident memory from Linux's {@code /proc}; NaN on other systems. */
   private static double residentMegabytes(Process node) throws IOException {
     Path status = Path.of("/proc", Long.toString(node.pid()), "status");
     if (!Files.exists(status)) {
@@ -110,8 +114,8 @@ public final class NodeBenchmark {
     }
   }
 
-  /** From the start of a process whose input is a file of requests to its end. */
-  private static double medianEchoes(int runs, String launcher)
+  /** Returns the median time that a node needs to start, answer all echo requests, and exit. */
+  private static double medianEchoSeconds(int runs, String launcher)
       throws IOException, InterruptedException {
     Path requests = Files.createTempFile("echoes", ".jsonl");
     Path replies = Files.createTempFile("replies", ".jsonl");
@@ -119,17 +123,17 @@ public final class NodeBenchmark {
       writeRequests(requests);
       List<Double> seconds = new ArrayList<>();
       for (int i = 0; i < runs; i++) {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         new ProcessBuilder(launcher)
             .redirectInput(requests.toFile())
             .redirectOutput(replies.toFile())
             .redirectError(Redirect.DISCARD)
             .start()
             .waitFor();
-        seconds.add(since(began));
+        seconds.add(secondsSince(startNanos));
         try (Stream<String> lines = Files.lines(replies)) {
-          if (lines.count() != ECHOES + 1) {
-            throw new IOException("not every request was answered");
+          if (lines.count() != ECHO_COUNT + 1) {
+            throw new IOException("the node did not answer every request");
           }
         }
       }
@@ -143,7 +147,7 @@ public final class NodeBenchmark {
   private static void writeRequests(Path file) throws IOException {
     try (Writer out = new BufferedWriter(Files.newBufferedWriter(file))) {
       out.write(INIT);
-      for (int i = 0; i < ECHOES; i++) {
+      for (int i = 0; i < ECHO_COUNT; i++) {
         out.write(
             "{\"id\":"
                 + i
@@ -156,8 +160,8 @@ public final class NodeBenchmark {
     }
   }
 
-  private static double since(long began) {
-    return (System.nanoTime() - began) / 1e9;
+  private static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 
   private static double median(List<Double> values) {
