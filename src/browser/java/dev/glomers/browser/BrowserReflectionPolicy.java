@@ -47,7 +47,6 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
     }
     return type.isRecord()
         || type.name().equals(Json.class.getName())
-        // TRANSITIONAL: delete this line together with JsonWriter.Writable.
         || type.name().equals(JsonWriter.Writable.class.getName());
   }
 

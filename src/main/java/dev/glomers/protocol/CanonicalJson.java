@@ -25,6 +25,20 @@ final class CanonicalJson {
   /** Longer decimals keep their original text, because normalizing one takes quadratic time. */
   private static final int MAX_DECIMAL_LENGTH = 1000;
 
+  /** JSON text that is written as it is. */
+  private static final class RawText extends JsonWriter.Writable {
+    private final String text;
+
+    RawText(String text) {
+      this.text = text;
+    }
+
+    @Override
+    protected void writeTo(JsonWriter out) {
+      out.writeRaw(text.getBytes(UTF_8));
+    }
+  }
+
   private CanonicalJson() {}
 
   /** Returns the canonical form, or the given text itself if that cannot be parsed. */
@@ -76,9 +90,9 @@ final class CanonicalJson {
     }
     String text = new String(reader.copy(), UTF_8);
     if (token == JsonToken.VALUE_NUMBER_FLOAT && text.length() <= MAX_DECIMAL_LENGTH) {
-      return Json.ofTrustedText(normalizeDecimal(text));
+      return new RawText(normalizeDecimal(text));
     }
-    return Json.ofTrustedText(text.equals("-0") ? "0" : text);
+    return new RawText(text.equals("-0") ? "0" : text);
   }
 
   private static String normalizeDecimal(String text) {

@@ -45,7 +45,7 @@ public final class Codec {
    * parse the body again, which saves 4 % of the CPU time of simulating part 6c.
    */
   public static Message decode(byte[] line, int offset, int length, Bodies bodyTypes) {
-    return MessageParser.parse(line, offset, length, bodyTypes);
+    return MessageParser.parse(line, offset, length, bodyTypes::classOf);
   }
 
   /**

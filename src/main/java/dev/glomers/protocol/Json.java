@@ -120,7 +120,7 @@ public final class Json extends JsonWriter.Writable {
     if (smallInteger != NOT_SMALL && type == Integer.class) {
       return type.cast(smallInteger);
     }
-    return JsonReader.readRequest(text, 0, text.length, ValueReaders.of(type));
+    return JsonReader.readRequest(text, 0, text.length, Bindings.of(type));
   }
 
   /**

@@ -114,6 +114,14 @@ public final class JsonReader {
     return current == JsonToken.VALUE_NULL;
   }
 
+  /** Returns this reader, or throws if the current value is JSON's {@code null}. */
+  JsonReader requireNotNull() throws JsonTypeException {
+    if (isNull()) {
+      throw new JsonTypeException("null");
+    }
+    return this;
+  }
+
   /** Returns whether the current value is an integer that fits in 32 bits. */
   public boolean isInt32() throws IOException {
     return current == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() == NumberType.INT;

@@ -32,8 +32,7 @@ public final class JsonWriter {
   private byte[] bytes = new byte[INITIAL_CAPACITY];
   private int length;
 
-  /** A value that writes its own JSON text. */
-  // TRANSITIONAL: write a list of Tuple records instead. Json is then the only subclass.
+  /** A value that writes its own JSON text, such as {@link Json}. */
   public abstract static class Writable {
     protected abstract void writeTo(JsonWriter out);
   }
@@ -134,8 +133,7 @@ public final class JsonWriter {
       }
       writeCommaUnlessFirst();
       if (!asElements) {
-        component.quotedName().writeTo(this);
-        put(':');
+        writeRaw(component.encodedName());
       }
       value(value);
     }

@@ -50,7 +50,7 @@ public record Message(
   public <T> T body(Class<T> bodyClass) {
     return bodyClass.isInstance(parsedBody)
         ? bodyClass.cast(parsedBody)
-        : JsonReader.readRequest(line, bodyOffset, bodyLength, ValueReaders.of(bodyClass));
+        : JsonReader.readRequest(line, bodyOffset, bodyLength, Bindings.of(bodyClass));
   }
 
   /**
@@ -61,7 +61,7 @@ public record Message(
    *     JsonTypeException}, unless the body is not even well-formed JSON.
    */
   public <R extends Record> R closedBody(Class<R> bodyClass) {
-    RecordReader.Builder builder = RecordReader.of(bodyClass).newBuilder();
+    RecordReader.Builder builder = Bindings.forRecord(bodyClass).newBuilder();
     return readClosedBody(
         reader -> {
           reader.fields(

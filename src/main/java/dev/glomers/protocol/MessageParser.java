@@ -1,8 +1,8 @@
 package dev.glomers.protocol;
 
 import com.fasterxml.jackson.core.JsonToken;
-import dev.glomers.protocol.Codec.Bodies;
 import java.io.IOException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * If a field occurs twice, the last occurrence wins.
  */
 final class MessageParser {
-  private final Bodies bodyTypes;
+  /** Maps a message type to the record class of its body, or to null if the type is unknown. */
+  private final Function<String, @Nullable Class<?>> bodyTypes;
 
   // The components of the Message that is being built.
   private @Nullable String src;
@@ -26,17 +27,18 @@ final class MessageParser {
   private @Nullable Object parsedBody;
   private @Nullable String problem;
 
-  private MessageParser(Bodies bodyTypes) {
+  private MessageParser(Function<String, @Nullable Class<?>> bodyTypes) {
     this.bodyTypes = bodyTypes;
   }
 
-  static Message parse(byte[] line, int offset, int length, Bodies bodyTypes) {
+  static Message parse(
+      byte[] line, int offset, int length, Function<String, @Nullable Class<?>> bodyTypes) {
     MessageParser parser = new MessageParser(bodyTypes);
     try {
       JsonReader.read(line, offset, length, parser::readLine);
     } catch (JsonTypeException bodyDoesNotFitItsRecord) {
       // Parse again without the record. Message.body reports the error when it is called.
-      return parse(line, offset, length, Bodies.UNKNOWN);
+      return parse(line, offset, length, unusedType -> null);
     } catch (IOException e) {
       parser.problem = "not JSON: " + e.getMessage();
     }
@@ -48,7 +50,7 @@ final class MessageParser {
     try {
       return JsonReader.read(line, 0, line.length, reader -> readReplyHeader(reader, line));
     } catch (IOException doesNotStartLikeAReply) {
-      return parse(line, 0, line.length, Bodies.UNKNOWN);
+      return parse(line, 0, line.length, unusedType -> null);
     }
   }
 
@@ -127,8 +129,8 @@ final class MessageParser {
       switch (name) {
         case "type" -> {
           type = readString("body.type", reader);
-          Class<?> bodyClass = type == null || passedRecordField ? null : bodyTypes.classOf(type);
-          builder = bodyClass == null ? null : RecordReader.of(bodyClass).newBuilder();
+          Class<?> bodyClass = type == null || passedRecordField ? null : bodyTypes.apply(type);
+          builder = bodyClass == null ? null : Bindings.forRecord(bodyClass).newBuilder();
         }
         case "msg_id" -> msgId = readId("body.msg_id", reader);
         case "in_reply_to" -> inReplyTo = readId("body.in_reply_to", reader);

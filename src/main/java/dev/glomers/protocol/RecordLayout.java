@@ -6,6 +6,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +30,12 @@ record RecordLayout(boolean isArray, List<Component> components, Constructor<?> 
    * One component of a record.
    *
    * @param jsonName the name of the component's field in a JSON object
-   * @param quotedName {@code jsonName} as a JSON string, encoded once and copied into each message
+   * @param encodedName the quoted name and a colon in UTF-8, ready to be copied into a message
    * @param isOptional whether the component is an {@code Optional}, which JSON may omit
    */
+  @SuppressWarnings("ArrayRecordComponent") // Components are never compared or modified.
   record Component(
-      String jsonName, Json quotedName, Type type, boolean isOptional, Method accessor) {
+      String jsonName, byte[] encodedName, Type type, boolean isOptional, Method accessor) {
     Object valueIn(Object record) {
       return Reflection.callGetter(accessor, record);
     }
@@ -53,9 +55,10 @@ record RecordLayout(boolean isArray, List<Component> components, Constructor<?> 
       Method accessor = component.getAccessor();
       accessor.setAccessible(true);
       String name = jsonName(component);
+      byte[] encodedName = ("\"" + name + "\":").getBytes(StandardCharsets.UTF_8);
       boolean isOptional = component.getType() == Optional.class;
       components.add(
-          new Component(name, Json.of(name), component.getGenericType(), isOptional, accessor));
+          new Component(name, encodedName, component.getGenericType(), isOptional, accessor));
       parameterTypes.add(component.getType());
     }
     try {

@@ -3,17 +3,18 @@ package dev.glomers.protocol;
 import dev.glomers.protocol.JsonReader.Value;
 import dev.glomers.protocol.RecordLayout.Component;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads instances of one record class from the JSON form that {@link RecordLayout} describes. */
 final class RecordReader implements Value<Object> {
-  private static final ClassValue<RecordReader> CACHE = Reflection.cachePerClass(RecordReader::new);
-
   private final RecordLayout layout;
+  private final Function<Type, Value<?>> readerForType;
   private final Map<String, Integer> indexByJsonName = new HashMap<>();
 
   /**
@@ -22,7 +23,8 @@ final class RecordReader implements Value<Object> {
    */
   private volatile Value<?> @Nullable [] componentReaders;
 
-  private RecordReader(Class<?> recordType) {
+  RecordReader(Class<?> recordType, Function<Type, Value<?>> readerForType) {
+    this.readerForType = readerForType;
     layout = RecordLayout.of(recordType);
     List<Component> components = layout.components();
     for (int i = 0; i < components.size(); i++) {
@@ -30,14 +32,10 @@ final class RecordReader implements Value<Object> {
     }
   }
 
-  static RecordReader of(Class<?> recordType) {
-    return CACHE.get(recordType);
-  }
-
   /** Reads a whole record. Fields that are not components of the record are ignored. */
   @Override
   public Object read(JsonReader reader) throws IOException {
-    ValueReaders.requireNotNull(reader);
+    reader.requireNotNull();
     Builder builder = newBuilder();
     if (layout.isArray()) {
       builder.readElements(reader);
@@ -53,7 +51,7 @@ final class RecordReader implements Value<Object> {
     if (readers == null) {
       readers =
           layout.components().stream()
-              .map(component -> ValueReaders.forType(component.type()))
+              .map(component -> readerForType.apply(component.type()))
               .toArray(Value<?>[]::new);
       componentReaders = readers;
     }

@@ -10,8 +10,8 @@
  *
  * <p>Jackson's streaming parser does all parsing, behind {@link dev.glomers.protocol.JsonReader}.
  * The mapping to records is our own ({@code RecordLayout}, {@code RecordReader} and {@code
- * ValueReaders}), although it honors four of Jackson's annotations. There are two reasons not to
- * use Jackson's data binding:
+ * Bindings}), although it honors four of Jackson's annotations. There are two reasons not to use
+ * Jackson's data binding:
  *
  * <ol>
  *   <li>TeaVM cannot compile it for the browser.

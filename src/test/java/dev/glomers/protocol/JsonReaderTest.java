@@ -97,7 +97,7 @@ class JsonReaderTest {
   @Test
   void parseAbandonedInsideAStringDoesNotAffectTheNextParse() {
     assertThatThrownBy(
-            () -> read("[\"text\"]", reader -> ValueReaders.of(Long.class).read(enter(reader))))
+            () -> read("[\"text\"]", reader -> Bindings.of(Long.class).read(enter(reader))))
         .isInstanceOf(JsonTypeException.class);
     assertThat(Json.of(7).as(Long.class)).isEqualTo(7);
   }

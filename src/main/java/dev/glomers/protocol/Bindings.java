@@ -23,10 +23,17 @@ import java.util.Optional;
  * <p>JSON's {@code null} is a value only for {@link Json}. For an {@code Optional} of any other
  * type it means that the field is absent, and everywhere else it is an error.
  */
-final class ValueReaders {
-  private static final ClassValue<Value<?>> CACHE = Reflection.cachePerClass(ValueReaders::forType);
+final class Bindings {
+  private static final ClassValue<Value<?>> CACHE = Reflection.cachePerClass(Bindings::forType);
 
-  private ValueReaders() {}
+  private static final ClassValue<RecordReader> RECORD_READERS =
+      Reflection.cachePerClass(type -> new RecordReader(type, Bindings::forType));
+
+  private Bindings() {}
+
+  static RecordReader forRecord(Class<?> recordType) {
+    return RECORD_READERS.get(recordType);
+  }
 
   // Class.cast cannot replace this cast, because long.class would reject a Long.
   @SuppressWarnings("unchecked")
@@ -56,18 +63,18 @@ final class ValueReaders {
     if (type == Json.class) {
       return Json::read;
     } else if (type == String.class) {
-      return reader -> requireNotNull(reader).string();
+      return reader -> reader.requireNotNull().string();
     } else if (type == long.class || type == Long.class) {
-      return reader -> requireNotNull(reader).int64();
+      return reader -> reader.requireNotNull().int64();
     } else if (type == int.class || type == Integer.class) {
-      return reader -> requireNotNull(reader).int32();
+      return reader -> reader.requireNotNull().int32();
     } else if (type == BigInteger.class) {
-      return reader -> requireNotNull(reader).readBigInteger();
+      return reader -> reader.requireNotNull().readBigInteger();
     } else if (type == boolean.class || type == Boolean.class) {
-      return reader -> requireNotNull(reader).readBoolean();
+      return reader -> reader.requireNotNull().readBoolean();
     }
     Optional<Method> creator = Reflection.findAnnotatedMethod(type, JsonCreator.class);
-    return creator.isPresent() ? creatorReader(creator.get()) : RecordReader.of(type);
+    return creator.isPresent() ? creatorReader(creator.get()) : forRecord(type);
   }
 
   private static Value<Optional<?>> optionalReader(Type valueType) {
@@ -82,7 +89,7 @@ final class ValueReaders {
   private static Value<List<?>> listReader(Value<?> elementReader) {
     return reader -> {
       List<Object> list = new ArrayList<>(/* initialCapacity= */ 4);
-      requireNotNull(reader).elements(index -> list.add(elementReader.read(reader)));
+      reader.requireNotNull().elements(index -> list.add(elementReader.read(reader)));
       return Collections.unmodifiableList(list);
     };
   }
@@ -90,7 +97,7 @@ final class ValueReaders {
   private static Value<Map<String, ?>> mapReader(Value<?> valueReader) {
     return reader -> {
       Map<String, Object> map = new LinkedHashMap<>();
-      requireNotNull(reader).fields(key -> map.put(key, valueReader.read(reader)));
+      reader.requireNotNull().fields(key -> map.put(key, valueReader.read(reader)));
       return Collections.unmodifiableMap(map);
     };
   }
@@ -99,20 +106,12 @@ final class ValueReaders {
   private static Value<?> creatorReader(Method creator) {
     Value<?> argumentReader = forType(creator.getGenericParameterTypes()[0]);
     return reader -> {
-      Object argument = argumentReader.read(requireNotNull(reader));
+      Object argument = argumentReader.read(reader.requireNotNull());
       try {
         return creator.invoke(null, argument);
       } catch (ReflectiveOperationException e) {
         throw JsonTypeException.rejected(e);
       }
     };
-  }
-
-  /** Returns the given reader, or throws if its current value is JSON's {@code null}. */
-  static JsonReader requireNotNull(JsonReader reader) throws JsonTypeException {
-    if (reader.isNull()) {
-      throw new JsonTypeException("null");
-    }
-    return reader;
   }
 }
