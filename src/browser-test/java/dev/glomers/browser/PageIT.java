@@ -232,7 +232,7 @@ class PageIT {
     tab.assertShows(
         "#results",
         "One anomaly",
-        "9 was known since",
+        "9 was in the set when",
         "msgs/op",
         "n0 is killed",
         "broadcast_ok",

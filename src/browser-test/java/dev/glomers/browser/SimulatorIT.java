@@ -73,7 +73,7 @@ class SimulatorIT {
   @MethodSource("addresses")
   void browserBuildWritesTheSameTraceAsTheJvm(String address) throws IOException {
     List<String> lines = new ArrayList<>();
-    WatchedRun run = jvmRunAt(address);
+    SimulatedRun run = jvmRunAt(address);
     run.simulation().run(run.seed(), new JsonLinesTrace(lines::add));
     assertSameLines(callWebAssembly("trace", address), lines);
   }
@@ -82,7 +82,7 @@ class SimulatorIT {
   @MethodSource("addresses")
   void browserBuildSendsTheVisualizerTheSameEventsAsTheJvm(String address) throws IOException {
     List<String> lines = new ArrayList<>();
-    jvmRunAt(address).tell(lines::add);
+    jvmRunAt(address).streamTo(lines::add);
     assertSameLines(callWebAssembly("run", address), lines);
   }
 
@@ -103,8 +103,8 @@ class SimulatorIT {
         .contains(expectedMessage);
   }
 
-  private static WatchedRun jvmRunAt(String address) {
-    return WatchedRun.of(Address.parse(address), name -> Parts.find().matching(name).get(0));
+  private static SimulatedRun jvmRunAt(String address) {
+    return SimulatedRun.of(RunAddress.parse(address), name -> Parts.find().matching(name).get(0));
   }
 
   /** Calls an exported function of the WebAssembly simulator, and returns its output. */

@@ -1,5 +1,6 @@
 package dev.glomers.browser;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
 import jakarta.inject.Singleton;
@@ -24,6 +25,17 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
                         .allMatch(field -> mayAppearInJson(field.type())))
         .reflectableFields(INSTANCE)
         .reflectableMethods(method -> method.isConstructor() || isAccessor(method));
+    // A type with a @JsonValue method is written as the result of that method.
+    selectClasses(
+            type ->
+                isProjectClass(type)
+                    && type.declaredMethods().stream().anyMatch(withAnnotation(JsonValue.class)))
+        .reflectableFields(INSTANCE)
+        .reflectableMethods(
+            method ->
+                method.hasAnnotation(JsonValue.class)
+                    || method.isConstructor()
+                    || isAccessor(method));
     selectClasses(withAnnotation(Singleton.class))
         .reflectableMethods(IntrospectMethod::isConstructor);
     selectClasses(

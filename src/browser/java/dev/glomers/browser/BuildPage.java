@@ -31,7 +31,7 @@ public final class BuildPage {
 
   public static void main(String... unused) throws Exception {
     Map<String, Map<String, String>> parts = new TreeMap<>();
-    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.written()));
+    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.rawProperties()));
     String partTableJson = Json.of(new PartTable(parts)).toString();
     try (InputStream in =
         Objects.requireNonNull(TeaVMTool.class.getResourceAsStream(LOADER_SCRIPT))) {

@@ -19,7 +19,7 @@ public final class JacksonPatches {
    * browser never writes a history.
    */
   @Patch(JepsenForm.class)
-  public static Object plain(Json json) {
+  public static Object toPlainValue(Json json) {
     return json;
   }
 

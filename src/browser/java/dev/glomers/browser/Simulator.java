@@ -1,8 +1,8 @@
 package dev.glomers.browser;
 
-import dev.glomers.page.Address;
-import dev.glomers.page.Viewer;
-import dev.glomers.page.WatchedRun;
+import dev.glomers.page.EventSink;
+import dev.glomers.page.RunAddress;
+import dev.glomers.page.SimulatedRun;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSFunctor;
@@ -29,7 +29,7 @@ public final class Simulator {
    */
   @JSExport
   public static void trace(String partTableJson, String address, LineConsumer output) {
-    WatchedRun run = runAt(address, partTableJson);
+    SimulatedRun run = runAt(address, partTableJson);
     run.simulation().run(run.seed(), new JsonLinesTrace(line -> output.accept(line)));
   }
 
@@ -39,19 +39,19 @@ public final class Simulator {
    */
   @JSExport
   public static void run(String partTableJson, String address, LineConsumer output) {
-    Viewer viewer =
+    EventSink sink =
         line -> {
           output.accept(line);
           return true;
         };
     try {
-      runAt(address, partTableJson).tell(viewer);
+      runAt(address, partTableJson).streamTo(sink);
     } catch (RuntimeException e) {
-      viewer.failed(e);
+      sink.sendFailure(e);
     }
   }
 
-  private static WatchedRun runAt(String address, String partTableJson) {
-    return WatchedRun.of(Address.parse(address), PartTable.install(partTableJson)::findPart);
+  private static SimulatedRun runAt(String address, String partTableJson) {
+    return SimulatedRun.of(RunAddress.parse(address), PartTable.install(partTableJson)::findPart);
   }
 }

@@ -1,7 +1,7 @@
 package dev.glomers.node;
 
 import dev.glomers.node.LineReader.MessageBatch;
-import dev.glomers.protocol.Codec.Bodies;
+import dev.glomers.protocol.Codec.BodyTypes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
@@ -29,7 +29,7 @@ final class Inbox {
   private final LongSupplier processStartNanos;
   private final BlockingQueue<MessageBatch> batches = new ArrayBlockingQueue<>(MAX_BATCHES);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  private volatile Bodies bodyTypes = Bodies.UNKNOWN;
+  private volatile BodyTypes bodyTypes = BodyTypes.UNKNOWN;
   private volatile boolean inputEnded;
 
   /**
@@ -75,7 +75,7 @@ final class Inbox {
    * Sets the mapping from message types to record classes. With that mapping the reader thread can
    * convert message bodies to records, which saves the event loop that work.
    */
-  void setBodyTypes(Bodies bodyTypes) {
+  void setBodyTypes(BodyTypes bodyTypes) {
     this.bodyTypes = bodyTypes;
   }
 

@@ -1,7 +1,7 @@
 package dev.glomers.node;
 
 import dev.glomers.protocol.Codec;
-import dev.glomers.protocol.Codec.Bodies;
+import dev.glomers.protocol.Codec.BodyTypes;
 import dev.glomers.protocol.Message;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +53,7 @@ final class LineReader {
    * Blocks until at least one line is complete, and returns the decoded lines. Returns null at the
    * end of the input. The last line of the input needs no line break.
    */
-  @Nullable MessageBatch readBatch(Bodies bodyTypes) throws IOException {
+  @Nullable MessageBatch readBatch(BodyTypes bodyTypes) throws IOException {
     while (true) {
       if (bufferedLength > maxLineLength) {
         bufferedLength = 0;
@@ -122,7 +122,7 @@ final class LineReader {
     System.arraycopy(source, byteCount, buffer, 0, bufferedLength);
   }
 
-  private static MessageBatch decode(byte[] lines, Bodies bodyTypes) {
+  private static MessageBatch decode(byte[] lines, BodyTypes bodyTypes) {
     long arrivalNanos = System.nanoTime();
     List<Message> messages = new ArrayList<>();
     int start = 0;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import dev.glomers.protocol.AnyJson;
+import dev.glomers.protocol.DataBinding;
 import dev.glomers.simulation.evidence.LineDefect;
 import dev.glomers.simulation.evidence.LineDefect.Kind;
 import java.io.IOException;
@@ -42,7 +42,7 @@ public record StdoutLine(
 
   static StdoutLine parse(String text) {
     // Maelstrom also parses decoded text, so it accepts invalid UTF-8 but no byte-order mark.
-    try (JsonParser parser = AnyJson.MAPPER.createParser(text)) {
+    try (JsonParser parser = DataBinding.MAPPER.createParser(text)) {
       return parser.nextToken() == JsonToken.START_OBJECT
           ? readEnvelope(parser, text)
           : defective(

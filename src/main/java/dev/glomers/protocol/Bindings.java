@@ -1,7 +1,7 @@
 package dev.glomers.protocol;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import dev.glomers.protocol.JsonReader.Value;
+import dev.glomers.protocol.JsonReader.ValueReader;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -24,7 +24,8 @@ import java.util.Optional;
  * type it means that the field is absent, and everywhere else it is an error.
  */
 final class Bindings {
-  private static final ClassValue<Value<?>> CACHE = Reflection.cachePerClass(Bindings::forType);
+  private static final ClassValue<ValueReader<?>> CACHE =
+      Reflection.cachePerClass(Bindings::forType);
 
   private static final ClassValue<RecordReader> RECORD_READERS =
       Reflection.cachePerClass(type -> new RecordReader(type, Bindings::forType));
@@ -37,18 +38,18 @@ final class Bindings {
 
   // Class.cast cannot replace this cast, because long.class would reject a Long.
   @SuppressWarnings("unchecked")
-  static <T> Value<T> of(Class<T> type) {
-    return (Value<T>) CACHE.get(type);
+  static <T> ValueReader<T> of(Class<T> type) {
+    return (ValueReader<T>) CACHE.get(type);
   }
 
   /** Returns the reader for a type that may be generic, such as {@code List<Long>}. */
-  static Value<?> forType(Type type) {
+  static ValueReader<?> forType(Type type) {
     return type instanceof ParameterizedType generic
         ? forGenericType(generic.getRawType(), generic.getActualTypeArguments())
         : forClass((Class<?>) type);
   }
 
-  private static Value<?> forGenericType(Type rawType, Type[] typeArguments) {
+  private static ValueReader<?> forGenericType(Type rawType, Type[] typeArguments) {
     if (rawType == Optional.class) {
       return optionalReader(typeArguments[0]);
     } else if (rawType == List.class) {
@@ -59,15 +60,15 @@ final class Bindings {
     throw Reflection.unsupportedType(rawType);
   }
 
-  private static Value<?> forClass(Class<?> type) {
+  private static ValueReader<?> forClass(Class<?> type) {
     if (type == Json.class) {
       return Json::read;
     } else if (type == String.class) {
-      return reader -> reader.requireNotNull().string();
+      return reader -> reader.requireNotNull().readString();
     } else if (type == long.class || type == Long.class) {
-      return reader -> reader.requireNotNull().int64();
+      return reader -> reader.requireNotNull().readLong();
     } else if (type == int.class || type == Integer.class) {
-      return reader -> reader.requireNotNull().int32();
+      return reader -> reader.requireNotNull().readInt();
     } else if (type == BigInteger.class) {
       return reader -> reader.requireNotNull().readBigInteger();
     } else if (type == boolean.class || type == Boolean.class) {
@@ -77,8 +78,8 @@ final class Bindings {
     return creator.isPresent() ? creatorReader(creator.get()) : forRecord(type);
   }
 
-  private static Value<Optional<?>> optionalReader(Type valueType) {
-    Value<?> valueReader = forType(valueType);
+  private static ValueReader<Optional<?>> optionalReader(Type valueType) {
+    ValueReader<?> valueReader = forType(valueType);
     boolean nullMeansAbsent = valueType != Json.class;
     return reader ->
         nullMeansAbsent && reader.isNull()
@@ -86,25 +87,25 @@ final class Bindings {
             : Optional.of(valueReader.read(reader));
   }
 
-  private static Value<List<?>> listReader(Value<?> elementReader) {
+  private static ValueReader<List<?>> listReader(ValueReader<?> elementReader) {
     return reader -> {
       List<Object> list = new ArrayList<>(/* initialCapacity= */ 4);
-      reader.requireNotNull().elements(index -> list.add(elementReader.read(reader)));
+      reader.requireNotNull().forEachElement(index -> list.add(elementReader.read(reader)));
       return Collections.unmodifiableList(list);
     };
   }
 
-  private static Value<Map<String, ?>> mapReader(Value<?> valueReader) {
+  private static ValueReader<Map<String, ?>> mapReader(ValueReader<?> valueReader) {
     return reader -> {
       Map<String, Object> map = new LinkedHashMap<>();
-      reader.requireNotNull().fields(key -> map.put(key, valueReader.read(reader)));
+      reader.requireNotNull().forEachField(key -> map.put(key, valueReader.read(reader)));
       return Collections.unmodifiableMap(map);
     };
   }
 
   /** Returns a reader that passes the JSON value to a static factory method with one parameter. */
-  private static Value<?> creatorReader(Method creator) {
-    Value<?> argumentReader = forType(creator.getGenericParameterTypes()[0]);
+  private static ValueReader<?> creatorReader(Method creator) {
+    ValueReader<?> argumentReader = forType(creator.getGenericParameterTypes()[0]);
     return reader -> {
       Object argument = argumentReader.read(reader.requireNotNull());
       try {

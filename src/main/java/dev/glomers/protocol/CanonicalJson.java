@@ -81,14 +81,14 @@ final class CanonicalJson {
       return reader.readStringUnchecked();
     } else if (token == JsonToken.START_OBJECT && depth < MAX_DEPTH) {
       Map<String, Object> fields = new TreeMap<>();
-      reader.fields(name -> fields.put(name, normalize(reader, depth + 1)));
+      reader.forEachField(name -> fields.put(name, normalize(reader, depth + 1)));
       return fields;
     } else if (token == JsonToken.START_ARRAY && depth < MAX_DEPTH) {
       List<Object> elements = new ArrayList<>();
-      reader.elements(index -> elements.add(normalize(reader, depth + 1)));
+      reader.forEachElement(index -> elements.add(normalize(reader, depth + 1)));
       return elements;
     }
-    String text = new String(reader.copy(), UTF_8);
+    String text = new String(reader.readRawValue(), UTF_8);
     if (token == JsonToken.VALUE_NUMBER_FLOAT && text.length() <= MAX_DECIMAL_LENGTH) {
       return new RawText(normalizeDecimal(text));
     }

@@ -23,9 +23,9 @@ public final class Codec {
   private Codec() {}
 
   /** Maps a message type, such as {@code "echo"}, to the record class of that message's body. */
-  public interface Bodies {
+  public interface BodyTypes {
     /** The mapping of a receiver that knows no message types in advance. */
-    Bodies UNKNOWN = type -> null;
+    BodyTypes UNKNOWN = type -> null;
 
     /** Returns the record class for a message type, or null if the type is unknown. */
     @Nullable Class<?> classOf(String type);
@@ -36,7 +36,7 @@ public final class Codec {
    * the returned message reports it in {@link Message#problem}.
    */
   public static Message decode(byte[] line, int offset, int length) {
-    return decode(line, offset, length, Bodies.UNKNOWN);
+    return decode(line, offset, length, BodyTypes.UNKNOWN);
   }
 
   /**
@@ -44,7 +44,7 @@ public final class Codec {
    * pass, if the type is known and precedes the record's fields. {@link Message#body} then need not
    * parse the body again, which saves 4 % of the CPU time of simulating part 6c.
    */
-  public static Message decode(byte[] line, int offset, int length, Bodies bodyTypes) {
+  public static Message decode(byte[] line, int offset, int length, BodyTypes bodyTypes) {
     return MessageParser.parse(line, offset, length, bodyTypes::classOf);
   }
 
@@ -62,15 +62,9 @@ public final class Codec {
     return MessageParser.parseReplyHeader(line);
   }
 
-  /** Decodes a line that fills its array. The given sender and destination are ignored. */
-  // TRANSITIONAL: call decode(line, 0, line.length, bodyTypes).
-  public static Message decode(byte[] line, String src, String dest, Bodies bodyTypes) {
-    return decode(line, 0, line.length, bodyTypes);
-  }
-
   /**
-   * Appends a message as one line, including the line break. {@link Body} derives the message's
-   * type from the class of the body.
+   * Appends a message as one line, including the line break. {@link MessageType} derives the
+   * message's type from the class of the body.
    *
    * @param msgId the ID of this request, or null if the sender wants no reply
    * @param inReplyTo the {@code msg_id} of the request that this message answers, or null if the
@@ -85,7 +79,7 @@ public final class Codec {
       @Nullable Long msgId,
       @Nullable Object inReplyTo,
       Object body) {
-    encode(out, src, dest, Body.type(body.getClass()), msgId, inReplyTo, body);
+    encode(out, src, dest, MessageType.of(body.getClass()), msgId, inReplyTo, body);
   }
 
   /** Appends a message as one line, like the other {@code encode}, but with an explicit type. */

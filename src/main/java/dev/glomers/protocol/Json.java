@@ -94,7 +94,7 @@ public final class Json extends JsonWriter.Writable {
       return NULL;
     }
     int number = reader.peekUnsignedInt();
-    return isSmall(number) ? ofSmallInteger(number) : new Json(reader.copy());
+    return isSmall(number) ? ofSmallInteger(number) : new Json(reader.readRawValue());
   }
 
   private static boolean isSmall(int number) {
@@ -140,7 +140,7 @@ public final class Json extends JsonWriter.Writable {
 
   private static Optional<Map<String, Json>> readFields(JsonReader reader) throws IOException {
     Map<String, Json> fields = new LinkedHashMap<>();
-    reader.fields(name -> fields.put(name, read(reader)));
+    reader.forEachField(name -> fields.put(name, read(reader)));
     return reader.skipTrailingValue() ? Optional.empty() : Optional.of(fields);
   }
 

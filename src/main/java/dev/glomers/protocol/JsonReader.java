@@ -42,7 +42,7 @@ public final class JsonReader {
   private @Nullable JsonToken current;
 
   /** A function that reads the reader's current value as a {@code T}. */
-  public interface Value<T> {
+  public interface ValueReader<T> {
     T read(JsonReader reader) throws IOException;
   }
 
@@ -52,7 +52,7 @@ public final class JsonReader {
   }
 
   /** A callback for each element of an array. It may read the element or ignore it. */
-  public interface Element {
+  public interface ElementVisitor {
     void visit(int index) throws IOException;
   }
 
@@ -68,7 +68,8 @@ public final class JsonReader {
    * @throws JsonSyntaxException if the part of the text that the function consumes is not JSON
    * @throws JsonTypeException if a value does not have the type that the function expects
    */
-  static <T> T read(byte[] text, int offset, int length, Value<T> valueReader) throws IOException {
+  static <T> T read(byte[] text, int offset, int length, ValueReader<T> valueReader)
+      throws IOException {
     int end = offset + length;
     int start = skipByteOrderMark(text, offset, end);
     JsonReader reader = new JsonReader(ReusableParser.acquire(text, start, end), text);
@@ -86,7 +87,7 @@ public final class JsonReader {
    * Like {@link #read}, but reports any failure as an {@link RpcException} with the code {@link
    * ErrorCode#MALFORMED_REQUEST}.
    */
-  static <T> T readRequest(byte[] text, int offset, int length, Value<T> valueReader) {
+  static <T> T readRequest(byte[] text, int offset, int length, ValueReader<T> valueReader) {
     try {
       return read(text, offset, length, valueReader);
     } catch (IOException e) {
@@ -123,13 +124,13 @@ public final class JsonReader {
   }
 
   /** Returns whether the current value is an integer that fits in 32 bits. */
-  public boolean isInt32() throws IOException {
+  public boolean isInt() throws IOException {
     return current == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() == NumberType.INT;
   }
 
   /** Returns the current value if it is a 32-bit integer without a minus sign, or else -1. */
   int peekUnsignedInt() throws IOException {
-    return isInt32() && text[parser.valueStart()] != '-' ? parser.getIntValue() : -1;
+    return isInt() && text[parser.valueStart()] != '-' ? parser.getIntValue() : -1;
   }
 
   /** Returns the array index of the first byte of the current value. */
@@ -138,13 +139,13 @@ public final class JsonReader {
   }
 
   /** Reads an integer that fits in 32 bits. */
-  public int int32() throws IOException {
-    consume(isInt32(), "not a 32-bit integer");
+  public int readInt() throws IOException {
+    consume(isInt(), "not a 32-bit integer");
     return parser.getIntValue();
   }
 
   /** Reads an integer that fits in 64 bits. */
-  public long int64() throws IOException {
+  public long readLong() throws IOException {
     boolean isLong =
         current == JsonToken.VALUE_NUMBER_INT && parser.getNumberType() != NumberType.BIG_INTEGER;
     consume(isLong, "not a 64-bit integer");
@@ -172,7 +173,7 @@ public final class JsonReader {
    * Reads a string. The string must be valid Unicode, so that it can be written again, even as a
    * field name.
    */
-  public String string() throws IOException {
+  public String readString() throws IOException {
     String string = readStringUnchecked();
     // Escapes and non-ASCII characters take several bytes each. Without them, nothing can be wrong.
     int bytesBetweenQuotes = parser.position() - parser.valueStart() - 2;
@@ -192,7 +193,7 @@ public final class JsonReader {
   }
 
   /** Reads a value of any type and returns a copy of its JSON text, exactly as it was written. */
-  public byte[] copy() throws IOException {
+  public byte[] readRawValue() throws IOException {
     if (current == null) {
       throw new JsonSyntaxException("a value is missing");
     }
@@ -203,7 +204,7 @@ public final class JsonReader {
   }
 
   /** Reads an object by calling the visitor for each field, with the field's value as current. */
-  public void fields(FieldVisitor visitor) throws IOException {
+  public void forEachField(FieldVisitor visitor) throws IOException {
     startObject();
     for (String name = nextField(); name != null; name = nextField()) {
       try {
@@ -215,7 +216,7 @@ public final class JsonReader {
   }
 
   /** Reads an array by calling the visitor for each element, with the element as current. */
-  public void elements(Element visitor) throws IOException {
+  public void forEachElement(ElementVisitor visitor) throws IOException {
     startArray();
     for (int index = 0; nextElement(); index++) {
       try {

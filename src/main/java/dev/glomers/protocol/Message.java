@@ -2,7 +2,7 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.JsonReader.Value;
+import dev.glomers.protocol.JsonReader.ValueReader;
 import dev.glomers.protocol.JsonTypeException.Problem;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public record Message(
     RecordReader.Builder builder = Bindings.forRecord(bodyClass).newBuilder();
     return readClosedBody(
         reader -> {
-          reader.fields(
+          reader.forEachField(
               name -> {
                 if (!builder.readField(name, reader)) {
                   requireReservedField(name, reader);
@@ -82,11 +82,11 @@ public record Message(
    * @throws IllegalArgumentException if the body violates the schema, as {@link #closedBody(Class)}
    *     does
    */
-  public <R> R closedBody(String fieldName, Value<R> valueReader) {
+  public <R> R closedBody(String fieldName, ValueReader<R> valueReader) {
     return readClosedBody(reader -> readSingleField(fieldName, valueReader, reader));
   }
 
-  private <R> R readClosedBody(Value<R> bodyReader) {
+  private <R> R readClosedBody(ValueReader<R> bodyReader) {
     try {
       return JsonReader.read(line, bodyOffset, bodyLength, bodyReader);
     } catch (IOException e) {
@@ -94,8 +94,8 @@ public record Message(
     }
   }
 
-  private static <R> R readSingleField(String fieldName, Value<R> valueReader, JsonReader reader)
-      throws IOException {
+  private static <R> R readSingleField(
+      String fieldName, ValueReader<R> valueReader, JsonReader reader) throws IOException {
     R value = null;
     reader.startObject();
     for (String name = reader.nextField(); name != null; name = reader.nextField()) {

@@ -60,12 +60,12 @@ final class MessageParser {
    */
   private static Message readReplyHeader(JsonReader reader, byte[] line) throws IOException {
     reader.startObject();
-    String src = requireNextField("src", reader).string();
-    String dest = requireNextField("dest", reader).string();
+    String src = requireNextField("src", reader).readString();
+    String dest = requireNextField("dest", reader).readString();
     int bodyStart = requireNextField("body", reader).valueStart();
     reader.startObject();
-    String type = requireNextField("type", reader).string();
-    long inReplyTo = requireNextField("in_reply_to", reader).int64();
+    String type = requireNextField("type", reader).readString();
+    long inReplyTo = requireNextField("in_reply_to", reader).readLong();
     // Only the envelope's closing brace follows the body.
     int bodyLength = line.length - 1 - bodyStart;
     return new Message(src, dest, type, null, inReplyTo, line, bodyStart, bodyLength, null, null);
@@ -148,7 +148,7 @@ final class MessageParser {
   /** Reads a string, or reports a problem under the given path and returns null. */
   private @Nullable String readString(String path, JsonReader reader) throws IOException {
     try {
-      return reader.string();
+      return reader.readString();
     } catch (JsonTypeException e) {
       reportProblem(e.inField(path).getMessage());
       return null;
@@ -161,7 +161,7 @@ final class MessageParser {
    */
   private @Nullable Long readId(String path, JsonReader reader) throws IOException {
     try {
-      return reader.isNull() ? null : reader.int64();
+      return reader.isNull() ? null : reader.readLong();
     } catch (JsonTypeException e) {
       reportProblem(e.inField(path).getMessage());
       return null;

@@ -1,6 +1,6 @@
 package dev.glomers.protocol;
 
-import dev.glomers.protocol.JsonReader.Value;
+import dev.glomers.protocol.JsonReader.ValueReader;
 import dev.glomers.protocol.RecordLayout.Component;
 import java.io.IOException;
 import java.lang.reflect.Type;
@@ -12,18 +12,18 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Reads instances of one record class from the JSON form that {@link RecordLayout} describes. */
-final class RecordReader implements Value<Object> {
+final class RecordReader implements ValueReader<Object> {
   private final RecordLayout layout;
-  private final Function<Type, Value<?>> readerForType;
+  private final Function<Type, ValueReader<?>> readerForType;
   private final Map<String, Integer> indexByJsonName = new HashMap<>();
 
   /**
    * The reader of each component, or null before the first use. The constructor cannot create the
    * readers, because a record may contain its own type and would then recurse forever.
    */
-  private volatile Value<?> @Nullable [] componentReaders;
+  private volatile ValueReader<?> @Nullable [] componentReaders;
 
-  RecordReader(Class<?> recordType, Function<Type, Value<?>> readerForType) {
+  RecordReader(Class<?> recordType, Function<Type, ValueReader<?>> readerForType) {
     this.readerForType = readerForType;
     layout = RecordLayout.of(recordType);
     List<Component> components = layout.components();
@@ -40,19 +40,19 @@ final class RecordReader implements Value<Object> {
     if (layout.isArray()) {
       builder.readElements(reader);
     } else {
-      reader.fields(name -> builder.readField(name, reader));
+      reader.forEachField(name -> builder.readField(name, reader));
     }
     return builder.build();
   }
 
   /** Returns an empty builder, for a caller that iterates over an object's fields itself. */
   Builder newBuilder() {
-    Value<?>[] readers = componentReaders;
+    ValueReader<?>[] readers = componentReaders;
     if (readers == null) {
       readers =
           layout.components().stream()
               .map(component -> readerForType.apply(component.type()))
-              .toArray(Value<?>[]::new);
+              .toArray(ValueReader<?>[]::new);
       componentReaders = readers;
     }
     return new Builder(readers);
@@ -60,12 +60,12 @@ final class RecordReader implements Value<Object> {
 
   /** Collects the components of one record instance, in any order. */
   final class Builder {
-    private final Value<?>[] readers;
+    private final ValueReader<?>[] readers;
 
     /** The constructor's arguments. An argument is null until its component has been read. */
     private final @Nullable Object[] arguments;
 
-    private Builder(Value<?>[] readers) {
+    private Builder(ValueReader<?>[] readers) {
       this.readers = readers;
       arguments = new Object[readers.length];
     }
@@ -85,7 +85,7 @@ final class RecordReader implements Value<Object> {
     }
 
     private void readElements(JsonReader reader) throws IOException {
-      reader.elements(
+      reader.forEachElement(
           index -> {
             if (index == readers.length) {
               throw new JsonTypeException("more than " + readers.length + " elements");

@@ -1,7 +1,7 @@
 package dev.glomers.runtime;
 
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.MessageType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +37,7 @@ final class HandlerRegistry implements Handlers {
 
   @Override
   public <Q extends Record> void request(Class<Q> bodyType, BiFunction<String, Q, ?> handler) {
-    String type = Body.type(bodyType);
+    String type = MessageType.of(bodyType);
     if (handlers.put(type, new Handler<>(bodyType, handler)) != null) {
       throw new IllegalStateException("two handlers for the message type " + type);
     }

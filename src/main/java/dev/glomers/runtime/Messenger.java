@@ -1,10 +1,10 @@
 package dev.glomers.runtime;
 
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -251,10 +251,10 @@ public final class Messenger implements MessageBus {
         if (type.equals("error")) {
           // An error need not have a text, so the exception quotes the whole message instead.
           fail(reply.body(ErrorReply.class).code(), quote(reply));
-        } else if (type.equals(Body.type(replyType))) {
+        } else if (type.equals(MessageType.of(replyType))) {
           result.complete(reply.body(replyType));
         } else {
-          fail(ErrorCode.CRASH.code(), "expected " + Body.type(replyType) + ", not " + reply);
+          fail(ErrorCode.CRASH.code(), "expected " + MessageType.of(replyType) + ", not " + reply);
         }
       } catch (RpcException malformed) {
         // The receiver may have executed the request, so the error code must be an indefinite one.

@@ -112,7 +112,7 @@ public final class DurabilityBenchmark {
   /** Measures a node under clients that each send a new request as soon as they get a reply. */
   private Load measureLoad(String durability, int clients) throws IOException {
     try (NodeProcess node = startNode(durability)) {
-      node.ask(sendRequest(0));
+      node.call(sendRequest(0));
       long startNanos = System.nanoTime();
       LoadGenerator generator = new LoadGenerator(node, clients);
       generator.runWhile(() -> System.nanoTime() - startNanos < WARM_UP_NANOS);
@@ -153,7 +153,7 @@ public final class DurabilityBenchmark {
     }
 
     private void sendNext() throws IOException {
-      int id = (int) node.request(sendRequest(++sentCount));
+      int id = (int) node.send(sendRequest(++sentCount));
       if (id >= sentAtNanos.length) {
         sentAtNanos = Arrays.copyOf(sentAtNanos, 2 * id);
       }
@@ -162,7 +162,7 @@ public final class DurabilityBenchmark {
 
     void runWhile(BooleanSupplier condition) throws IOException {
       while (condition.getAsBoolean()) {
-        Message reply = node.reply();
+        Message reply = node.readMessage();
         if (reply == null || reply.inReplyTo() == null || !"send_ok".equals(reply.type())) {
           throw new IOException("expected send_ok, but received " + reply);
         }
@@ -171,7 +171,7 @@ public final class DurabilityBenchmark {
         }
         latencies[replyCount++] = System.nanoTime() - sentAtNanos[reply.inReplyTo().intValue()];
         sendNext();
-        if (!node.isReady()) {
+        if (!node.hasOutput()) {
           node.flush();
         }
       }
@@ -184,7 +184,7 @@ public final class DurabilityBenchmark {
     }
     measureRestart("an empty journal");
     try (NodeProcess node = startNode("disk")) {
-      node.ask(sendRequest(0));
+      node.call(sendRequest(0));
       LoadGenerator generator = new LoadGenerator(node, 1000);
       generator.runWhile(() -> generator.replyCount < JOURNAL_ENTRIES);
     }
@@ -197,9 +197,9 @@ public final class DurabilityBenchmark {
     double megabytes = Files.exists(journal) ? Files.size(journal) / 1e6 : 0;
     long startNanos = System.nanoTime();
     try (NodeProcess node = startNode("disk")) {
-      node.ask("\"type\":\"poll\",\"offsets\":{\"0\":" + (JOURNAL_ENTRIES / 10 - 3) + "}");
+      node.call("\"type\":\"poll\",\"offsets\":{\"0\":" + (JOURNAL_ENTRIES / 10 - 3) + "}");
       double firstPollSeconds = secondsSince(startNanos);
-      node.ask(sendRequest(0));
+      node.call(sendRequest(0));
       double firstSendSeconds = secondsSince(startNanos);
       System.out.printf(
           "a start from %s (%.0f MB): %.2f s to the first poll, %.2f s to the first send,"

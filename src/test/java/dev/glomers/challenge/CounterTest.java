@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
@@ -117,7 +117,7 @@ class CounterTest {
       body = new ErrorReply(e.code(), "the store rejected the request");
     }
     if (replyReachesNode.test(line)) {
-      String type = body instanceof ErrorReply ? "error" : Body.type(body.getClass());
+      String type = body instanceof ErrorReply ? "error" : MessageType.of(body.getClass());
       String json = Json.of(body).toString();
       String fields = json.substring(1, json.length() - 1);
       String header = "'type':'%s','in_reply_to':%d".formatted(type, request.msgId());

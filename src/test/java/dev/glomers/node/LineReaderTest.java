@@ -1,6 +1,6 @@
 package dev.glomers.node;
 
-import static dev.glomers.protocol.Codec.Bodies.UNKNOWN;
+import static dev.glomers.protocol.Codec.BodyTypes.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.node.LineReader.MessageBatch;

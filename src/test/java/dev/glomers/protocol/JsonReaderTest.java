@@ -40,7 +40,7 @@ class JsonReaderTest {
     }
     for (String text : variants) {
       boolean valid = mapperAccepts(text);
-      assertThat(readerAccepts(text, JsonReader::copy)).as(text).isEqualTo(valid);
+      assertThat(readerAccepts(text, JsonReader::readRawValue)).as(text).isEqualTo(valid);
       assertThat(readerAccepts(text, JsonReaderTest::readRecursively)).as(text).isEqualTo(valid);
     }
   }
@@ -84,10 +84,10 @@ class JsonReaderTest {
             "[1,2,3]",
             reader -> {
               List<Long> result = new ArrayList<>();
-              reader.elements(
+              reader.forEachElement(
                   index -> {
                     result.add(Json.of(10 + index).as(Long.class));
-                    result.add(reader.int64());
+                    result.add(reader.readLong());
                   });
               return result;
             });
@@ -135,18 +135,18 @@ class JsonReaderTest {
   private static JsonReader readRecursively(JsonReader reader) throws IOException {
     JsonToken token = reader.token();
     if (token == JsonToken.START_OBJECT) {
-      reader.fields(name -> readRecursively(reader));
+      reader.forEachField(name -> readRecursively(reader));
     } else if (token == JsonToken.START_ARRAY) {
-      reader.elements(index -> readRecursively(reader));
+      reader.forEachElement(index -> readRecursively(reader));
     } else if (token == JsonToken.VALUE_STRING) {
-      reader.string();
+      reader.readString();
     } else {
-      reader.copy();
+      reader.readRawValue();
     }
     return reader;
   }
 
-  private static boolean readerAccepts(String text, JsonReader.Value<?> valueReader) {
+  private static boolean readerAccepts(String text, JsonReader.ValueReader<?> valueReader) {
     try {
       return read(
           text,
@@ -161,13 +161,13 @@ class JsonReaderTest {
 
   private static boolean mapperAccepts(String text) {
     try {
-      return !AnyJson.MAPPER.readTree(text).isMissingNode();
+      return !DataBinding.MAPPER.readTree(text).isMissingNode();
     } catch (IOException e) {
       return false;
     }
   }
 
-  private static <T> T read(String text, JsonReader.Value<T> valueReader) throws IOException {
+  private static <T> T read(String text, JsonReader.ValueReader<T> valueReader) throws IOException {
     byte[] utf8 = text.getBytes(UTF_8);
     return JsonReader.read(utf8, 0, utf8.length, valueReader);
   }

@@ -13,12 +13,12 @@ class MessageTypeTest {
 
   @Test
   void messageTypeIsTheRecordNameInSnakeCase() {
-    assertThat(Body.type(Add.class)).isEqualTo("add");
-    assertThat(Body.type(ListCommittedOffsetsOk.class)).isEqualTo("list_committed_offsets_ok");
+    assertThat(MessageType.of(Add.class)).isEqualTo("add");
+    assertThat(MessageType.of(ListCommittedOffsetsOk.class)).isEqualTo("list_committed_offsets_ok");
   }
 
   @Test
   void messageTypeOmitsTheBodySuffixOfTheRecordName() {
-    assertThat(Body.type(TxnBody.class)).isEqualTo("txn");
+    assertThat(MessageType.of(TxnBody.class)).isEqualTo("txn");
   }
 }

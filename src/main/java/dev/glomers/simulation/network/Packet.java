@@ -1,7 +1,7 @@
 package dev.glomers.simulation.network;
 
 import dev.glomers.protocol.Codec;
-import dev.glomers.protocol.Codec.Bodies;
+import dev.glomers.protocol.Codec.BodyTypes;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import java.nio.charset.StandardCharsets;
@@ -45,12 +45,12 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
 
   /** Decodes the message. Its body is parsed only when the caller requests it. */
   public Message message() {
-    return message(Bodies.UNKNOWN);
+    return message(BodyTypes.UNKNOWN);
   }
 
   /** Decodes the message, and parses its body at once if the record for its type is known. */
-  public Message message(Bodies bodies) {
-    return Codec.decode(line, src, dest, bodies);
+  public Message message(BodyTypes bodies) {
+    return Codec.decode(line, 0, line.length, bodies);
   }
 
   /** Returns the JSON text of the message's body, which must be the last field of the line. */

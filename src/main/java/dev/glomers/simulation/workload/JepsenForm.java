@@ -1,7 +1,7 @@
 package dev.glomers.simulation.workload;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.glomers.protocol.AnyJson;
+import dev.glomers.protocol.DataBinding;
 import dev.glomers.protocol.Json;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +36,7 @@ public interface JepsenForm {
   /** Converts JSON to plain Java values: numbers, strings, booleans, null, lists and maps. */
   static @Nullable Object toPlainValue(Json json) {
     try {
-      return AnyJson.MAPPER.readValue(json.toString(), Object.class);
+      return DataBinding.MAPPER.readValue(json.toString(), Object.class);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(e);
     }

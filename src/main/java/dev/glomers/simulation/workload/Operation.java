@@ -1,7 +1,7 @@
 package dev.glomers.simulation.workload;
 
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ public final class Operation {
 
   /** Returns the type of the request as it appears in messages, such as {@code broadcast}. */
   public String name() {
-    return Body.type(request.getClass());
+    return MessageType.of(request.getClass());
   }
 
   public Record request() {

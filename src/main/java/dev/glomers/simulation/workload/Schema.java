@@ -50,14 +50,14 @@ public final class Schema {
    *
    * @throws IllegalArgumentException if the reply is malformed; the message names the broken rule
    */
-  public static <R> R readPayload(Message reply, String field, JsonReader.Value<R> parser) {
+  public static <R> R readPayload(Message reply, String field, JsonReader.ValueReader<R> parser) {
     return reply.closedBody(field, parser);
   }
 
   /** Reads each element of a JSON array. Like Maelstrom, it takes null as an empty array. */
-  public static void readList(JsonReader in, JsonReader.Element element) throws IOException {
+  public static void readList(JsonReader in, JsonReader.ElementVisitor element) throws IOException {
     if (!in.isNull()) {
-      in.elements(element);
+      in.forEachElement(element);
     }
   }
 }

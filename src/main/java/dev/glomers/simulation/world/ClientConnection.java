@@ -1,10 +1,10 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.evidence.MalformedReplyException;
@@ -90,7 +90,7 @@ public final class ClientConnection implements Connection {
 
   @Override
   public <R extends Record> CompletionStage<R> call(Record body, Class<R> replyClass) {
-    return call(body, Body.type(replyClass), reply -> reply.closedBody(replyClass));
+    return call(body, MessageType.of(replyClass), reply -> reply.closedBody(replyClass));
   }
 
   @Override
@@ -109,7 +109,7 @@ public final class ClientConnection implements Connection {
 
   /** Returns the message type of the most recent request, or "" if there has been none. */
   public String lastRequestType() {
-    return lastCall == null ? "" : Body.type(lastCall.request.getClass());
+    return lastCall == null ? "" : MessageType.of(lastCall.request.getClass());
   }
 
   /** Returns whether no request is in flight. */
@@ -138,7 +138,7 @@ public final class ClientConnection implements Connection {
     if (call == null || !awaitingReply) {
       return;
     }
-    Message message = Codec.decode(packet.line(), 0, packet.line().length);
+    Message message = Codec.decodeReplyHeader(packet.line());
     if (message.inReplyTo() != null && message.inReplyTo() == lastMsgId) {
       awaitingReply = false;
       call.timeoutEvent.cancel();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static us.bpsm.edn.Keyword.newKeyword;
 
 import dev.glomers.part.OfficialTest;
-import dev.glomers.protocol.Body;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
@@ -229,7 +229,7 @@ class WorkloadOperationsTest {
   /** Returns a request's type, followed by its value in a Jepsen history if it has one. */
   private static String describe(Record request) {
     Object value = ((JepsenForm) request).invocationValue();
-    return Body.type(request.getClass()) + (value == null ? "" : " " + value);
+    return MessageType.of(request.getClass()) + (value == null ? "" : " " + value);
   }
 
   private static List<String> describeAll(List<Record> requests) {

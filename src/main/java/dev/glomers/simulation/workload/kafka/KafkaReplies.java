@@ -42,7 +42,7 @@ final class KafkaReplies {
       JsonReader in, Map<Integer, Long> requestedOffsets, Runnable onUnknownKey)
       throws IOException {
     List<Batch> batches = new ArrayList<>();
-    in.fields(
+    in.forEachField(
         name -> {
           Integer key = parseKey(name);
           if (key == null || !isKnownToExist(key, requestedOffsets)) {
@@ -69,7 +69,7 @@ final class KafkaReplies {
     in.nextElement();
     long offset = readOffset(in);
     in.nextElement();
-    int message = in.int32();
+    int message = in.readInt();
     if (in.nextElement()) {
       throw new IllegalArgumentException("an [offset, message] pair has more than two elements");
     }
@@ -77,7 +77,7 @@ final class KafkaReplies {
   }
 
   private static long readOffset(JsonReader in) throws IOException {
-    long offset = in.int64();
+    long offset = in.readLong();
     if (offset < 0) {
       throw new IllegalArgumentException("an offset must not be negative, but is " + offset);
     }
@@ -94,10 +94,10 @@ final class KafkaReplies {
 
   private static Map<Integer, Long> readCommittedOffsets(JsonReader in) throws IOException {
     Map<Integer, Long> offsets = new LinkedHashMap<>();
-    in.fields(
+    in.forEachField(
         name -> {
           Integer key = parseKey(name);
-          long offset = in.int64();
+          long offset = in.readLong();
           if (key != null && offset >= 0) {
             offsets.put(key, offset);
           }

@@ -33,10 +33,10 @@ record ReadResult(BitSet elements, List<Json> invalidValues, @Nullable Integer f
     Schema.readList(
         in,
         index -> {
-          if (in.isInt32()) {
-            builder.add(in.int32());
+          if (in.isInt()) {
+            builder.add(in.readInt());
           } else {
-            builder.addInvalid(Json.ofTrustedText(in.copy()));
+            builder.addInvalid(Json.ofTrustedText(in.readRawValue()));
           }
         });
     return builder.build();

@@ -39,15 +39,16 @@ public record TxnOk(Txn completed) {
       throws IOException {
     in.startArray();
     require(
-        in.nextElement() && in.string().equals(datatype.nameOf(requested)),
+        in.nextElement() && in.readString().equals(datatype.nameOf(requested)),
         "a micro-operation has a different name than in the request");
     require(
-        in.nextElement() && in.int32() == requested.key(),
+        in.nextElement() && in.readInt() == requested.key(),
         "a micro-operation has a different key than in the request");
     require(in.nextElement(), "a micro-operation has no value");
     KeyAccess completed = requested;
     if (requested.isWrite()) {
-      require(in.int32() == requested.value(), "a write has a different value than in the request");
+      require(
+          in.readInt() == requested.value(), "a write has a different value than in the request");
     } else {
       completed = KeyAccess.read(requested.key(), parseReadResult(datatype, in));
     }
@@ -58,10 +59,10 @@ public record TxnOk(Txn completed) {
   private static List<Integer> parseReadResult(Datatype datatype, JsonReader in)
       throws IOException {
     if (datatype == Datatype.REGISTER) {
-      return in.isNull() ? List.of() : List.of(in.int32());
+      return in.isNull() ? List.of() : List.of(in.readInt());
     }
     List<Integer> elements = new ArrayList<>();
-    Schema.readList(in, unused -> elements.add(in.int32()));
+    Schema.readList(in, unused -> elements.add(in.readInt()));
     return elements;
   }
 

@@ -11,7 +11,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
  * output of other people's nodes. Our nodes and the browser build must not use the mapper: it slows
  * a node's start, and TeaVM cannot compile it.
  */
-public final class AnyJson {
+public final class DataBinding {
   /** Maps records to objects with snake-case names, and rejects missing or null components. */
   public static final JsonMapper MAPPER =
       JsonMapper.builder()
@@ -22,5 +22,5 @@ public final class AnyJson {
           .defaultSetterInfo(JsonSetter.Value.forValueNulls(Nulls.FAIL, Nulls.FAIL))
           .build();
 
-  private AnyJson() {}
+  private DataBinding() {}
 }

@@ -7,15 +7,15 @@ package dev.glomers.protocol;
  * commit_offsets_ok}. A trailing {@code Body} is dropped, which lets a class named {@code Txn}
  * declare its {@code txn} message as a nested record named {@code TxnBody}.
  */
-public final class Body {
+public final class MessageType {
   private static final ClassValue<String> CACHE =
       Reflection.cachePerClass(
           bodyClass -> Reflection.snakeCase(bodyClass.getSimpleName().replaceFirst("Body$", "")));
 
-  private Body() {}
+  private MessageType() {}
 
   /** Returns the {@code type} of messages whose body is an instance of the given record class. */
-  public static String type(Class<?> bodyClass) {
+  public static String of(Class<?> bodyClass) {
     return CACHE.get(bodyClass);
   }
 }
