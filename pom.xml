@@ -14,28 +14,26 @@
   <name>Gossip Glomers</name>
 
   <properties>
-    <!-- The last versions that run on JDK 17. The profile jdk-21 has those for later JDKs. -->
+    <!-- The last versions that run on JDK 17. The profile jdk-21 sets newer ones for later JDKs. -->
     <error-prone.version>2.42.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <jmh.version>1.37</jmh.version>
 
-    <!-- For tests. They expect messages in English, whatever the environment's language is. The
-         C2 compiler begins late and inlines little: otherwise it would cost more than it saves. -->
+    <!-- JVM options for tests, which expect messages in English. The C2 compiler is told to start
+         late and inline little, because in a short test run it would cost more than it saves. -->
     <argLine>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000 -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
 
-    <!-- These orders begin with the longest classes, so that all cores end together -->
+    <!-- These orders start the slowest test classes first, so that all cores finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
 
-    <!-- Annotations of fields that a framework sets, so that no constructor must -->
+    <!-- A framework sets the fields with these annotations, so NullAway needs no initializer -->
     <injected>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,jakarta.inject.Inject,org.junit.jupiter.api.io.TempDir</injected>
 
-    <!-- Error Prone checks that we turn off: we compare identity on purpose, handle some futures'
-         failures elsewhere, use short names, and write Javadoc that is only a @param -->
-    <deviations>-Xep:ArrayRecordComponent:OFF -Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:JavaLangClash:OFF -Xep:MissingSummary:OFF -Xep:NonCanonicalType:OFF -Xep:NullablePrimitiveArray:OFF -Xep:ReferenceEquality:OFF -Xep:UnnecessaryMethodReference:OFF -Xep:VoidUsed:OFF</deviations>
-    <errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} ${deviations} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</errorprone>
+    <!-- All of Error Prone's default checks are on -->
+    <errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</errorprone>
     <checked>true</checked>
   </properties>
 
@@ -57,7 +55,7 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <!-- With JLine -->
+      <!-- Also brings in JLine -->
       <groupId>me.tongfei</groupId>
       <artifactId>progressbar</artifactId>
       <version>0.10.2</version>
@@ -119,7 +117,7 @@
         <targetPath>dev/glomers/launcher</targetPath>
       </resource>
       <resource>
-        <!-- For the training run -->
+        <!-- The launcher needs these for the run that builds the class data archive -->
         <directory>config</directory>
         <includes>
           <include>application.properties</include>
@@ -134,7 +132,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-options,-classfile</arg>
+            <!-- Any warning of Error Prone or javac fails the build. The lint categories are listed
+                 one by one, so that a category of a future JDK cannot break the build. -->
+            <arg>-Werror</arg>
+            <arg>-Xlint:cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,text-blocks,try,unchecked,varargs,-options</arg>
             <!-- Otherwise each start would link method handles for every concatenation -->
             <arg>-XDstringConcat=inline</arg>
             <!-- Makes JDKs before 22 read type annotations from class files -->
@@ -172,7 +173,7 @@
       </plugin>
 
       <plugin>
-        <!-- Another name than in a project that uses ours, because its jar holds both -->
+        <!-- A project that uses this library has an index too, and its jar must hold both -->
         <groupId>io.smallrye</groupId>
         <artifactId>jandex-maven-plugin</artifactId>
         <configuration>
@@ -254,7 +255,7 @@
       </plugin>
 
       <plugin>
-        <!-- What tests use and is no test stands apart from them -->
+        <!-- Test helpers and planted bugs have their own source directory -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.9.0</version>
@@ -273,7 +274,7 @@
       </plugin>
 
       <plugin>
-        <!-- Classes side by side in one JVM: two would each compile the whole simulation -->
+        <!-- Test classes run in parallel in one JVM, so the JIT compiles the simulator only once -->
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
@@ -393,7 +394,7 @@
       </properties>
     </profile>
 
-    <!-- -Dpage also builds target/glomers.html, the page with the simulator inside. verify then tests
+    <!-- -Dpage also builds target/glomers.html, the visualizer with the simulator inside. verify then tests
          it, in Chromium or Chrome, and in firefox-esr if that is there. -->
     <profile>
       <id>page</id>

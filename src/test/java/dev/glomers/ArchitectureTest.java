@@ -220,7 +220,7 @@ class ArchitectureTest {
   private static String challengeOf(JavaClass type) {
     String name = type.getPackageName();
     if (!name.equals("dev.glomers.challenge")) {
-      return name.startsWith("dev.glomers.challenge.") ? name.split("\\.")[3] : "";
+      return name.startsWith("dev.glomers.challenge.") ? name.split("\\.", -1)[3] : "";
     }
     JavaClass topLevel = type;
     while (topLevel.getEnclosingClass().isPresent()) {
