@@ -46,12 +46,12 @@ final class LwwRegisters implements Items {
      * order of these lists is the order of the timestamps.
      */
     List<Long> toNumbers() {
-      List<Long> numbers = new ArrayList<>(1 + incarnation.length());
-      numbers.add(counter);
+      Long[] numbers = new Long[1 + incarnation.length()];
+      numbers[0] = counter;
       for (int i = 0; i < incarnation.length(); i++) {
-        numbers.add((long) incarnation.charAt(i));
+        numbers[1 + i] = (long) incarnation.charAt(i);
       }
-      return numbers;
+      return List.of(numbers);
     }
   }
 
@@ -90,7 +90,7 @@ final class LwwRegisters implements Items {
    * this node's commits are stored or replicated as the configured acknowledgement level requires.
    */
   CompletionStage<List<MicroOperation>> execute(List<MicroOperation> transaction) {
-    Map<Json, Json> writeSet = new LinkedHashMap<>();
+    Map<Json, Json> writeSet = new LinkedHashMap<>(transaction.size());
     List<MicroOperation> results = new ArrayList<>(transaction.size());
     for (MicroOperation operation : transaction) {
       Json key = operation.key();

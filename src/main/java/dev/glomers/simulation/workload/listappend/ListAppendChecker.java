@@ -105,7 +105,7 @@ final class ListAppendChecker implements Checker {
     for (Transaction reader : transactions.committed()) {
       for (KeyAccess access : reader.accesses()) {
         if (access.isRead()) {
-          dependencies.addRead(reader, access);
+          dependencies.addRead(reader, access.version());
         }
       }
     }

@@ -8,25 +8,25 @@ import dev.glomers.simulation.workload.rwregister.RegisterEvidence.FracturedRead
 import dev.glomers.simulation.workload.rwregister.RegisterEvidence.StaleRead;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
 import dev.glomers.simulation.workload.transaction.Dependencies;
-import dev.glomers.simulation.workload.transaction.DependencyGraph;
 import dev.glomers.simulation.workload.transaction.Edge;
 import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.KeyHistory;
 import dev.glomers.simulation.workload.transaction.KeyValue;
 import dev.glomers.simulation.workload.transaction.Read;
+import dev.glomers.simulation.workload.transaction.Subgraph;
 import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
 import dev.glomers.simulation.workload.transaction.Write;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds reads that miss a write which causally precedes them. One transaction causally precedes
@@ -61,7 +61,7 @@ final class CausalCheck {
    * Maps a version to the values of the same key whose writes causally precede it. Pairs that the
    * nodes' timestamps already order are omitted.
    */
-  private final Map<KeyValue, Set<Integer>> causallyOlderValues = new HashMap<>();
+  private final Map<KeyValue, BitSet> causallyOlderValues = new HashMap<>();
 
   /** Creates a check on a dependency graph that already has its session edges and wr edges. */
   CausalCheck(
@@ -79,30 +79,38 @@ final class CausalCheck {
    *     causal cycle have no well-defined past and are skipped; {@link CycleCheck} finds the cycle.
    */
   int checkCausality() {
-    DependencyGraph graph = dependencies.graph();
-    // Maps the id of each unvisited transaction to the part of its causal past found so far.
-    Map<Integer, CausalPast> pendingPasts = new HashMap<>();
+    Subgraph graph = dependencies.graph().subgraph(CAUSAL_EDGES);
+    // For each unvisited transaction, indexed by id, the part of its causal past found so far.
+    @Nullable CausalPast[] pendingPasts = new CausalPast[transactions.all().size()];
     int checkedCount = 0;
-    for (int id : graph.topologicalOrder(CAUSAL_EDGES)) {
+    for (int id : graph.topologicalOrder()) {
       Transaction transaction = transactions.all().get(id);
-      CausalPast past = pendingPasts.computeIfAbsent(id, unused -> new CausalPast(sessions));
-      pendingPasts.remove(id);
+      CausalPast past = orEmpty(pendingPasts[id]);
+      pendingPasts[id] = null;
 
-      transaction.finalWrites().forEach(write -> orderWriteAfterPast(write, past));
+      for (KeyValue write : transaction.finalWrites()) {
+        orderWriteAfterPast(write, past);
+      }
       if (transaction.isCommitted()) {
-        transaction.externalReads().forEach(read -> orderReadAfterPast(read, past));
+        for (KeyValue read : transaction.externalReads()) {
+          orderReadAfterPast(read, past);
+        }
         checkReads(transaction, past::contains);
         checkedCount++;
       }
 
       past.add(transaction);
-      for (Edge edge : graph.edgesFrom(id)) {
-        if (CAUSAL_EDGES.contains(edge.type())) {
-          pendingPasts.computeIfAbsent(edge.to(), unused -> new CausalPast(sessions)).addAll(past);
-        }
+      for (int successor : graph.successorsOf(id)) {
+        CausalPast successorPast = orEmpty(pendingPasts[successor]);
+        successorPast.addAll(past);
+        pendingPasts[successor] = successorPast;
       }
     }
     return checkedCount;
+  }
+
+  private CausalPast orEmpty(@Nullable CausalPast past) {
+    return past != null ? past : new CausalPast(sessions);
   }
 
   /**
@@ -125,25 +133,24 @@ final class CausalCheck {
       return true;
     }
     KeyHistory history = transactions.keyHistory(write.key());
-    if (history.isOrdered(value) && history.isOrdered(write.value())) {
-      return history.positionOf(value) < history.positionOf(write.value());
+    if (history.isOrdered(value) && write.isOrdered()) {
+      return history.positionOf(value) < write.position();
     }
-    KeyValue version = new KeyValue(write.key(), write.value());
-    return causallyOlderValues.getOrDefault(version, Set.of()).contains(value);
+    BitSet olderValues = causallyOlderValues.get(new KeyValue(write.key(), write.value()));
+    return olderValues != null && value > 0 && olderValues.get(value);
   }
 
   /** Records that a write is newer than the writes to its key in its transaction's causal past. */
-  private void orderWriteAfterPast(KeyAccess write, CausalPast past) {
+  private void orderWriteAfterPast(KeyValue write, CausalPast past) {
     for (Write other : writesNotOrderedWith(write)) {
       if (past.contains(other.writer())) {
-        KeyValue version = new KeyValue(write.key(), write.value());
-        causallyOlderValues.computeIfAbsent(version, unused -> new HashSet<>()).add(other.value());
+        causallyOlderValues.computeIfAbsent(write, unused -> new BitSet()).set(other.value());
       }
     }
   }
 
   /** Adds ww edges from the writes in a read's causal past to the version that it returned. */
-  private void orderReadAfterPast(KeyAccess read, CausalPast past) {
+  private void orderReadAfterPast(KeyValue read, CausalPast past) {
     for (Write other : writesNotOrderedWith(read)) {
       if (past.contains(other.writer()) && !other.isIntermediate() && !other.writer().isAborted()) {
         dependencies.addWriteOrder(read.key(), other.value(), read.value());
@@ -151,10 +158,10 @@ final class CausalCheck {
     }
   }
 
-  /** Returns the writes that the nodes' timestamps do not order relative to an accessed version. */
-  private Collection<Write> writesNotOrderedWith(KeyAccess access) {
-    KeyHistory history = transactions.keyHistory(access.key());
-    return history.isOrdered(access.value()) ? history.unorderedWrites() : history.writes();
+  /** Returns the writes that the nodes' timestamps do not order relative to a version. */
+  private List<Write> writesNotOrderedWith(KeyValue version) {
+    KeyHistory history = transactions.keyHistory(version.key());
+    return history.isOrdered(version.value()) ? history.unorderedWrites() : history.writes();
   }
 
   /**
@@ -163,32 +170,35 @@ final class CausalCheck {
    * @param mustBeVisible selects the transactions whose writes the reader must not miss
    */
   private void checkReads(Transaction reader, Predicate<Transaction> mustBeVisible) {
-    for (KeyAccess read : reader.externalReads()) {
+    for (KeyValue read : reader.externalReads()) {
+      KeyHistory history = transactions.keyHistory(read.key());
       List<Write> missed = new ArrayList<>();
-      for (Write write : possiblyNewerWrites(read)) {
-        Transaction writer = write.writer();
-        if (mustBeVisible.test(writer) && !writer.isAborted() && isOlder(read.value(), write)) {
-          missed.add(write);
-        }
-      }
+      // A read cannot miss a write that the version order puts at or before its value. Omitting
+      // those writes keeps the check linear for keys with many writes.
+      addMissed(read, history.orderedWritesAfter(read.value()), mustBeVisible, missed);
+      addMissed(read, history.unorderedWrites(), mustBeVisible, missed);
       if (!missed.isEmpty()) {
         missed.sort(Comparator.comparingInt(Write::value));
-        report(reader, read, missed);
+        report(reader, reader.firstAccessTo(read.key()), missed);
       }
     }
   }
 
   /**
-   * Returns the writes to a read's key, except those that the version order puts at or before the
-   * value that the read returned. Omitting them keeps the check linear for keys with many writes.
+   * Adds to {@code missed} each candidate write that the reader must see and that is newer than the
+   * version which the read returned.
    */
-  private List<Write> possiblyNewerWrites(KeyAccess read) {
-    KeyHistory history = transactions.keyHistory(read.key());
-    List<Write> order = history.versionOrder();
-    int firstNewer = history.isOrdered(read.value()) ? history.positionOf(read.value()) + 1 : 0;
-    List<Write> writes = new ArrayList<>(order.subList(firstNewer, order.size()));
-    writes.addAll(history.unorderedWrites());
-    return writes;
+  private void addMissed(
+      KeyValue read,
+      List<Write> candidates,
+      Predicate<Transaction> mustBeVisible,
+      List<Write> missed) {
+    for (Write write : candidates) {
+      Transaction writer = write.writer();
+      if (mustBeVisible.test(writer) && !writer.isAborted() && isOlder(read.value(), write)) {
+        missed.add(write);
+      }
+    }
   }
 
   /** Reports one anomaly for a read, given the writes that it missed in order of their values. */

@@ -41,7 +41,12 @@ final class FinalReadCheck {
   private final EndState endState;
   private final Findings findings;
 
-  /** The versions that were read at a node which did not lose its state afterward. */
+  private final boolean anyNodeKilled;
+
+  /**
+   * The versions that were read at a node which did not lose its state afterward. The set stays
+   * empty if no node was killed, because then no write can have been lost in a kill.
+   */
   private final Set<KeyValue> versionsAtSurvivors = new HashSet<>();
 
   /** Maps each key to the first final read that returned each distinct value. */
@@ -58,10 +63,18 @@ final class FinalReadCheck {
     this.causalCheck = causalCheck;
     this.endState = endState;
     this.findings = findings;
+    this.anyNodeKilled = endState.anyNodeKilled();
   }
 
   void check() {
-    transactions.committed().forEach(this::collectReads);
+    for (Transaction reader : transactions.committed()) {
+      if (anyNodeKilled && !endState.lostStateAfter(reader.operation())) {
+        collectVersionsAtSurvivor(reader);
+      }
+      if (reader.operation().isFinal()) {
+        collectFinalReads(reader);
+      }
+    }
     for (Map<Integer, Read> readsByValue : finalReadsByKey.values()) {
       List<Read> reads = List.copyOf(readsByValue.values());
       if (reads.size() > 1) {
@@ -72,16 +85,20 @@ final class FinalReadCheck {
     }
   }
 
-  private void collectReads(Transaction reader) {
-    Operation operation = reader.operation();
+  private void collectVersionsAtSurvivor(Transaction reader) {
     for (KeyAccess access : reader.accesses()) {
-      if (access.isRead() && !endState.lostStateAfter(operation)) {
-        versionsAtSurvivors.add(new KeyValue(access.key(), access.value()));
+      if (access.isRead()) {
+        versionsAtSurvivors.add(access.version());
       }
-      if (access.isRead() && operation.isFinal()) {
+    }
+  }
+
+  private void collectFinalReads(Transaction reader) {
+    for (KeyAccess access : reader.accesses()) {
+      if (access.isRead()) {
         finalReadsByKey
             .computeIfAbsent(access.key(), unused -> new LinkedHashMap<>())
-            .putIfAbsent(access.value(), new Read(operation, access));
+            .putIfAbsent(access.value(), new Read(reader.operation(), access));
       }
     }
   }
@@ -126,7 +143,8 @@ final class FinalReadCheck {
     Operation writer = write.writer().operation();
     boolean nodeHasRecovered = endState.allNodesRecovered() || endState.isAtCoreNode(writer);
     boolean outlivedKills =
-        !endState.lostStateAfter(writer)
+        !anyNodeKilled
+            || !endState.lostStateAfter(writer)
             || versionsAtSurvivors.contains(new KeyValue(write.key(), write.value()));
     return write.isInstalled() && nodeHasRecovered && outlivedKills;
   }

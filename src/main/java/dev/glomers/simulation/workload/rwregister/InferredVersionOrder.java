@@ -5,7 +5,6 @@ import static dev.glomers.simulation.workload.transaction.KeyAccess.NO_VALUE;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.rwregister.RegisterEvidence.CyclicVersions;
 import dev.glomers.simulation.workload.transaction.Dependencies;
-import dev.glomers.simulation.workload.transaction.KeyAccess;
 import dev.glomers.simulation.workload.transaction.KeyValue;
 import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
@@ -46,11 +45,12 @@ final class InferredVersionOrder {
   }
 
   private void addPredecessors(Transaction transaction) {
-    for (KeyAccess read : transaction.externalReads()) {
-      for (KeyAccess write : transaction.finalWrites()) {
-        int key = read.key();
-        if (write.key() == key && read.value() != NO_VALUE && read.value() != write.value()) {
-          predecessors.put(new KeyValue(key, write.value()), new KeyValue(key, read.value()));
+    for (KeyValue read : transaction.externalReads()) {
+      for (KeyValue write : transaction.finalWrites()) {
+        if (write.key() == read.key()
+            && read.value() != NO_VALUE
+            && read.value() != write.value()) {
+          predecessors.put(write, read);
         }
       }
     }
@@ -68,9 +68,12 @@ final class InferredVersionOrder {
           (later, earlier) ->
               dependencies.addVersionOrder(later.key(), earlier.value(), later.value()));
     }
-    for (Transaction writer : transactions.committed()) {
-      for (KeyAccess write : writer.finalWrites()) {
-        dependencies.addVersionOrder(write.key(), NO_VALUE, write.value());
+    // The initial state has no writer, so the first rule yields only rw edges.
+    if (dependencies.needsRwEdges()) {
+      for (Transaction writer : transactions.committed()) {
+        for (KeyValue write : writer.finalWrites()) {
+          dependencies.addVersionOrder(write.key(), NO_VALUE, write.value());
+        }
       }
     }
   }

@@ -15,8 +15,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,13 +49,18 @@ final class ObservedVersions {
     final Map<Integer, Version> firstSeen = new HashMap<>();
 
     /** The values in timestamp order. Only a broken node has several values for one timestamp. */
-    final SortedMap<Version, List<Integer>> valuesByTimestamp = new TreeMap<>();
+    final List<Integer> valuesByTimestamp = new ArrayList<>();
 
     /**
      * The version seen last at each incarnation of a node. A restart creates a new node object,
      * which may have lost its state and so may rightly hold an older version.
      */
     final IdentityHashMap<Inspectable, Version> lastSeenAt = new IdentityHashMap<>(2);
+
+    /** Returns the version of the value at an index of {@link #valuesByTimestamp}. */
+    Version versionAt(int index) {
+      return Objects.requireNonNull(firstSeen.get(valuesByTimestamp.get(index)));
+    }
   }
 
   /**
@@ -113,12 +117,7 @@ final class ObservedVersions {
     int value = valueOf(version);
     Version firstSeen = versions.firstSeen.putIfAbsent(value, version);
     if (firstSeen == null) {
-      List<Integer> sameTimestamp =
-          versions.valuesByTimestamp.computeIfAbsent(version, unused -> new ArrayList<>(1));
-      if (!sameTimestamp.isEmpty()) {
-        violations.add(new ReusedTimestamp(key, sameTimestamp.get(0), value, version.timestamp()));
-      }
-      sameTimestamp.add(value);
+      insertByTimestamp(key, versions, value, version);
     } else if (firstSeen.compareTo(version) != 0) {
       violations.add(new UnstableTimestamp(nodeId, key, firstSeen, version));
     }
@@ -128,14 +127,28 @@ final class ObservedVersions {
     }
   }
 
+  /** Adds a new value to a key's order, after all values whose timestamps are not greater. */
+  private void insertByTimestamp(int key, KeyVersions versions, int value, Version version) {
+    // The search runs backward, because a new value is usually the newest.
+    List<Integer> values = versions.valuesByTimestamp;
+    int index = values.size();
+    while (index > 0 && versions.versionAt(index - 1).compareTo(version) > 0) {
+      index--;
+    }
+    int firstEqual = index;
+    while (firstEqual > 0 && versions.versionAt(firstEqual - 1).compareTo(version) == 0) {
+      firstEqual--;
+    }
+    if (firstEqual < index) {
+      violations.add(new ReusedTimestamp(key, values.get(firstEqual), value, version.timestamp()));
+    }
+    values.add(index, value);
+  }
+
   /** Returns the observed values of a key in the order of their timestamps. */
   List<Integer> versionOrder(int key) {
-    List<Integer> values = new ArrayList<>();
     KeyVersions versions = versionsByKey.get(key);
-    if (versions != null) {
-      versions.valuesByTimestamp.values().forEach(values::addAll);
-    }
-    return values;
+    return versions == null ? List.of() : versions.valuesByTimestamp;
   }
 
   List<SupersededWrite> supersededWrites() {

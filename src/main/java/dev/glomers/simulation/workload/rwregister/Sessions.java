@@ -6,9 +6,7 @@ import dev.glomers.simulation.workload.transaction.DependencyGraph;
 import dev.glomers.simulation.workload.transaction.Edge;
 import dev.glomers.simulation.workload.transaction.Transaction;
 import dev.glomers.simulation.workload.transaction.Transactions;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,10 +15,8 @@ import java.util.Map;
  * earlier transactions, so a new session begins.
  */
 final class Sessions {
-  private final Transactions transactions;
-
   /** The session of each transaction, indexed by transaction id. Sessions are numbered from 0. */
-  private final List<Integer> sessionByTransaction = new ArrayList<>();
+  private final int[] sessionByTransaction;
 
   private final int count;
 
@@ -32,12 +28,15 @@ final class Sessions {
   private record SessionKey(int process, int stateLosses) {}
 
   Sessions(Transactions transactions, EndState endState) {
-    this.transactions = transactions;
+    this.sessionByTransaction = new int[transactions.all().size()];
     Map<SessionKey, Integer> numbers = new HashMap<>();
+    boolean anyNodeKilled = endState.anyNodeKilled();
     for (Transaction transaction : transactions.all()) {
       Operation operation = transaction.operation();
-      SessionKey key = new SessionKey(operation.process(), endState.stateLossesBefore(operation));
-      sessionByTransaction.add(numbers.computeIfAbsent(key, unused -> numbers.size()));
+      int stateLosses = anyNodeKilled ? endState.stateLossesBefore(operation) : 0;
+      SessionKey key = new SessionKey(operation.process(), stateLosses);
+      sessionByTransaction[transaction.id()] =
+          numbers.computeIfAbsent(key, unused -> numbers.size());
     }
     this.count = numbers.size();
   }
@@ -48,16 +47,16 @@ final class Sessions {
 
   /** Returns the number of a transaction's session, from 0 to {@code count() - 1}. */
   int sessionOf(Transaction transaction) {
-    return sessionByTransaction.get(transaction.id());
+    return sessionByTransaction[transaction.id()];
   }
 
   /** Adds an edge from each transaction, committed or not, to the next one of its session. */
   void addEdgesTo(DependencyGraph graph) {
-    Map<Integer, Transaction> latestBySession = new HashMap<>();
-    for (Transaction transaction : transactions.all()) {
-      Transaction previous = latestBySession.put(sessionOf(transaction), transaction);
+    Map<Integer, Integer> latestBySession = new HashMap<>();
+    for (int id = 0; id < sessionByTransaction.length; id++) {
+      Integer previous = latestBySession.put(sessionByTransaction[id], id);
       if (previous != null) {
-        graph.add(new Edge(previous.id(), transaction.id(), Edge.Type.SESSION, Edge.NO_KEY));
+        graph.add(new Edge(previous, id, Edge.Type.SESSION, Edge.NO_KEY));
       }
     }
   }

@@ -65,7 +65,7 @@ public final class CycleCheck {
       relevantTypes.add(RW);
     }
     // The graph of a correct node has no cycle, so one pass replaces all the searches below.
-    if (!graph.hasCycle(relevantTypes)) {
+    if (!graph.subgraph(relevantTypes).hasCycle()) {
       return;
     }
     searchAllShapes("", Set.of());

@@ -22,7 +22,9 @@ final class CycleSearch {
   /** The maximum number of vertices from which one search tries to find a cycle. */
   private static final int MAX_ATTEMPTS = 256;
 
-  private final DependencyGraph graph;
+  /** The outgoing edges of each vertex. */
+  private final List<Deque<Edge>> outgoing;
+
   private final Edge.Type firstType;
   private final Set<Edge.Type> otherTypes;
   private final StrongComponents components;
@@ -31,7 +33,7 @@ final class CycleSearch {
   private final BitSet usedVertices = new BitSet();
 
   private CycleSearch(DependencyGraph graph, Edge.Type firstType, Set<Edge.Type> otherTypes) {
-    this.graph = graph;
+    this.outgoing = graph.edgesBySource();
     this.firstType = firstType;
     this.otherTypes = otherTypes;
     this.components = new StrongComponents(graph, union(firstType, otherTypes));
@@ -83,7 +85,7 @@ final class CycleSearch {
   private List<List<Edge>> findCycles() {
     List<List<Edge>> cycles = new ArrayList<>();
     int attempts = 0;
-    for (int start = 0; start < graph.vertexCount(); start++) {
+    for (int start = 0; start < outgoing.size(); start++) {
       if (cycles.size() == MAX_CYCLES || attempts == MAX_ATTEMPTS) {
         break;
       }
@@ -101,7 +103,7 @@ final class CycleSearch {
 
   /** Returns whether an edge of the first type leads from a vertex into its own component. */
   private boolean canStartCycle(int vertex) {
-    return graph.edgesFrom(vertex).stream()
+    return outgoing.get(vertex).stream()
         .anyMatch(edge -> edge.type() == firstType && components.isWithinComponent(edge));
   }
 
@@ -111,7 +113,7 @@ final class CycleSearch {
     Queue<Integer> queue = new ArrayDeque<>(List.of(start));
     while (!queue.isEmpty() && !reachedBy.containsKey(start)) {
       int vertex = queue.remove();
-      for (Edge edge : graph.edgesFrom(vertex)) {
+      for (Edge edge : outgoing.get(vertex)) {
         boolean hasAllowedType =
             vertex == start ? edge.type() == firstType : otherTypes.contains(edge.type());
         if (hasAllowedType

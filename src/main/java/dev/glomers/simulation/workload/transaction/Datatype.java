@@ -31,9 +31,9 @@ public enum Datatype {
    * read of a list, null for a read that returned nothing, and an integer otherwise.
    */
   public @Nullable Object valueOf(KeyAccess access) {
-    if (access.values().isEmpty()) {
+    if (access.isRead() && access.result().isEmpty()) {
       return null;
     }
-    return this == LIST && access.isRead() ? access.values() : access.value();
+    return this == LIST && access.isRead() ? access.result() : access.value();
   }
 }

@@ -41,11 +41,15 @@ public final class Dependencies {
     return graph;
   }
 
+  /** Returns whether the graph gets rw edges, which only some models need. */
+  public boolean needsRwEdges() {
+    return needsRwEdges;
+  }
+
   /** Records a read, and adds a wr edge from the writer of the version that it returned. */
-  public void addRead(Transaction reader, KeyAccess read) {
-    addEdge(writerOf(read.key(), read.value()), reader, Edge.Type.WR, read.key());
+  public void addRead(Transaction reader, KeyValue version) {
+    addEdge(writerOf(version.key(), version.value()), reader, Edge.Type.WR, version.key());
     if (needsRwEdges) {
-      KeyValue version = new KeyValue(read.key(), read.value());
       readersByVersion.computeIfAbsent(version, unused -> new ArrayList<>()).add(reader);
     }
   }
@@ -63,9 +67,11 @@ public final class Dependencies {
    */
   public void addVersionOrder(int key, int earlierValue, int laterValue) {
     addWriteOrder(key, earlierValue, laterValue);
-    KeyValue earlier = new KeyValue(key, earlierValue);
-    for (Transaction reader : readersByVersion.getOrDefault(earlier, List.of())) {
-      addEdge(reader, writerOf(key, laterValue), Edge.Type.RW, key);
+    if (needsRwEdges) {
+      KeyValue earlier = new KeyValue(key, earlierValue);
+      for (Transaction reader : readersByVersion.getOrDefault(earlier, List.of())) {
+        addEdge(reader, writerOf(key, laterValue), Edge.Type.RW, key);
+      }
     }
   }
 

@@ -1,12 +1,7 @@
 package dev.glomers.simulation.workload.transaction;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,48 +10,68 @@ import org.jspecify.annotations.Nullable;
  * version order is known.
  */
 public final class KeyHistory {
-  private final SortedMap<Integer, Write> writesByValue = new TreeMap<>();
+  /**
+   * The writes, indexed by their value, with null for each value that no transaction wrote. The
+   * list is dense, because the workloads write the values 1, 2, 3 and so on to each key.
+   */
+  private final List<@Nullable Write> writesByValue = new ArrayList<>();
+
+  private final List<Write> writes = new ArrayList<>();
   private final List<Write> versionOrder = new ArrayList<>();
   private final List<Write> unorderedWrites = new ArrayList<>();
 
-  /** Maps the value of each ordered write to its index in {@link #versionOrder}. */
-  private final Map<Integer, Integer> positionsByValue = new HashMap<>();
-
   /**
-   * Creates the history of a key from its writes.
+   * Creates the history of a key from its writes, which have no positions yet.
    *
    * @param orderedValues the values whose order is known, oldest first. Repeated values and values
    *     that no transaction wrote are ignored.
    */
-  KeyHistory(List<Write> writes, List<Integer> orderedValues) {
-    writes.forEach(write -> writesByValue.put(write.value(), write));
+  KeyHistory(List<Write> keyWrites, List<Integer> orderedValues) {
+    keyWrites.forEach(this::put);
     for (int value : orderedValues) {
-      Write write = writesByValue.get(value);
-      if (write != null && !isOrdered(value)) {
-        positionsByValue.put(value, versionOrder.size());
-        versionOrder.add(write);
+      Write write = writeOf(value);
+      if (write != null && !write.isOrdered()) {
+        Write ordered = write.withPosition(versionOrder.size());
+        put(ordered);
+        versionOrder.add(ordered);
       }
     }
-    for (Write write : writesByValue.values()) {
-      if (!isOrdered(write.value())) {
-        unorderedWrites.add(write);
+    for (Write write : writesByValue) {
+      if (write != null) {
+        writes.add(write);
+        if (!write.isOrdered()) {
+          unorderedWrites.add(write);
+        }
       }
     }
+  }
+
+  private void put(Write write) {
+    while (writesByValue.size() <= write.value()) {
+      writesByValue.add(null);
+    }
+    writesByValue.set(write.value(), write);
   }
 
   /** Returns the write of a value, or null if no transaction wrote that value to this key. */
   public @Nullable Write writeOf(int value) {
-    return writesByValue.get(value);
+    return value >= 0 && value < writesByValue.size() ? writesByValue.get(value) : null;
   }
 
   /** Returns all writes to this key, including those of aborted transactions, by rising value. */
-  public Collection<Write> writes() {
-    return writesByValue.values();
+  public List<Write> writes() {
+    return writes;
   }
 
   /** Returns the writes whose position in the version order is known, oldest first. */
   public List<Write> versionOrder() {
     return versionOrder;
+  }
+
+  /** Returns the ordered writes that follow a value, or all of them if the value is not ordered. */
+  public List<Write> orderedWritesAfter(int value) {
+    int start = isOrdered(value) ? positionOf(value) + 1 : 0;
+    return versionOrder.subList(start, versionOrder.size());
   }
 
   /** Returns the writes whose position in the version order is unknown, by rising value. */
@@ -66,11 +81,12 @@ public final class KeyHistory {
 
   /** Returns whether the position of a value in the version order is known. */
   public boolean isOrdered(int value) {
-    return positionsByValue.containsKey(value);
+    return positionOf(value) != Write.UNORDERED;
   }
 
   /** Returns the index of a value in {@link #versionOrder()}, or -1 if the value is not there. */
   public int positionOf(int value) {
-    return positionsByValue.getOrDefault(value, -1);
+    Write write = writeOf(value);
+    return write == null ? Write.UNORDERED : write.position();
   }
 }

@@ -31,19 +31,25 @@ public final class Transactions {
   private static List<List<Write>> writesByKey(List<Transaction> transactions) {
     List<List<Write>> writesByKey = new ArrayList<>();
     for (Transaction transaction : transactions) {
-      for (int i = 0; i < transaction.accesses().size(); i++) {
-        KeyAccess access = transaction.accesses().get(i);
-        while (writesByKey.size() <= access.key()) {
-          writesByKey.add(new ArrayList<>());
-        }
-        if (access.isWrite()) {
-          boolean isIntermediate = transaction.txn().isWrittenAfter(i);
-          Write write = new Write(transaction, access.key(), access.value(), isIntermediate);
-          writesByKey.get(access.key()).add(write);
-        }
+      for (KeyValue read : transaction.externalReads()) {
+        extendTo(read.key(), writesByKey);
+      }
+      for (KeyValue version : transaction.finalWrites()) {
+        extendTo(version.key(), writesByKey);
+        writesByKey.get(version.key()).add(Write.finalWrite(transaction, version));
+      }
+      for (KeyValue version : transaction.intermediateWrites()) {
+        writesByKey.get(version.key()).add(Write.intermediateWrite(transaction, version));
       }
     }
     return writesByKey;
+  }
+
+  /** Appends empty lists until there is a list for the given key. */
+  private static void extendTo(int key, List<List<Write>> writesByKey) {
+    while (writesByKey.size() <= key) {
+      writesByKey.add(new ArrayList<>());
+    }
   }
 
   /** Returns all transactions in order of invocation, so that a transaction's id is its index. */
@@ -82,7 +88,7 @@ public final class Transactions {
    */
   public boolean hasReadDependency() {
     for (Transaction reader : committed) {
-      for (KeyAccess read : reader.externalReads()) {
+      for (KeyValue read : reader.externalReads()) {
         Write write = writeOf(read.key(), read.value());
         if (reader.operation().isOfMaelstrom()
             && write != null

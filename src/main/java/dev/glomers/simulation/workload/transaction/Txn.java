@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * in order. The reads have no results yet, except in the transaction that a {@link TxnOk} holds.
  */
 public record Txn(Datatype datatype, List<KeyAccess> accesses) implements JepsenForm {
+  public Txn {
+    accesses = List.copyOf(accesses);
+  }
+
   /** Returns whether a later micro-operation writes the key of the one at {@code index}. */
   public boolean isWrittenAfter(int index) {
     int key = accesses.get(index).key();
@@ -89,7 +93,7 @@ public record Txn(Datatype datatype, List<KeyAccess> accesses) implements Jepsen
   }
 
   private List<List<@Nullable Object>> toTriples(Function<String, Object> encodeName) {
-    List<List<@Nullable Object>> triples = new ArrayList<>();
+    List<List<@Nullable Object>> triples = new ArrayList<>(accesses.size());
     for (KeyAccess access : accesses) {
       Object name = encodeName.apply(datatype.nameOf(access));
       triples.add(Arrays.asList(name, access.key(), datatype.valueOf(access)));
