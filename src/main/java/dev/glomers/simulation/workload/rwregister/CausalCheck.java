@@ -115,11 +115,13 @@ final class CausalCheck {
 
   /**
    * Checks only for fractured reads, for models that are weaker than causal consistency: a
-   * transaction must see all writes of each transaction from which it reads.
+   * transaction must see all writes of each other transaction from which it reads. A transaction
+   * that reads its own write does not count, because its external reads precede its own writes to
+   * those keys.
    */
   void checkAtomicVisibility() {
     for (Transaction reader : transactions.committed()) {
-      checkReads(reader, writer -> readsFrom(reader, writer));
+      checkReads(reader, writer -> writer.id() != reader.id() && readsFrom(reader, writer));
     }
   }
 

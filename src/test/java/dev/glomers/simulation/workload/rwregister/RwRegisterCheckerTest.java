@@ -276,6 +276,8 @@ class RwRegisterCheckerTest {
           read-atomic         | 0 w1=1 w2=1; 1 r1=1 r2                       | (fractured-read)
           read-atomic         | 0 w1=1 w2=1; 1 w2=2; 2 r1=1 r2=2; order 2=2,1 | (fractured-read)
           read-atomic         | 0 w1=1; 0 r1                                 |
+          read-atomic         | 0 w7=3; 1 r7=3 w8=8 r8=8 w7=4; order 7=3,4   |
+          serializable        | 0 r7 w8=8 r8=8 w7=4                          |
           causal-cerone       | 0 w1=1; 0 r1                                 | (read-your-writes)
           causal-cerone       | 0 w1=1; 1 r1=1 w2=1; 2 r2=1; 2 r1            | (causal)
           causal-cerone       | 0 r1 w1=1; 1 r1 w1=2                         |
