@@ -8,6 +8,7 @@ import dev.glomers.simulation.diagnosis.Diagnosis;
 import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,6 +46,8 @@ record RunSummary(Part part, boolean official, Run run) {
   Map<String, Object> toJsonFields(Transcript transcript) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
+    fields.put(
+        "history_skipped", run.skippedChecks().contains(SkippedCheck.Simple.MANUAL_REQUESTS));
     fields.put("sentences", remarks());
     fields.put("causes", Diagnosis.findCauses(run, transcript, applicableLimits()));
     fields.put(

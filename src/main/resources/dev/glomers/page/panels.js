@@ -100,7 +100,7 @@ function drawHeader({ setting: { part, seed, options, properties }, ids, result 
   write(ui.about, [given.source === "live" && "live", plural(ids.length, "node"), options["--rate"] + " ops/s", `latency ${options["--latency"]} ms`,
     options["--nemesis"] !== "none" && options["--nemesis"].replaceAll(",", ", "), "seed " + seed,
     ...Object.entries(properties).map(pair => pair.join("="))].filter(Boolean).join(" · "));
-  const unjudged = result?.verdict === "valid" && result.unchecked.some(each => each.startsWith("what the clients"));
+  const unjudged = result?.verdict === "valid" && result.history_skipped;
   write(ui.verdict, !result ? "running …" : (unjudged ? "not checked" : result.verdict) + " ↓");
   ui.verdict.className = "badge " + (!result || unjudged ? "hint" : result.verdict === "valid" ? "ok" : "bad");
   const cause = result?.causes[0], guide = isSimulated && GUIDES[part];

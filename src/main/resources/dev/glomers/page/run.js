@@ -93,7 +93,7 @@ function merged(old, news) {
   return all;
 }
 
-/** What each event of PageTrace does to a run. */
+/** What each event of VisualizerTrace does to a run. */
 const EVENTS = {
   sent(number, src, dest, type, body, reason) {
     if (!this.types.includes(type)) this.types.push(type);
