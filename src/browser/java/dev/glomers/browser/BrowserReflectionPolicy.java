@@ -3,7 +3,11 @@ package dev.glomers.browser;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
+import dev.glomers.protocol.Tuple;
+import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.workload.JepsenForm;
 import jakarta.inject.Singleton;
+import java.util.List;
 import org.teavm.extension.introspect.IntrospectClass;
 import org.teavm.extension.introspect.IntrospectMethod;
 import org.teavm.extension.spi.reflection.SimpleReflectionPolicy;
@@ -20,6 +24,7 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
             type ->
                 isProjectClass(type)
                     && type.isRecord()
+                    && !isInternal(type)
                     && type.declaredFields().stream()
                         .filter(INSTANCE)
                         .allMatch(field -> mayAppearInJson(field.type())))
@@ -60,6 +65,25 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
     return type.isRecord()
         || type.name().equals(Json.class.getName())
         || type.name().equals(JsonWriter.Writable.class.getName());
+  }
+
+  /**
+   * Returns whether a record is known to be no message. That is true of the helpers of the
+   * diagnosis, and of each variant of one of our interfaces, such as an anomaly's evidence. The
+   * only interfaces that messages implement are {@link Tuple} and {@link JepsenForm}.
+   */
+  private static boolean isInternal(IntrospectClass<?> type) {
+    if (inPackage(Cause.class.getPackageName()).test(type)) {
+      return !type.name().equals(Cause.class.getName());
+    }
+    List<String> ownInterfaces =
+        type.interfaces().stream()
+            .filter(BrowserReflectionPolicy::isProjectClass)
+            .map(IntrospectClass::name)
+            .toList();
+    return !ownInterfaces.isEmpty()
+        && !ownInterfaces.contains(Tuple.class.getName())
+        && !ownInterfaces.contains(JepsenForm.class.getName());
   }
 
   private static boolean isAccessor(IntrospectMethod method) {

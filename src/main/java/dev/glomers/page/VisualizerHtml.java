@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -122,12 +123,20 @@ public final class VisualizerHtml {
 
   private static String gzipBase64(byte[] content) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-    try (OutputStream out = new GZIPOutputStream(compressed)) {
+    try (OutputStream out = new BestGzipOutputStream(compressed)) {
       out.write(content);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     return Base64.getEncoder().encodeToString(compressed.toByteArray());
+  }
+
+  /** A gzip stream with the highest level of compression, which its superclass does not offer. */
+  private static final class BestGzipOutputStream extends GZIPOutputStream {
+    BestGzipOutputStream(OutputStream out) throws IOException {
+      super(out);
+      def.setLevel(Deflater.BEST_COMPRESSION);
+    }
   }
 
   private static String readResource(String name) {
