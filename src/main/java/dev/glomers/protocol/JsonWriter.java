@@ -10,6 +10,7 @@ import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public final class JsonWriter {
 
   private void writeArray(Collection<?> elements) {
     put('[');
-    for (Object element : elements) {
+    for (Object element : elements.toArray()) {
       writeCommaUnlessFirst();
       value(element);
     }
@@ -101,7 +102,12 @@ public final class JsonWriter {
     put('{');
     for (Map.Entry<?, ?> field : fields.entrySet()) {
       writeCommaUnlessFirst();
-      string(field.getKey().toString()).put(':').value(field.getValue());
+      if (field.getKey() instanceof Integer key) {
+        put('"').number(key).put('"');
+      } else {
+        string(field.getKey().toString());
+      }
+      put(':').value(field.getValue());
     }
     put('}');
   }
@@ -126,7 +132,9 @@ public final class JsonWriter {
 
   /** Appends a record's components, except empty {@code Optional}s, without enclosing brackets. */
   private void writeComponents(RecordLayout layout, Object record, boolean asElements) {
-    for (Component component : layout.components()) {
+    List<Component> components = layout.components();
+    for (int i = 0; i < components.size(); i++) {
+      Component component = components.get(i);
       Object value = component.valueIn(record);
       if (value instanceof Optional<?> optional && optional.isEmpty()) {
         continue;
@@ -162,7 +170,8 @@ public final class JsonWriter {
     for (int i = 0; i < value.length(); i++) {
       char character = value.charAt(i);
       if (character < ' ' || character > '~' || character == '"' || character == '\\') {
-        // The string is not plain ASCII. Start over, which overwrites the bytes copied so far.
+        // The character needs an escape or several bytes. Start over, which overwrites the bytes
+        // copied so far.
         return put('"').writeRaw(escape(value).getBytes(UTF_8)).put('"');
       }
       bytes[end++] = (byte) character;

@@ -45,38 +45,28 @@ final class MessageParser {
     return parser.toMessage(line);
   }
 
-  /** Implements {@link Codec#decodeReplyHeader}. */
-  static Message parseReplyHeader(byte[] line) {
-    try {
-      return JsonReader.read(line, 0, line.length, reader -> readReplyHeader(reader, line));
-    } catch (IOException doesNotStartLikeAReply) {
-      return parse(line, 0, line.length, unusedType -> null);
-    }
-  }
-
   /**
-   * Reads the first fields of a reply, and throws unless they are in the order that {@link Codec}
-   * writes.
+   * Parses a line from its body on. The caller knows the addresses, and the body must be the last
+   * field of the line. Returns null if the body is not in order, in which case {@link #parse} finds
+   * out what is wrong.
    */
-  private static Message readReplyHeader(JsonReader reader, byte[] line) throws IOException {
-    reader.startObject();
-    String src = requireNextField("src", reader).readString();
-    String dest = requireNextField("dest", reader).readString();
-    int bodyStart = requireNextField("body", reader).valueStart();
-    reader.startObject();
-    String type = requireNextField("type", reader).readString();
-    long inReplyTo = requireNextField("in_reply_to", reader).readLong();
-    // Only the envelope's closing brace follows the body.
-    int bodyLength = line.length - 1 - bodyStart;
-    return new Message(src, dest, type, null, inReplyTo, line, bodyStart, bodyLength, null, null);
-  }
-
-  /** Advances the reader to the next field, which must have the given name. Returns the reader. */
-  private static JsonReader requireNextField(String name, JsonReader reader) throws IOException {
-    if (!name.equals(reader.nextField())) {
-      throw JsonTypeException.missingField(name);
+  static @Nullable Message parseBody(
+      String src,
+      String dest,
+      byte[] line,
+      int bodyOffset,
+      Function<String, @Nullable Class<?>> bodyTypes) {
+    MessageParser parser = new MessageParser(bodyTypes);
+    parser.src = src;
+    parser.dest = dest;
+    int bodyLength = line.length - 1 - bodyOffset;
+    try {
+      JsonReader.read(line, bodyOffset, bodyLength, parser::readBody);
+    } catch (IOException malformedBody) {
+      return null;
     }
-    return reader;
+    boolean isLastField = parser.bodyLength == bodyLength;
+    return isLastField && parser.type != null ? parser.toMessage(line) : null;
   }
 
   private MessageParser readLine(JsonReader reader) throws IOException {
@@ -102,7 +92,7 @@ final class MessageParser {
     return this;
   }
 
-  private void readBody(JsonReader reader) throws IOException {
+  private MessageParser readBody(JsonReader reader) throws IOException {
     // Forget an earlier body, in case the line has two.
     type = null;
     msgId = null;
@@ -117,6 +107,7 @@ final class MessageParser {
     }
     bodyLength = reader.skipValue() - start;
     bodyOffset = start;
+    return this;
   }
 
   /** Reads the three reserved fields, and builds the body's record from the others if possible. */

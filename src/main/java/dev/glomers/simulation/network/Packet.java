@@ -27,12 +27,18 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
   /**
    * Encodes a message as JSON without a line terminator, which is the form of {@link #line}.
    *
+   * @param writer a buffer that the sender reuses for all its messages; its contents are replaced
    * @param msgId the ID of a request, or null if the message expects no reply
    * @param inReplyTo the ID of the request that this message answers, or null if it is no reply
    */
   public static byte[] encodeLine(
-      String src, String dest, @Nullable Long msgId, @Nullable Object inReplyTo, Record body) {
-    JsonWriter writer = new JsonWriter();
+      JsonWriter writer,
+      String src,
+      String dest,
+      @Nullable Long msgId,
+      @Nullable Object inReplyTo,
+      Record body) {
+    writer.clear();
     Codec.encode(writer, src, dest, msgId, inReplyTo, body);
     return Arrays.copyOf(writer.bytes(), writer.length() - 1);
   }
@@ -50,7 +56,7 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
 
   /** Decodes the message, and parses its body at once if the record for its type is known. */
   public Message message(BodyTypes bodies) {
-    return Codec.decode(line, 0, line.length, bodies);
+    return Codec.decode(src, dest, line, bodies);
   }
 
   /** Returns the JSON text of the message's body, which must be the last field of the line. */

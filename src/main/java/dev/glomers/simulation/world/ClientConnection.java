@@ -3,6 +3,7 @@ package dev.glomers.simulation.world;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
@@ -33,6 +34,7 @@ public final class ClientConnection implements Connection {
   private static final int UNKNOWN_ERROR_CODE = -1;
 
   private final World world;
+  private final JsonWriter writer = new JsonWriter();
   private final String id;
   private final int process;
   private final String node;
@@ -103,7 +105,7 @@ public final class ClientConnection implements Connection {
     lastCall = new Call<>(body, replyType, parser, result, timeoutEvent);
     awaitingReply = true;
     lastMsgId++;
-    world.network().send(id, node, Packet.encodeLine(id, node, lastMsgId, null, body));
+    world.network().send(id, node, Packet.encodeLine(writer, id, node, lastMsgId, null, body));
     return result;
   }
 
@@ -138,7 +140,8 @@ public final class ClientConnection implements Connection {
     if (call == null || !awaitingReply) {
       return;
     }
-    Message message = Codec.decodeReplyHeader(packet.line());
+    Message message =
+        Codec.decodeExpectedReply(packet.line(), node, id, call.replyType, lastMsgId, writer);
     if (message.inReplyTo() != null && message.inReplyTo() == lastMsgId) {
       awaitingReply = false;
       call.timeoutEvent.cancel();

@@ -1,6 +1,7 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.network.ActiveFaults.Delay;
@@ -17,6 +18,7 @@ final class SimulatedService {
   private final String id;
   private final Service service;
   private final World world;
+  private final JsonWriter writer = new JsonWriter();
   private final RandomGenerator delayRandom;
 
   /** The body of an error reply. The record's name determines the message type, {@code error}. */
@@ -65,6 +67,6 @@ final class SimulatedService {
         request.msgId() != null
             ? request.msgId()
             : request.body(RawMsgId.class).msgId().orElse(Json.NULL);
-    world.network().send(id, dest, Packet.encodeLine(id, dest, null, inReplyTo, body));
+    world.network().send(id, dest, Packet.encodeLine(writer, id, dest, null, inReplyTo, body));
   }
 }

@@ -11,8 +11,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests {@link Codec#decodeReplyHeader}, which stops parsing a reply after {@code in_reply_to}. */
-class ReplyHeaderTest {
+/** Tests {@link Codec#decodeExpectedReply}, for a client that expects read_ok 5 from n1 to c2. */
+class ExpectedReplyTest {
   record ReadOk(List<Integer> messages) {}
 
   record EmptyBody() {}
@@ -24,15 +24,19 @@ class ReplyHeaderTest {
     return Arrays.copyOf(line.bytes(), line.length() - 1);
   }
 
-  private static void assertHeaderEqualsFullDecode(byte[] line) {
-    Message message = Codec.decodeReplyHeader(line);
+  private static Message decodeExpectedReply(byte[] line) {
+    return Codec.decodeExpectedReply(line, "n1", "c2", "read_ok", 5, new JsonWriter());
+  }
+
+  private static void assertEqualsFullDecode(byte[] line) {
+    Message message = decodeExpectedReply(line);
     assertThat(message).isEqualTo(Codec.decode(line, 0, line.length));
   }
 
   @Test
-  void headerOfAReplyEqualsTheFullyDecodedMessage() {
-    assertHeaderEqualsFullDecode(encodeReply("n1", "c2", "read_ok", 5, new ReadOk(List.of(1, 22))));
-    assertHeaderEqualsFullDecode(encodeReply("n1", "c2", "read_ok", 5, new EmptyBody()));
+  void expectedReplyEqualsTheFullyDecodedMessage() {
+    assertEqualsFullDecode(encodeReply("n1", "c2", "read_ok", 5, new ReadOk(List.of(1, 22))));
+    assertEqualsFullDecode(encodeReply("n1", "c2", "read_ok", 5, new EmptyBody()));
   }
 
   @ParameterizedTest
@@ -44,30 +48,30 @@ class ReplyHeaderTest {
     "n1, c2, read_ok, -5",
     "n1, c2, read_ok, 55555555555",
   })
-  void headerIsDecodedForAnyAddressesTypeAndRequestId(
+  void replyWithAnotherAddressTypeOrRequestIdIsNotMistakenForTheExpectedOne(
       String src, String dest, String type, long inReplyTo) {
-    assertHeaderEqualsFullDecode(encodeReply(src, dest, type, inReplyTo, new ReadOk(List.of(1))));
+    assertEqualsFullDecode(encodeReply(src, dest, type, inReplyTo, new ReadOk(List.of(1))));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "{'dest':'c2','src':'n1','body':{'type':'t','in_reply_to':5}}",
-        "{'src':'n1','dest':'c2','id':1,'body':{'type':'t','in_reply_to':5}}",
-        "{'src':'n1','dest':'c2','body':{'in_reply_to':5,'type':'t','msg_id':1}}",
-        "{'src':'n1','dest':'c2','body':{'type':'t','msg_id':1,'in_reply_to':5}}",
-        "{'src':'n1','dest':'c2','body':{'type':'t','in_reply_to':'5'}}",
-        "{'src':'n1','dest':'c2','body':{'type':'t'}}",
+        "{'dest':'c2','src':'n1','body':{'type':'read_ok','in_reply_to':5}}",
+        "{'src':'n1','dest':'c2','id':1,'body':{'type':'read_ok','in_reply_to':5}}",
+        "{'src':'n1','dest':'c2','body':{'in_reply_to':5,'type':'read_ok','msg_id':1}}",
+        "{'src':'n1','dest':'c2','body':{'type':'read_ok','msg_id':1,'in_reply_to':5}}",
+        "{'src':'n1','dest':'c2','body':{'type':'read_ok','in_reply_to':'5'}}",
+        "{'src':'n1','dest':'c2','body':{'type':'read_ok'}}",
         "{'src':'n1'",
         ""
       })
   void lineThatDoesNotStartLikeAReplyIsDecodedInFull(String line) {
-    assertHeaderEqualsFullDecode(line.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+    assertEqualsFullDecode(line.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"[1,", "[1]]", "[1]}, {\"x\": [2]", "[1], \"more\": 2", "x"})
-  void closedBodyRejectsAMalformedBodyThatTheHeaderDidNotCover(String messages) {
+  void closedBodyRejectsAMalformedBodyInAnExpectedReply(String messages) {
     record Broken(Json messages) {}
     byte[] line =
         encodeReply(
@@ -76,7 +80,7 @@ class ReplyHeaderTest {
             "read_ok",
             5,
             new Broken(Json.ofTrustedText(messages.getBytes(StandardCharsets.UTF_8))));
-    assertThatThrownBy(() -> Codec.decodeReplyHeader(line).closedBody(ReadOk.class))
+    assertThatThrownBy(() -> decodeExpectedReply(line).closedBody(ReadOk.class))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }
