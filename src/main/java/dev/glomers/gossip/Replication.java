@@ -216,7 +216,7 @@ public final class Replication implements Observed {
     VersionVector peerVersion = Encoding.decodeVersion(sync.have());
     peer.progress().recordVersion(peerVersion, scheduler.now());
     // Each log is named after an incarnation, so the version vector also reveals restarts.
-    peerVersion.lengths().keySet().forEach(replica.incarnations()::observe);
+    peerVersion.logNames().forEach(replica.incarnations()::observe);
     if (sync.asks()) {
       outbox.sendSyncReply(peer);
     } else {

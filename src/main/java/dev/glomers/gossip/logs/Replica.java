@@ -94,7 +94,7 @@ public final class Replica {
 
   /** Returns the names of all non-empty logs, in the order in which their first items arrived. */
   public Set<String> logNames() {
-    return version.lengths().keySet();
+    return version.logNames();
   }
 
   public int length(String log) {

@@ -4,6 +4,7 @@ import dev.glomers.gossip.logs.Arrival.Item;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * A summary of a node's state: for each log, how many items the node holds, and how many of those
@@ -15,22 +16,39 @@ import java.util.Map;
  */
 public final class VersionVector {
   /** The number of items, by log name. A missing log counts as zero. */
-  private final Map<String, Integer> lengths = new LinkedHashMap<>();
+  private final Map<String, Count> lengths = new LinkedHashMap<>();
 
   /** The number of stable items, by log name. A missing log counts as zero. */
-  private final Map<String, Integer> stableLengths = new LinkedHashMap<>();
+  private final Map<String, Count> stableLengths = new LinkedHashMap<>();
 
-  /** Returns a live view of the lengths of all non-empty logs, in the order of first inclusion. */
+  /** A positive number that can be raised in place. */
+  private static final class Count {
+    int value;
+  }
+
+  /** Returns a live view of the names of all non-empty logs, in the order of first inclusion. */
+  public Set<String> logNames() {
+    return Collections.unmodifiableSet(lengths.keySet());
+  }
+
+  /** Returns a copy of the lengths of all non-empty logs, in the order of first inclusion. */
   public Map<String, Integer> lengths() {
-    return Collections.unmodifiableMap(lengths);
+    Map<String, Integer> copy = new LinkedHashMap<>();
+    lengths.forEach((log, count) -> copy.put(log, count.value));
+    return copy;
   }
 
   public int length(String log) {
-    return lengths.getOrDefault(log, 0);
+    return valueOf(lengths, log);
   }
 
   public int stableLength(String log) {
-    return stableLengths.getOrDefault(log, 0);
+    return valueOf(stableLengths, log);
+  }
+
+  private static int valueOf(Map<String, Count> counts, String log) {
+    Count count = counts.get(log);
+    return count == null ? 0 : count.value;
   }
 
   /** Returns the length of an item's log, or the stable length of a stability notice's log. */
@@ -47,9 +65,9 @@ public final class VersionVector {
     return dominates(lengths, other.lengths) && dominates(stableLengths, other.stableLengths);
   }
 
-  private static boolean dominates(Map<String, Integer> counts, Map<String, Integer> others) {
+  private static boolean dominates(Map<String, Count> counts, Map<String, Count> others) {
     return others.entrySet().stream()
-        .allMatch(other -> counts.getOrDefault(other.getKey(), 0) >= other.getValue());
+        .allMatch(other -> valueOf(counts, other.getKey()) >= other.getValue().value);
   }
 
   /** Raises one count, if necessary, so that this vector contains the arrival. */
@@ -64,13 +82,19 @@ public final class VersionVector {
 
   /** Raises every count to the maximum of this vector's count and the other vector's count. */
   public void merge(VersionVector other) {
-    other.lengths.forEach((log, count) -> raise(lengths, log, count));
-    other.stableLengths.forEach((log, count) -> raise(stableLengths, log, count));
+    other.lengths.forEach((log, count) -> raise(lengths, log, count.value));
+    other.stableLengths.forEach((log, count) -> raise(stableLengths, log, count.value));
   }
 
-  private static void raise(Map<String, Integer> counts, String log, int count) {
-    if (count > 0) {
-      counts.merge(log, count, Math::max);
+  private static void raise(Map<String, Count> counts, String log, int value) {
+    if (value <= 0) {
+      return;
     }
+    Count count = counts.get(log);
+    if (count == null) {
+      count = new Count();
+      counts.put(log, count);
+    }
+    count.value = Math.max(count.value, value);
   }
 }

@@ -96,18 +96,31 @@ public final class Membership {
     return knownPeers.stream().filter(peer -> peer.detector().isSuspected()).toList();
   }
 
+  private boolean suspectsAnyPeer() {
+    for (Peer peer : knownPeers) {
+      if (peer.detector().isSuspected()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns whether any of the {@link #targets} may lack one of this node's durable arrivals. */
   public boolean isAnyTargetBehind() {
-    return knownPeers.stream().anyMatch(this::isTargetAndBehind);
+    return isAnyTargetBehindExcept(null);
   }
 
-  /** Returns whether a target other than the excluded peer may lack a durable arrival. */
-  public boolean isAnyTargetBehindExcept(Peer excluded) {
-    return knownPeers.stream().anyMatch(peer -> !peer.equals(excluded) && isTargetAndBehind(peer));
-  }
-
-  private boolean isTargetAndBehind(Peer peer) {
-    return role.isTarget(peer) && peer.progress().isBehind();
+  /**
+   * Returns whether this node still has persisted data to deliver to a peer that it gossips with,
+   * not counting the excluded peer.
+   */
+  public boolean isAnyTargetBehindExcept(@Nullable Peer excluded) {
+    for (Peer peer : knownPeers) {
+      if (!peer.equals(excluded) && role.isTarget(peer) && peer.progress().isBehind()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**
@@ -186,7 +199,7 @@ public final class Membership {
     if (role instanceof Hub) {
       always.reaches("a node other than the first acts as the hub", () -> cluster.index() > 0);
     }
-    always.reaches("a node suspects a peer of having failed", () -> !suspects().isEmpty());
+    always.reaches("a node suspects a peer of having failed", this::suspectsAnyPeer);
     always.reaches("a peer has not acknowledged all items", this::isAnyTargetBehind);
   }
 }

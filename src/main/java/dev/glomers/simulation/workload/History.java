@@ -96,7 +96,6 @@ public final class History {
       @Nullable Object result,
       @Nullable Throwable failure,
       long timeNanos) {
-    operation.complete(
-        new Operation.Completion(outcome, result, failure, timeNanos, nextPosition++));
+    operation.complete(outcome, result, failure, timeNanos, nextPosition++);
   }
 }

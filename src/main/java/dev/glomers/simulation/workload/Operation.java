@@ -24,14 +24,6 @@ public final class Operation {
     PROBE
   }
 
-  /** How and when an operation ended. */
-  record Completion(
-      Outcome outcome,
-      @Nullable Object result,
-      @Nullable Throwable failure,
-      long timeNanos,
-      int position) {}
-
   private final int process;
   private final int thread;
   private final String node;
@@ -40,8 +32,13 @@ public final class Operation {
   private final long invokedAtNanos;
   private final int invocationPosition;
 
-  /** How the operation ended, or null while it is pending. */
-  private @Nullable Completion completion;
+  /** How the operation ended, or null while it is pending. The fields below are set with it. */
+  private @Nullable Outcome outcome;
+
+  private @Nullable Object result;
+  private @Nullable Throwable failure;
+  private long completedAtNanos;
+  private int completionPosition;
 
   Operation(
       int process,
@@ -60,8 +57,17 @@ public final class Operation {
     this.invocationPosition = invocationPosition;
   }
 
-  void complete(Completion completion) {
-    this.completion = completion;
+  void complete(
+      Outcome outcome,
+      @Nullable Object result,
+      @Nullable Throwable failure,
+      long timeNanos,
+      int position) {
+    this.outcome = outcome;
+    this.result = result;
+    this.failure = failure;
+    this.completedAtNanos = timeNanos;
+    this.completionPosition = position;
   }
 
   /**
@@ -134,7 +140,7 @@ public final class Operation {
 
   /** Returns whether the operation has completed, successfully or not. */
   public boolean hasEnded() {
-    return completion != null;
+    return outcome != null;
   }
 
   /**
@@ -143,7 +149,8 @@ public final class Operation {
    * @throws IllegalStateException if the operation is still pending
    */
   public long completedAtNanos() {
-    return requireCompletion().timeNanos();
+    requireEnded();
+    return completedAtNanos;
   }
 
   /**
@@ -152,24 +159,24 @@ public final class Operation {
    * @throws IllegalStateException if the operation is still pending
    */
   public int completion() {
-    return requireCompletion().position();
+    requireEnded();
+    return completionPosition;
   }
 
-  private Completion requireCompletion() {
-    if (completion == null) {
+  private void requireEnded() {
+    if (!hasEnded()) {
       throw new IllegalStateException("the operation has not completed: " + this);
     }
-    return completion;
   }
 
   /** Returns whether this operation completed before the other operation was invoked. */
   public boolean endedBefore(Operation other) {
-    return completion != null && completion.position() < other.invocationPosition;
+    return hasEnded() && completionPosition < other.invocationPosition;
   }
 
   /** Returns how the operation ended. A pending operation has the outcome {@link Outcome#INFO}. */
   public Outcome outcome() {
-    return completion == null ? Outcome.INFO : completion.outcome();
+    return outcome == null ? Outcome.INFO : outcome;
   }
 
   public boolean isOk() {
@@ -178,7 +185,7 @@ public final class Operation {
 
   /** Returns the result, or null if the operation did not succeed or has no result. */
   public @Nullable Object result() {
-    return completion == null ? null : completion.result();
+    return result;
   }
 
   /** Returns the result of a successful operation, cast to the given type. */
@@ -188,7 +195,7 @@ public final class Operation {
 
   /** Returns the reason why the operation failed, or null if it has not failed. */
   public @Nullable Throwable failure() {
-    return completion == null ? null : completion.failure();
+    return failure;
   }
 
   /** Returns the message of the operation's failure, or null if the operation has not failed. */

@@ -58,7 +58,11 @@ public final class CoverageTracker {
     if (!enabled) {
       return;
     }
-    CoveragePoint point = points.computeIfAbsent(name, unused -> new CoveragePoint());
+    CoveragePoint point = points.get(name);
+    if (point == null) {
+      point = new CoveragePoint();
+      points.put(name, point);
+    }
     if (condition.getAsBoolean()) {
       point.currentNodes.add(node);
       point.maxSimultaneousNodes = Math.max(point.maxSimultaneousNodes, point.currentNodes.size());

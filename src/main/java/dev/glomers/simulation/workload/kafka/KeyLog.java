@@ -6,13 +6,13 @@ import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,9 @@ final class KeyLog {
   /** Every message sent to this key, whatever the outcome, in the order of the sends. */
   private final Map<Integer, SentMessage> sentByMessage = new LinkedHashMap<>();
 
-  private final NavigableMap<Long, Observation> observationByOffset = new TreeMap<>();
+  /** The log itself: one observation for each occupied offset, in ascending order of offset. */
+  private final List<Observation> observations = new ArrayList<>();
+
   private final Map<LogEntry, Observation> duplicates = new LinkedHashMap<>();
   private final List<Observation> conflicts = new ArrayList<>();
 
@@ -55,12 +57,14 @@ final class KeyLog {
     this.key = key;
     sends.forEach(this::addSend);
     polls.forEach(this::addPoll);
+    Set<Long> occupiedOffsets = new HashSet<>();
     for (SentMessage sent : sentByMessage.values()) {
       if (sent.observation != null) {
-        occupyOffset(sent.observation);
+        occupyOffset(sent.observation, occupiedOffsets);
       }
     }
-    duplicates.values().forEach(this::occupyOffset);
+    duplicates.values().forEach(duplicate -> occupyOffset(duplicate, occupiedOffsets));
+    observations.sort((left, right) -> Long.compare(left.offset(), right.offset()));
   }
 
   private void addSend(Operation send) {
@@ -90,9 +94,10 @@ final class KeyLog {
     }
   }
 
-  private void occupyOffset(Observation observation) {
-    Observation occupant = observationByOffset.putIfAbsent(observation.offset(), observation);
-    if (occupant != null) {
+  private void occupyOffset(Observation observation, Set<Long> occupiedOffsets) {
+    if (occupiedOffsets.add(observation.offset())) {
+      observations.add(observation);
+    } else {
       conflicts.add(observation);
     }
   }
@@ -128,7 +133,7 @@ final class KeyLog {
 
   /** Returns the observation of the message at an offset, which must be occupied. */
   Observation observationAt(long offset) {
-    return Objects.requireNonNull(observationByOffset.get(offset));
+    return observations.get(Offsets.firstIndexAtOrAbove(offset, observations, Observation::offset));
   }
 
   boolean wasPolled(int message) {
@@ -151,7 +156,7 @@ final class KeyLog {
 
   /** Returns the highest occupied offset, or -1 if the log is empty. */
   long highestOffset() {
-    return observationByOffset.isEmpty() ? -1 : observationByOffset.lastKey();
+    return observations.isEmpty() ? -1 : observations.get(observations.size() - 1).offset();
   }
 
   /** Returns the highest offset of any message that a poll returned, or -1 if there is none. */
@@ -167,8 +172,10 @@ final class KeyLog {
 
   /** Returns the first message whose offset lies strictly between two offsets, if there is one. */
   Optional<Observation> firstBetween(long lowOffset, long highOffset) {
-    Long next = observationByOffset.higherKey(lowOffset);
-    return next != null && next < highOffset ? Optional.of(observationAt(next)) : Optional.empty();
+    int index = Offsets.firstIndexAtOrAbove(lowOffset + 1, observations, Observation::offset);
+    boolean isBetween =
+        index < observations.size() && observations.get(index).offset() < highOffset;
+    return isBetween ? Optional.of(observations.get(index)) : Optional.empty();
   }
 
   /**
@@ -176,7 +183,7 @@ final class KeyLog {
    * replyCount} poll replies returned, if there is such a message.
    */
   Optional<Observation> firstUnpolled(long maxOffset, int replyCount) {
-    for (Observation observation : observationByOffset.values()) {
+    for (Observation observation : observations) {
       if (observation.offset() > maxOffset) {
         break;
       }

@@ -5,13 +5,10 @@ import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.PollReply.Batch;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
  * Measures how stale polls are.
@@ -26,19 +23,19 @@ final class RealtimeLag {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * For each key, a map from an offset to the time at which a client first learned that the log
-   * extends to that offset. Times ascend with offsets.
+   * For each key, the moments at which a client first learned that the log had grown. Both the
+   * offsets and the times ascend.
    */
-  private final Map<Integer, NavigableMap<Long, Long>> growthByKey = new HashMap<>();
+  private final Map<Integer, List<KnownOffset>> growthByKey = new HashMap<>();
 
   private RealtimeLag(List<KnownOffset> knownOffsets) {
     List<KnownOffset> byTime = new ArrayList<>(knownOffsets);
-    byTime.sort(Comparator.comparingLong(KnownOffset::knownAtNanos));
+    byTime.sort((left, right) -> Long.compare(left.knownAtNanos(), right.knownAtNanos()));
     for (KnownOffset known : byTime) {
-      NavigableMap<Long, Long> growth =
-          growthByKey.computeIfAbsent(known.key(), unused -> new TreeMap<>());
-      if (growth.isEmpty() || growth.lastKey() < known.offset()) {
-        growth.put(known.offset(), known.knownAtNanos());
+      List<KnownOffset> growth =
+          growthByKey.computeIfAbsent(known.key(), unused -> new ArrayList<>());
+      if (growth.isEmpty() || growth.get(growth.size() - 1).offset() < known.offset()) {
+        growth.add(known);
       }
     }
   }
@@ -74,8 +71,8 @@ final class RealtimeLag {
 
   /** Returns when a client first learned of a message at or above an offset, or {@link #NEVER}. */
   private long firstKnownNanos(int key, long offset) {
-    NavigableMap<Long, Long> growth = growthByKey.get(key);
-    Map.Entry<Long, Long> first = growth == null ? null : growth.ceilingEntry(offset);
-    return first == null ? NEVER : first.getValue();
+    List<KnownOffset> growth = growthByKey.getOrDefault(key, List.of());
+    int index = Offsets.firstIndexAtOrAbove(offset, growth, KnownOffset::offset);
+    return index < growth.size() ? growth.get(index).knownAtNanos() : NEVER;
   }
 }

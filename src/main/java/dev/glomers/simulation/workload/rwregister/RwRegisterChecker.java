@@ -105,7 +105,7 @@ final class RwRegisterChecker implements Checker {
   private void checkLikeElle(
       Transactions transactions, InferredVersionOrder inferredOrder, Findings findings) {
     List<Transaction> readers =
-        transactions.committed().stream().filter(RwRegisterChecker::isSentByMaelstrom).toList();
+        transactions.committed().stream().filter(Transaction::isOfMaelstrom).toList();
     RegisterReadCheck.check(transactions, readers, findings);
     if (!models.allows("lost-update")) {
       LostUpdateCheck.check(transactions, findings);
@@ -126,7 +126,7 @@ final class RwRegisterChecker implements Checker {
     ConsistencyModels sessionModels = models.withSessionOrder();
     Findings findings = new Findings(unused -> false, sessionModels::allows);
     List<Transaction> remainingReaders =
-        transactions.committed().stream().filter(reader -> !isSentByMaelstrom(reader)).toList();
+        transactions.committed().stream().filter(reader -> !reader.isOfMaelstrom()).toList();
     RegisterReadCheck.check(transactions, remainingReaders, findings);
 
     Dependencies dependencies = new Dependencies(transactions, sessionModels, unused -> true);
@@ -155,11 +155,6 @@ final class RwRegisterChecker implements Checker {
     findings.addFigure("ordered-versions", transactions.orderedWriteCount());
     findings.addFigure("causally-checked", causallyChecked);
     return findings;
-  }
-
-  /** Returns false for the reads at the end of the run, which Maelstrom's clients do not send. */
-  private static boolean isSentByMaelstrom(Transaction transaction) {
-    return transaction.operation().isOfMaelstrom();
   }
 
   private static void addExternalReads(List<Transaction> readers, Dependencies dependencies) {

@@ -12,6 +12,8 @@ import java.util.List;
  *
  * @param id the position among the checked transactions in order of invocation, counted from 0; it
  *     is also the transaction's vertex in the {@link DependencyGraph}
+ * @param isOfMaelstrom false for the reads at the end of a run, which Maelstrom's clients do not
+ *     send
  * @param txn the micro-operations; the reads have results only if the transaction committed
  * @param externalReads the versions returned by the reads that are the transaction's first access
  *     to their key
@@ -22,6 +24,7 @@ public record Transaction(
     int id,
     Operation operation,
     Outcome outcome,
+    boolean isOfMaelstrom,
     Txn txn,
     List<KeyValue> externalReads,
     List<KeyValue> finalWrites,
@@ -56,6 +59,7 @@ public record Transaction(
         id,
         operation,
         operation.outcome(),
+        operation.isOfMaelstrom(),
         txn,
         List.copyOf(externalReads),
         List.copyOf(finalWrites),

@@ -90,7 +90,7 @@ public final class Transactions {
     for (Transaction reader : committed) {
       for (KeyValue read : reader.externalReads()) {
         Write write = writeOf(read.key(), read.value());
-        if (reader.operation().isOfMaelstrom()
+        if (reader.isOfMaelstrom()
             && write != null
             && write.isInstalled()
             && write.writer().id() != reader.id()) {
