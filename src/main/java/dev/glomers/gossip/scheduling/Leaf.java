@@ -40,11 +40,10 @@ final class Leaf extends Role {
   private @Nullable Duration unansweredSince;
 
   /**
-   * The round-trip time to the hub that applies until one is measured. The value starts high and
-   * shrinks by a quarter with each flush, so each flush yields a later slot for the same round. One
-   * of those slots is close to the true slot, however far away the hub is.
+   * The round-trip time to the hub that applies until one is measured. The value errs on the high
+   * side, because an early batch only waits at the hub, whereas a late batch misses the round.
    */
-  private Duration assumedRtt;
+  private final Duration assumedRtt;
 
   Leaf(String self, Peer hub, SchedulingConfig config) {
     super(self, config);
@@ -169,9 +168,6 @@ final class Leaf extends Role {
     lastFlushAt = now;
     if (unansweredSince == null) {
       unansweredSince = now;
-    }
-    if (nextRoundArrival != null && !compensatesForAssumedRtt()) {
-      assumedRtt = scale(assumedRtt, 3, 4);
     }
   }
 }

@@ -138,14 +138,12 @@ class LeafTest {
   }
 
   @Test
-  void assumedRoundTripShrinksWithEachBatchUntilOneIsMeasured() {
+  void measuredRoundTripReplacesAssumedRoundTrip() {
     Leaf slow = leaf(1000);
     slow.onFlush(ms(1000));
     receiveFromHub(slow, 1010, 0, 1000);
     assertThat(slow.sendTime(ms(3000), ms(1400))).isEqualTo(ms(1490));
     slow.onFlush(ms(1490));
-    assertThat(slow.sendTime(ms(3000), ms(1491))).isEqualTo(ms(1615));
-    slow.onFlush(ms(1615));
     receiveFromHub(slow, 1700, 1680, 310);
     assertThat(slow.sendTime(ms(3000), ms(1701))).isEqualTo(ms(1970));
   }
