@@ -176,7 +176,7 @@ public final class Agreement<R> {
     }
   }
 
-  /** Removes the submission that has just been applied. A session's commands apply in order. */
+  /** Removes the submission that is next to be applied. A session's commands apply in order. */
   private Submission<R> removeOldestProposed() {
     lastAppliedSerialNumber++;
     return proposed.remove();

@@ -81,7 +81,8 @@ final class LineReader {
   }
 
   /**
-   * Empties the buffer at the end of the input, and returns its bytes unless they are discarded.
+   * Empties the buffer at the end of the input, and returns the last line, which has no line break.
+   * Returns no bytes if that line was too long and is being discarded.
    */
   private byte[] takeUnterminatedLine() {
     byte[] line = Arrays.copyOf(buffer, discardingLine ? 0 : bufferedLength);

@@ -129,7 +129,8 @@ class DeploymentFilesTest {
     int seeds = Integer.parseInt(arguments.get(arguments.indexOf("--seeds") + 1));
     int seedsPerPod = seeds / job.path("completions").asInt();
 
-    // A short run suffices: its JSON line has the same fields as the line of a full-length run.
+    // Measure how many bytes one seed adds to the log. A short run suffices, because its JSON line
+    // has the same fields, and so about the same length, as the line of a full-length run.
     String oneSeed = "simulate all --seeds 1 --time-limit 1 --rate 10 --json --shrink 0s";
     int bytesPerSeed = launcher.launch(oneSeed.split(" ")).getOutput().length();
     // Leave a third of the log free for failed runs, whose lines are longer.

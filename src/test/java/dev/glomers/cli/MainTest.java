@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class MainTest {
   @Test
   @Launch("parts")
-  void partsCommandListsEachPartWithItsChallenge(LaunchResult result) {
+  void partsCommandPrintsAPartsNameBesideItsChallenge(LaunchResult result) {
     assertThat(result.getOutputStream()).anyMatch(line -> line.matches("1-echo +echo"));
   }
 

@@ -150,7 +150,8 @@ class ProcessesTest {
     Run run = run(behavior);
     assertThat(run.anomalies().get(0).kind()).isEqualTo(kind);
     assertThat(run.anomalies().get(0).words().replaceAll("\\s+", " ")).contains(expectedText);
-    // Maelstrom reports only malformed replies. The other runs fail there for a missing reply.
+    // Of these violations, Maelstrom names only a malformed reply. It rejects the other runs too,
+    // but only because the violation makes a reply go missing.
     assertThat(run.anomalies().get(0).beyondMaelstrom()).isEqualTo(!kind.equals("malformed-reply"));
     assertThat(run.passesMaelstrom()).isFalse();
   }

@@ -31,7 +31,9 @@ class LateReplyTest {
   /** A peer's message whose handler reports the given latency to the message bus. */
   record TimedGossip(long latencyMillis) {}
 
-  /** A peer's message whose handler reports no latency. */
+  /**
+   * A peer's message whose handler does not tell the runtime how long the message was in transit.
+   */
   record UntimedGossip() {}
 
   record Fetch() {}

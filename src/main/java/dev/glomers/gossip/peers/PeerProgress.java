@@ -95,7 +95,10 @@ public final class PeerProgress {
     return batchRequested || sentCount < replica.durableCount();
   }
 
-  /** Returns the payload of the next batch: the durable arrivals that the peer may lack. */
+  /**
+   * Returns the payload of the next batch: the persisted items and stability notices that the peer
+   * may lack.
+   */
   List<Arrival> missingArrivals() {
     return replica.missingFrom(version, matchCount);
   }

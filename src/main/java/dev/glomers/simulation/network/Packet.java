@@ -55,8 +55,8 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
   }
 
   /** Decodes the message, and parses its body at once if the record for its type is known. */
-  public Message message(BodyTypes bodies) {
-    return Codec.decode(src, dest, line, bodies);
+  public Message message(BodyTypes bodyTypes) {
+    return Codec.decode(src, dest, line, bodyTypes);
   }
 
   /** Returns the JSON text of the message's body, which must be the last field of the line. */

@@ -14,7 +14,7 @@ public final class CounterWorkload implements Workload {
   private static final int MIN_DELTA = -5;
   private static final int MAX_DELTA = 4;
 
-  private final WorkloadContext setting;
+  private final WorkloadContext context;
   private final boolean growOnly;
 
   /**
@@ -23,8 +23,8 @@ public final class CounterWorkload implements Workload {
    * @param growOnly true for {@code g-counter}, whose adds are never negative, and false for {@code
    *     pn-counter}
    */
-  public CounterWorkload(WorkloadContext setting, boolean growOnly) {
-    this.setting = setting;
+  public CounterWorkload(WorkloadContext context, boolean growOnly) {
+    this.context = context;
     this.growOnly = growOnly;
   }
 
@@ -58,10 +58,10 @@ public final class CounterWorkload implements Workload {
   @Override
   public Record nextOperation(int thread, long nowNanos) {
     while (true) {
-      if (setting.random().nextBoolean()) {
+      if (context.random().nextBoolean()) {
         return READ;
       }
-      int delta = MIN_DELTA + setting.random().nextInt(MAX_DELTA - MIN_DELTA + 1);
+      int delta = MIN_DELTA + context.random().nextInt(MAX_DELTA - MIN_DELTA + 1);
       if (delta >= 0 || !growOnly) {
         return new Add(delta);
       }

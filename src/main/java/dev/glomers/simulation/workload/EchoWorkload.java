@@ -17,10 +17,10 @@ import us.bpsm.edn.Keyword;
 public final class EchoWorkload implements Workload, Checker {
   private static final int DISTINCT_PAYLOADS = 128;
 
-  private final WorkloadContext setting;
+  private final WorkloadContext context;
 
-  public EchoWorkload(WorkloadContext setting) {
-    this.setting = setting;
+  public EchoWorkload(WorkloadContext context) {
+    this.context = context;
   }
 
   record Echo(String echo) implements JepsenForm {
@@ -43,7 +43,7 @@ public final class EchoWorkload implements Workload, Checker {
 
   @Override
   public Record nextOperation(int thread, long nowNanos) {
-    return new Echo("Please echo " + setting.random().nextInt(DISTINCT_PAYLOADS));
+    return new Echo("Please echo " + context.random().nextInt(DISTINCT_PAYLOADS));
   }
 
   @Override

@@ -22,8 +22,8 @@ public final class KeyPool {
   private final RandomGenerator random;
   private int nextFreshKey;
 
-  public KeyPool(WorkloadContext setting) {
-    this(setting.test().keyCount(), setting.test().maxWritesPerKey(), setting.random());
+  public KeyPool(WorkloadContext context) {
+    this(context.test().keyCount(), context.test().maxWritesPerKey(), context.random());
   }
 
   public KeyPool(int slotCount, int maxWritesPerKey, RandomGenerator random) {

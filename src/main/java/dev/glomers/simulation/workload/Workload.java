@@ -138,6 +138,6 @@ public interface Workload {
 
   /** Creates a fresh workload for each run. */
   interface Factory {
-    Workload create(WorkloadContext setting);
+    Workload create(WorkloadContext context);
   }
 }

@@ -91,7 +91,7 @@ class OffsetReservationTest {
   }
 
   @Test
-  void ceilingIsRaisedToOneBlockAboveTheRequestedOffset() {
+  void reservingAnOffsetAlsoReservesOneBlockOfOffsetsAboveIt() {
     startFirstIncarnation();
     var reserved = reservation.reserve(150).toCompletableFuture();
     assertThat(reserved).isNotDone();

@@ -158,7 +158,7 @@ class DiskJournalTest {
   }
 
   @Test
-  void restartRecoversItemsInArrivalOrderAndStableLengths() {
+  void restartRecoversTheOrderOfItemsAndWhichOfThemAllNodesHold() {
     Incarnation node = new Incarnation();
     node.add(1);
     node.receive("n2.4", 10);

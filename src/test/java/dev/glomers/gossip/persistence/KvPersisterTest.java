@@ -189,7 +189,7 @@ class KvPersisterTest {
   }
 
   @Test
-  void failedClaimIsRetriedStartingWithARead() {
+  void failedCasOnTheIncarnationNumberIsRetriedStartingWithARead() {
     startRecoveryAfterRestart();
     replyReadOk(chunk(0, "", false));
     node.drainSent();

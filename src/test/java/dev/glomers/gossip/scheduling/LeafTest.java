@@ -72,7 +72,7 @@ class LeafTest {
   }
 
   @Test
-  void leafWithLongIntervalSendsOnlyOneBatchBeforeMeasuringRoundTrip() {
+  void leafWithLongGossipIntervalSendsOnlyItsFirstBatchEarlyWhileTheRoundTripIsUnknown() {
     Leaf slow = leaf(2000);
     receiveFromHub(slow, 1010, 0, 2000);
     assertThat(slow.needsRttSample(hub)).isTrue();

@@ -42,13 +42,13 @@ class WorkloadOperationsTest {
 
   private static final Keyword READ = newKeyword("r");
 
-  private final WorkloadContext setting = settingWithLatency(150);
+  private final WorkloadContext context = settingWithLatency(150);
   private final RpcException refusal = new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "busy");
   private final RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no reply");
 
   @Test
   void registerTransactionProbesReadEveryKeyOncePerNode() {
-    Workload workload = new RwRegisterWorkload(setting);
+    Workload workload = new RwRegisterWorkload(context);
     int highestKey = drawTransactionsAndFindHighestKey(workload);
     assertThat(assertReadsConsecutiveKeys(probes(workload, 2)))
         .isBetween(highestKey + 1, highestKey + 3);
@@ -58,7 +58,7 @@ class WorkloadOperationsTest {
 
   @Test
   void listAppendProbesAppendToAFreshKeyAndThenReadEveryUsedKey() {
-    Workload workload = new ListAppendWorkload(setting);
+    Workload workload = new ListAppendWorkload(context);
     int highestKey = drawTransactionsAndFindHighestKey(workload);
     List<Record> probes = probes(workload, 2);
     int keyCount = assertReadsConsecutiveKeys(probes.subList(1, probes.size()));
@@ -73,7 +73,7 @@ class WorkloadOperationsTest {
 
   @Test
   void setWorkloadsEndWithOneFinalReadAndThenAddAFreshElement() {
-    for (Workload workload : List.of(new SetWorkload(setting), new BroadcastWorkload(setting))) {
+    for (Workload workload : List.of(new SetWorkload(context), new BroadcastWorkload(context))) {
       List<Record> drawn =
           IntStream.range(0, 100).mapToObj(i -> workload.nextOperation(0, 0)).toList();
       assertThat(new HashSet<>(drawn)).hasSizeBetween(35, 65);
@@ -94,7 +94,7 @@ class WorkloadOperationsTest {
   @CsvSource({"true, 0", "false, -5"})
   void counterWorkloadsDrawSmallAddsAndEndWithOneFinalReadAndAnAddOfZero(
       boolean growOnly, int minDelta) {
-    Workload workload = new CounterWorkload(setting, growOnly);
+    Workload workload = new CounterWorkload(context, growOnly);
     Set<String> expected = new HashSet<>(Set.of("read"));
     IntStream.rangeClosed(minDelta, 4).forEach(delta -> expected.add("add " + delta));
     List<Record> drawn =
@@ -107,7 +107,7 @@ class WorkloadOperationsTest {
 
   @Test
   void linKvProbesWriteCasAndReadAFreshKeyOncePerNode() {
-    Workload workload = new LinKvWorkload(setting);
+    Workload workload = new LinKvWorkload(context);
     assertThat(describeAll(probes(workload, 2)))
         .containsExactly("write [3, 0]", "cas [3, [0, 1]]", "read [3, null]");
     assertThat(probes(workload, 3)).isEmpty();
@@ -116,7 +116,7 @@ class WorkloadOperationsTest {
 
   @Test
   void linKvReservesHalfOfTheThreadsForReadsAndPicksThemHalfOfTheTime() {
-    Workload workload = new LinKvWorkload(setting);
+    Workload workload = new LinKvWorkload(context);
     for (int thread = 0; thread < THREAD_COUNT; thread++) {
       assertThat(describe(workload.nextOperation(thread, 0)).startsWith("read"))
           .isEqualTo(thread < 3);
@@ -145,19 +145,19 @@ class WorkloadOperationsTest {
 
   @Test
   void refusalIsRecordedAsFailForTransactionsButAsUnknownForSetsAndCounters() {
-    Record request = new RwRegisterWorkload(setting).nextOperation(0, 0);
-    assertThat(new RwRegisterWorkload(setting).outcomeOfFailure(request, refusal))
+    Record request = new RwRegisterWorkload(context).nextOperation(0, 0);
+    assertThat(new RwRegisterWorkload(context).outcomeOfFailure(request, refusal))
         .isEqualTo(Outcome.FAIL);
-    assertThat(new RwRegisterWorkload(setting).outcomeOfFailure(request, timeout))
+    assertThat(new RwRegisterWorkload(context).outcomeOfFailure(request, timeout))
         .isEqualTo(Outcome.INFO);
-    assertThat(new SetWorkload(setting).outcomeOfFailure(request, refusal)).isEqualTo(Outcome.INFO);
-    assertThat(new CounterWorkload(setting, true).outcomeOfFailure(request, refusal))
+    assertThat(new SetWorkload(context).outcomeOfFailure(request, refusal)).isEqualTo(Outcome.INFO);
+    assertThat(new CounterWorkload(context, true).outcomeOfFailure(request, refusal))
         .isEqualTo(Outcome.INFO);
   }
 
   @Test
   void timedOutReadIsRecordedAsFailButTimedOutWriteAsUnknown() {
-    Workload broadcast = new BroadcastWorkload(setting);
+    Workload broadcast = new BroadcastWorkload(context);
     Record read = broadcast.nextFinalOperation(0, 0, 0).orElseThrow();
     Record add = broadcast.nextProbe(0, 0).orElseThrow();
     assertThat(broadcast.outcomeOfFailure(read, timeout)).isEqualTo(Outcome.FAIL);
@@ -165,7 +165,7 @@ class WorkloadOperationsTest {
     assertThat(broadcast.outcomeOfFailure(add, refusal)).isEqualTo(Outcome.FAIL);
 
     // In lin-kv, thread 0 only reads and thread 5 only writes.
-    Workload linKv = new LinKvWorkload(setting);
+    Workload linKv = new LinKvWorkload(context);
     assertThat(linKv.outcomeOfFailure(linKv.nextOperation(0, 0), timeout)).isEqualTo(Outcome.FAIL);
     assertThat(linKv.outcomeOfFailure(linKv.nextOperation(5, 0), timeout)).isEqualTo(Outcome.INFO);
     assertThat(linKv.outcomeOfFailure(linKv.nextOperation(5, 0), refusal)).isEqualTo(Outcome.FAIL);

@@ -52,7 +52,7 @@ public final class KafkaWorkload implements Workload {
   /** The length above which a list of keys is printed as a count. */
   private static final int MAX_PRINTED_KEYS = 8;
 
-  private final WorkloadContext setting;
+  private final WorkloadContext context;
   private final KeyPool keyPool;
   private final CommitTracker commits = new CommitTracker();
 
@@ -73,9 +73,9 @@ public final class KafkaWorkload implements Workload {
   private long nextCrashNanos;
   private boolean skippedUnknownKey;
 
-  public KafkaWorkload(WorkloadContext setting) {
-    this.setting = setting;
-    this.keyPool = new KeyPool(setting);
+  public KafkaWorkload(WorkloadContext context) {
+    this.context = context;
+    this.keyPool = new KeyPool(context);
     this.nextAccess = keyPool.next();
   }
 
@@ -159,12 +159,12 @@ public final class KafkaWorkload implements Workload {
   @Override
   public Record nextOperation(int thread, long nowNanos) {
     if (nowNanos >= nextCrashNanos) {
-      long meanNanos = MEAN_CRASH_INTERVAL.toNanos() / setting.test().clients();
-      nextCrashNanos = nowNanos + setting.random().nextLong(2 * meanNanos);
+      long meanNanos = MEAN_CRASH_INTERVAL.toNanos() / context.test().clients();
+      nextCrashNanos = nowNanos + context.random().nextLong(2 * meanNanos);
       return new Crash();
     }
     KeyPool.Access access = nextAccess;
-    if (setting.random().nextInt(OPERATIONS_PER_ASSIGN) == 0) {
+    if (context.random().nextInt(OPERATIONS_PER_ASSIGN) == 0) {
       return drawAssignment(access.key());
     }
     nextAccess = keyPool.next();
@@ -174,7 +174,7 @@ public final class KafkaWorkload implements Workload {
   /** Returns an assignment of a key and, at random, also of all keys with unpolled messages. */
   private Assign drawAssignment(int key) {
     Set<Integer> keys = new LinkedHashSet<>();
-    if (setting.random().nextInt(ASSIGNS_PER_CATCH_UP) == 0) {
+    if (context.random().nextInt(ASSIGNS_PER_CATCH_UP) == 0) {
       keys.addAll(unpolledOffsets.keySet());
     }
     keys.add(key);
@@ -275,7 +275,7 @@ public final class KafkaWorkload implements Workload {
 
   /** Records the progress of a client process whose poll and commit have both succeeded. */
   void recordCommittedPoll(int process, PollReply reply) {
-    int thread = process % setting.test().clients();
+    int thread = process % context.test().clients();
     FinalPolls finalPolls = finalPollsByThread.get(thread);
     for (Batch batch : reply.batches()) {
       highestOffsets.merge(batch.key(), batch.highestOffset(), Math::max);
@@ -310,7 +310,7 @@ public final class KafkaWorkload implements Workload {
 
   @Override
   public Checker checker() {
-    Checker checker = new KafkaChecker(pollReplies, commits, setting.test().isSlow());
+    Checker checker = new KafkaChecker(pollReplies, commits, context.test().isSlow());
     return (history, endState) -> {
       Findings findings = checker.check(history, endState);
       if (skippedUnknownKey) {

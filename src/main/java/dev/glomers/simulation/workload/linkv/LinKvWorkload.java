@@ -52,7 +52,7 @@ public final class LinKvWorkload implements Workload {
    */
   private static final int MAX_PROCESSES_PER_KEY = 20;
 
-  private final WorkloadContext setting;
+  private final WorkloadContext context;
   private final int nodeCount;
   private final int groupSize;
   private final List<Group> groups = new ArrayList<>();
@@ -80,11 +80,11 @@ public final class LinKvWorkload implements Workload {
    *
    * @throws IllegalArgumentException if the number of threads is not a multiple of the group size
    */
-  public LinKvWorkload(WorkloadContext setting) {
-    this.setting = setting;
-    this.nodeCount = setting.nodes().size();
+  public LinKvWorkload(WorkloadContext context) {
+    this.context = context;
+    this.nodeCount = context.nodes().size();
     this.groupSize = 2 * nodeCount;
-    int threadCount = setting.test().clients();
+    int threadCount = context.test().clients();
     if (threadCount % groupSize != 0) {
       throw new IllegalArgumentException(
           "glomers.part.concurrency: lin-kv needs a multiple of %d (twice the node count), not %d"
@@ -139,7 +139,7 @@ public final class LinKvWorkload implements Workload {
 
   @Override
   public Duration timeout() {
-    Duration byLatency = Duration.ofMillis(TIMEOUT_IN_LATENCIES * setting.test().latency());
+    Duration byLatency = Duration.ofMillis(TIMEOUT_IN_LATENCIES * context.test().latency());
     return Collections.max(List.of(MIN_TIMEOUT, byLatency));
   }
 
@@ -149,7 +149,7 @@ public final class LinKvWorkload implements Workload {
    */
   @Override
   public BitSet selectThreads(BitSet freeThreads) {
-    int threadCount = setting.test().clients();
+    int threadCount = context.test().clients();
     List<BitSet> freeByGroup = new ArrayList<>();
     for (int first = 0; first < threadCount; first += groupSize) {
       freeByGroup.add(inRange(freeThreads, first, first + groupSize));
@@ -171,7 +171,7 @@ public final class LinKvWorkload implements Workload {
   private BitSet drawNonEmpty(List<BitSet> threadSets) {
     List<BitSet> nonEmpty = new ArrayList<>(threadSets);
     nonEmpty.removeIf(BitSet::isEmpty);
-    return nonEmpty.get(setting.random().nextInt(nonEmpty.size()));
+    return nonEmpty.get(context.random().nextInt(nonEmpty.size()));
   }
 
   @Override
@@ -184,7 +184,7 @@ public final class LinKvWorkload implements Workload {
     if (thread < nodeCount) {
       return new Read(group.key);
     }
-    return setting.random().nextInt(3) == 0
+    return context.random().nextInt(3) == 0
         ? new Write(group.key, drawValue())
         : new Cas(group.key, drawValue(), drawValue());
   }
@@ -194,7 +194,7 @@ public final class LinKvWorkload implements Workload {
   }
 
   private int drawValue() {
-    return setting.random().nextInt(VALUE_COUNT);
+    return context.random().nextInt(VALUE_COUNT);
   }
 
   @Override
@@ -212,7 +212,7 @@ public final class LinKvWorkload implements Workload {
 
   @Override
   public Client openClient(Connection connection) {
-    int thread = connection.process() % setting.test().clients();
+    int thread = connection.process() % context.test().clients();
     groupOf(thread).processCount++;
     return operation -> {
       if (operation instanceof Read read) {

@@ -13,8 +13,8 @@ import java.util.Optional;
  * Maelstrom's {@code txn-list-append} workload: transactions that read lists and append to them.
  */
 public final class ListAppendWorkload extends TransactionWorkload {
-  public ListAppendWorkload(WorkloadContext setting) {
-    super(setting, Datatype.LIST);
+  public ListAppendWorkload(WorkloadContext context) {
+    super(context, Datatype.LIST);
   }
 
   /**

@@ -16,8 +16,8 @@ import dev.glomers.simulation.workload.transaction.TxnOk;
 public final class RwRegisterWorkload extends TransactionWorkload {
   private final ObservedVersions versions = new ObservedVersions();
 
-  public RwRegisterWorkload(WorkloadContext setting) {
-    super(setting, Datatype.REGISTER);
+  public RwRegisterWorkload(WorkloadContext context) {
+    super(context, Datatype.REGISTER);
   }
 
   @Override

@@ -15,9 +15,9 @@ public final class BroadcastWorkload extends GrowOnlySetWorkload {
   /** Each node's neighbors, serialized once because every node receives the same map. */
   private final Json topology;
 
-  public BroadcastWorkload(WorkloadContext setting) {
-    super(setting, Broadcast::new, BroadcastOk.class, new Read(), "messages");
-    this.topology = Json.of(Topologies.neighbors(setting.test().topology(), setting.nodes()));
+  public BroadcastWorkload(WorkloadContext context) {
+    super(context, Broadcast::new, BroadcastOk.class, new Read(), "messages");
+    this.topology = Json.of(Topologies.neighbors(context.test().topology(), context.nodes()));
   }
 
   record TopologyBody(Json topology) {}

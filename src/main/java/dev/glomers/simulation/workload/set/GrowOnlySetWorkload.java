@@ -32,12 +32,12 @@ abstract class GrowOnlySetWorkload implements Workload {
    * @param elementsField the name of the field of a {@code read_ok} that holds the elements
    */
   GrowOnlySetWorkload(
-      WorkloadContext setting,
+      WorkloadContext context,
       IntFunction<? extends Record> addRequestFactory,
       Class<? extends Record> addReplyType,
       Record readRequest,
       String elementsField) {
-    this.random = setting.random();
+    this.random = context.random();
     this.addRequestFactory = addRequestFactory;
     this.addReplyType = addReplyType;
     this.readRequest = readRequest;

@@ -9,8 +9,8 @@ import dev.glomers.simulation.workload.WorkloadContext;
  * elements from its reads, and must never return any other element.
  */
 public final class SetWorkload extends GrowOnlySetWorkload {
-  public SetWorkload(WorkloadContext setting) {
-    super(setting, Add::new, AddOk.class, new Read(), "value");
+  public SetWorkload(WorkloadContext context) {
+    super(context, Add::new, AddOk.class, new Read(), "value");
   }
 
   record Add(int element) implements AddRequest {}

@@ -29,19 +29,19 @@ public abstract class TransactionWorkload implements Workload {
   /** The consistency models that the test requires of the transactions. */
   protected final ConsistencyModels models;
 
-  private final WorkloadContext setting;
+  private final WorkloadContext context;
   private final Datatype datatype;
 
-  protected TransactionWorkload(WorkloadContext setting, Datatype datatype) {
-    this.setting = setting;
+  protected TransactionWorkload(WorkloadContext context, Datatype datatype) {
+    this.context = context;
     this.datatype = datatype;
-    this.keys = new KeyPool(setting);
-    this.models = ConsistencyModels.of(setting.test().consistencyModels());
+    this.keys = new KeyPool(context);
+    this.models = ConsistencyModels.of(context.test().consistencyModels());
   }
 
   @Override
   public final Record nextOperation(int thread, long nowNanos) {
-    int length = 1 + setting.random().nextInt(setting.test().maxTxnLength());
+    int length = 1 + context.random().nextInt(context.test().maxTxnLength());
     List<KeyAccess> accesses = new ArrayList<>(length);
     for (int i = 0; i < length; i++) {
       KeyPool.Access drawn = keys.next();
@@ -56,7 +56,7 @@ public abstract class TransactionWorkload implements Workload {
   public Optional<Record> nextProbe(int thread, int probeCount) {
     int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
     int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keys.usedKeyCount());
-    if (thread >= setting.nodes().size() || firstKey >= endKey) {
+    if (thread >= context.nodes().size() || firstKey >= endKey) {
       return Optional.empty();
     }
     List<KeyAccess> reads = IntStream.range(firstKey, endKey).mapToObj(KeyAccess::read).toList();

@@ -26,7 +26,7 @@ class ObservedVersionsTest {
   private final StubNode otherNode = new StubNode();
 
   @Test
-  void valuesAreOrderedByTheirTimestamps() {
+  void valuesOfAKeyAreOrderedByTheVersionTimestampsThatTheNodesAssigned() {
     observe(node, version(7, 1));
     observe(node, version(8, 3));
     observe(otherNode, version(7, 1));

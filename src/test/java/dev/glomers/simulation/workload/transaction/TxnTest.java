@@ -125,10 +125,10 @@ class TxnTest {
 
   @Test
   void workloadGeneratesOneToFourMicroOperationsWithAboutAsManyWritesAsReads() {
-    WorkloadContext setting =
+    WorkloadContext context =
         new WorkloadContext(
             List.of("n0"), OfficialTest.of("txn-list-append").build(), new SplittableRandom(1));
-    Workload workload = new ListAppendWorkload(setting);
+    Workload workload = new ListAppendWorkload(context);
     Set<Integer> sizes = new TreeSet<>();
     Set<Integer> keys = new TreeSet<>();
     int writeCount = 0;
