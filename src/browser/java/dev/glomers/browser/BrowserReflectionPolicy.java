@@ -5,9 +5,9 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Tuple;
 import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.workload.JepsenForm;
 import jakarta.inject.Singleton;
-import java.util.List;
 import org.teavm.extension.introspect.IntrospectClass;
 import org.teavm.extension.introspect.IntrospectMethod;
 import org.teavm.extension.spi.reflection.SimpleReflectionPolicy;
@@ -68,22 +68,21 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
   }
 
   /**
-   * Returns whether a record is known to be no message. That is true of the helpers of the
-   * diagnosis, and of each variant of one of our interfaces, such as an anomaly's evidence. The
-   * only interfaces that messages implement are {@link Tuple} and {@link JepsenForm}.
+   * Returns whether a record is known never to be JSON. That is true of the helpers of the
+   * diagnosis and of the faults, and of each variant of one of our interfaces, such as an anomaly's
+   * evidence. The only interfaces that messages implement are {@link Tuple}, {@link JepsenForm} and
+   * their subtypes.
    */
-  private static boolean isInternal(IntrospectClass<?> type) {
-    if (inPackage(Cause.class.getPackageName()).test(type)) {
-      return !type.name().equals(Cause.class.getName());
+  private boolean isInternal(IntrospectClass<?> type) {
+    if (extending(Cause.class)
+        .or(extending(Tuple.class))
+        .or(extending(JepsenForm.class))
+        .test(type)) {
+      return false;
     }
-    List<String> ownInterfaces =
-        type.interfaces().stream()
-            .filter(BrowserReflectionPolicy::isProjectClass)
-            .map(IntrospectClass::name)
-            .toList();
-    return !ownInterfaces.isEmpty()
-        && !ownInterfaces.contains(Tuple.class.getName())
-        && !ownInterfaces.contains(JepsenForm.class.getName());
+    return inPackage(Cause.class.getPackageName()).test(type)
+        || inPackage(Faults.class.getPackageName()).test(type)
+        || type.interfaces().stream().anyMatch(BrowserReflectionPolicy::isProjectClass);
   }
 
   private static boolean isAccessor(IntrospectMethod method) {
