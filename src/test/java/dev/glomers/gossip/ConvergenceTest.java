@@ -41,7 +41,7 @@ class ConvergenceTest {
   }
 
   @Property(tries = 30, shrinking = ShrinkingMode.OFF, edgeCases = EdgeCasesMode.NONE)
-  void allItemsBecomeStableAfterRandomFaultsAndNoneArrivesBelowAStableItem(
+  void afterRandomFaultsEveryItemIsKnownToBeOnAllNodesAndNoOlderItemArrivesLater(
       @ForAll @IntRange(min = 2, max = 5) int nodes,
       @ForAll Topology topology,
       @ForAll boolean hasInterval,

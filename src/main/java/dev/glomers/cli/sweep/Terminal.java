@@ -63,7 +63,7 @@ public final class Terminal implements AutoCloseable {
     }
   }
 
-  /** Replaces the control characters in a text with JSON escapes, as the filter does. */
+  /** Replaces the control characters in a text, except tabs and line ends, with JSON escapes. */
   static String escape(String text) {
     byte[] utf8 = text.getBytes(UTF_8);
     return new String(escape(utf8, 0, utf8.length), UTF_8);

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *       a false suspicion can change the hub.
  * </ul>
  *
- * <p>Both timeouts are based on the median of the latest samples, so one straggler affects neither.
+ * <p>Both timeouts are based on the median of the latest samples, so once there are three samples,
+ * a single slow reply inflates neither.
  */
 public final class RttEstimator {
   /** The number of recent samples from which the median is taken. */

@@ -77,7 +77,10 @@ public final class Membership {
     return cluster.size() - 1;
   }
 
-  /** Returns a live list of the peers that this node has met, in the order of meeting. */
+  /**
+   * Returns the peers for which this node has created state, in the order of creation. The list is
+   * not a copy, so it grows as peers are added.
+   */
   public List<Peer> knownPeers() {
     return knownPeers;
   }
@@ -144,7 +147,10 @@ public final class Membership {
     return peer;
   }
 
-  /** Meets and returns the peer at an index into the list of other nodes, wrapping at the end. */
+  /**
+   * Returns the peer at an index into the list of other nodes, wrapping at the end. Creates this
+   * node's state for that peer if there is none yet.
+   */
   Peer meetPeerAt(int index) {
     return meet(cluster.peers().get(index % peerCount()));
   }

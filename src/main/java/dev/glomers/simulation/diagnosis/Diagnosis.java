@@ -58,7 +58,10 @@ public final class Diagnosis {
   private static final Set<String> SELF_EVIDENT_KINDS =
       Set.of("never-ok", "wrong-echo", Cause.OVERLOAD, Cause.TOO_MANY_MESSAGES, Clue.SLOWEST);
 
-  /** A run is a flood if it exceeds both this rate of messages and {@link #FLOOD_MESSAGES}. */
+  /**
+   * A run counts as a flood only if its messages between servers exceed both this number for each
+   * operation and {@link #FLOOD_MESSAGES} in total.
+   */
   private static final int FLOOD_MESSAGES_PER_OPERATION = 1000;
 
   private static final int FLOOD_MESSAGES = 10_000;

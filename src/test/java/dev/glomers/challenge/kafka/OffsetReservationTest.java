@@ -134,7 +134,7 @@ class OffsetReservationTest {
   }
 
   @Test
-  void nodeThatNeverStartsAReservationMayUseEveryOffset() {
+  void everyOffsetCountsAsReservedIfStartIsNeverCalled() {
     KvClient linKv = new KvClient("lin-kv", node.bus(), scheduler);
     OffsetReservation neverStarted = new OffsetReservation(linKv, scheduler, 100);
     assertThat(neverStarted.isReserved(Long.MAX_VALUE - 1)).isTrue();

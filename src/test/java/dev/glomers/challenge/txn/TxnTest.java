@@ -54,7 +54,7 @@ class TxnTest {
   }
 
   @Test
-  void nodeListsWrittenKeysButNotKeysThatWereOnlyRead() {
+  void inspectingANodeShowsWrittenKeysButNotKeysThatWereOnlyRead() {
     assertThat(cluster.node(0).challenge().keys()).isEmpty();
     cluster.execute(0, "[['w',1,5],['w','k',5],['r',2,null]]");
     assertThat(cluster.node(0).challenge().keys())

@@ -125,7 +125,7 @@ class PeerTest {
   }
 
   @Test
-  void syncRequestCountsAsSentButDoesNotStartWaitForAck() {
+  void syncRequestUpdatesTheLastSendTimeButDoesNotStartTheAckTimeout() {
     peer.prepareSyncRequest("n1", NOW);
     assertThat(peer.traffic().sentNothingFor(Duration.ZERO, NOW)).isFalse();
     assertThat(peer.traffic().receivedNothingFor(Duration.ZERO, NOW)).isTrue();

@@ -290,7 +290,7 @@ class KvPersisterTest {
   }
 
   @Test
-  void chunkWith63ItemsStaysOpen() {
+  void chunkOneItemBelowTheSizeLimitIsNotMarkedFull() {
     completeFirstStart();
     IntStream.range(0, 63).forEach(item -> replica.appendOwn(Json.of(item)));
     persister.persist();
