@@ -34,6 +34,7 @@
 
     <!-- All of Error Prone's default checks are on -->
     <errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</errorprone>
+    <failOnWarning>-Werror</failOnWarning>
     <checked>true</checked>
   </properties>
 
@@ -134,7 +135,7 @@
           <compilerArgs>
             <!-- Any warning of Error Prone or javac fails the build. The lint categories are listed
                  one by one, so that a category of a future JDK cannot break the build. -->
-            <arg>-Werror</arg>
+            <arg>${failOnWarning}</arg>
             <arg>-Xlint:cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,text-blocks,try,unchecked,varargs,-options</arg>
             <!-- Otherwise each start would link method handles for every concatenation -->
             <arg>-XDstringConcat=inline</arg>
@@ -390,6 +391,7 @@
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <errorprone>-Xlint:none</errorprone>
+        <failOnWarning>-Xlint:none</failOnWarning>
         <checked>false</checked>
       </properties>
     </profile>

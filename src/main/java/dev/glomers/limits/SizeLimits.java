@@ -66,12 +66,13 @@ public final class SizeLimits {
    */
   private record Size(String options, String unit, double value) {
     Optional<String> warningAbove(long limit, Part part) {
-      String warning =
-          "%,.0f %s (%s) are a large test for %s: above %,d, a run may take hours or exhaust the"
-              + " memory. Press Ctrl-C to stop it";
-      return value > limit
-          ? Optional.of(warning.formatted(value, unit, options, part, limit))
-          : Optional.empty();
+      if (value <= limit) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          ("%,.0f %s (%s) are a large test for %s: above %,d, a run may take hours or exhaust the"
+                  + " memory. Press Ctrl-C to stop it")
+              .formatted(value, unit, options, part, limit));
     }
 
     /**

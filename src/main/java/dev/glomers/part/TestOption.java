@@ -350,7 +350,7 @@ public record TestOption<T>(
     try {
       return parser.apply(text.strip());
     } catch (NumberFormatException e) {
-      throw invalidValue(parser == INTEGER ? "not a 32-bit integer" : "not a number", text);
+      throw invalidValue(parser.equals(INTEGER) ? "not a 32-bit integer" : "not a number", text);
     } catch (IllegalArgumentException e) {
       throw invalidValue(String.valueOf(e.getMessage()), text);
     }

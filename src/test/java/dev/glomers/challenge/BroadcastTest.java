@@ -41,7 +41,7 @@ class BroadcastTest {
   private static final Duration CONVERGENCE_TIME = Duration.ofSeconds(2);
 
   /** A gossip topology, with the gossip interval that the tests use for it. */
-  private enum Topology {
+  enum Topology {
     /** All values pass through a hub in periodic batches, as in part 3d. */
     STAR("440ms"),
     /** Every node sends each value to all other nodes at once, as in parts 3b and 3c. */

@@ -92,8 +92,9 @@ class SimulateReplayTest {
         """
         {"part": "1-echo", "seed": 1, "options": {}, "properties": {"glomers.challenge": "%s"},
         "anomaly": "", "version": ""}
-        """;
-    Path file = Files.writeString(directory.resolve("failure.json"), saved.formatted(challenge));
+        """
+            .formatted(challenge);
+    Path file = Files.writeString(directory.resolve("failure.json"), saved);
     LaunchResult result = launcher.launch("simulate", "--replay", file.toString());
     assertThat(result.getErrorOutput()).containsPattern(expectedPattern);
     assertThat(result.exitCode()).isEqualTo(2);

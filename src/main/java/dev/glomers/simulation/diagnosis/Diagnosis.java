@@ -111,7 +111,7 @@ public final class Diagnosis {
           .findFirst()
           .ifPresent(slowest -> causes.add(rules.explainLatency(slowest)));
     }
-    return causes;
+    return List.copyOf(causes);
   }
 
   private boolean exceeds(Figures limits, Figure figure) {
@@ -141,7 +141,7 @@ public final class Diagnosis {
           .map(new ConsistencyRules(run, history, transcript)::explain)
           .ifPresent(causes::add);
     }
-    return causes;
+    return List.copyOf(causes);
   }
 
   private Cause explainProtocolViolation(Anomaly anomaly) {
