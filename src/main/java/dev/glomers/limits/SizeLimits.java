@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public final class SizeLimits {
   /**
    * The hard limit on the cluster size if every node gossips with every other node. Each node then
-   * keeps state for every peer, which costs about 5 KB for each pair of nodes.
+   * keeps state for every peer, so memory grows with the square of the cluster size.
    */
   private static final long MAX_MESH_NODES = 1_500;
 
