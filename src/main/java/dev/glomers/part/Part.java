@@ -12,9 +12,11 @@ import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.common.MapBackedConfigSource;
+import io.smallrye.config.inject.ConfigProducerUtil;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Type;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,6 +133,21 @@ public record Part(String name, List<ConfigSource> sources) {
    */
   public <C> C config(Class<C> mapping) {
     return buildValidated(configBuilder().withMapping(mapping)).getConfigMapping(mapping);
+  }
+
+  /** Returns the whole configuration that a node of this part has, including {@code quarkus.*}. */
+  public SmallRyeConfig configuration() {
+    return buildValidated(configBuilder());
+  }
+
+  /**
+   * Returns the value that a node of this part injects for a {@code @ConfigProperty}.
+   *
+   * @param type the type of the injection point, such as {@code Optional<Duration>}
+   * @param defaultValue the annotation's {@code defaultValue}
+   */
+  public Object property(String name, Type type, String defaultValue) {
+    return ConfigProducerUtil.getValue(name, type, defaultValue, configuration());
   }
 
   /** Returns a copy of this part in which the given properties override all other sources. */
