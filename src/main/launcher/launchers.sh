@@ -2,18 +2,30 @@
 # Completes in target/ what Quarkus has built: the launchers, and a class archive for the jar.
 set -e
 launcher=$PWD/quarkus-app/launcher
-set -- ../config/application-*.properties
-if [ ! -e "$1" ]; then
+mv "$launcher/glomers" glomers
+mkdir nodes
+if [ -d ../config ]; then
+  cp -R ../config/ quarkus-app/config
+fi
+
+# A profile is defined by a file of its own, or by keys that begin with %<profile>.
+profiles() {
+  for file in ../config/application-*.properties classes/application-*.properties; do
+    name=${file#*/application-}
+    [ ! -e "$file" ] || echo "${name%.properties}"
+  done
+  for file in ../config/application.properties classes/application.properties; do
+    [ ! -e "$file" ] ||
+      LC_ALL=C sed -n 's/^[^#!%=]*%\([^.,]*\)\.glomers\.challenge[ =:].*/\1/p' "$file"
+  done
+}
+profiles | while IFS= read -r profile; do
+  case $profile in prod | dev | test) ;; *) cp glomers "nodes/$profile" ;; esac
+done
+if [ -z "$(ls nodes)" ]; then
   echo "There is no part: describe one in config/application-<part>.properties" >&2
   exit 1
 fi
-cp -R ../config/ quarkus-app/config
-mv "$launcher/glomers" glomers
-mkdir nodes
-for file; do
-  part=${file#*/application-}
-  cp glomers "nodes/${part%.properties}"
-done
 chmod +x glomers nodes/*
 
 if [ -e quarkus-app/quarkus-run.jar ]; then

@@ -25,6 +25,7 @@ import picocli.CommandLine.ScopeType;
       WatchCommand.class,
       MaelstromCommand.class,
       PartsCommand.class,
+      ConfigCommand.class,
       MergeCommand.class,
       ServeCommand.class,
       NodeCommand.class,

@@ -31,7 +31,8 @@ final class NodeCommand implements Runnable {
       completionCandidates = PartArgument.Completions.class,
       description =
           "The part whose solution to run, such as 3d or 3d-broadcast. Default: the"
-              + " environment variable QUARKUS_PROFILE.")
+              + " part that the property quarkus.profile or the environment variable"
+              + " QUARKUS_PROFILE names.")
   String part;
 
   @Override

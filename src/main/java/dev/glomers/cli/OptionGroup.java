@@ -29,7 +29,7 @@ record OptionGroup(String heading, String note, List<String> names) {
           "Fault options",
           "--nemesis --nemesis-interval --victims --heal --recovery --faults --operations");
 
-  private static final OptionGroup GENERAL = group("General options", "--parts --help");
+  private static final OptionGroup GENERAL = group("General options", "--parts -D --help");
 
   private static final String ONE_FILE_PER_TEST =
       " If several tests run, each test's name is added to the file names.";
@@ -37,7 +37,7 @@ record OptionGroup(String heading, String note, List<String> names) {
   /** Returns the groups of a command in the order in which its help shows them. */
   static List<OptionGroup> of(CommandSpec command) {
     return switch (command.name()) {
-      case "glomers" -> List.of(group("General options", "--parts --help --version"));
+      case "glomers" -> List.of(group("General options", "--parts -D --help --version"));
       case "simulate" ->
           List.of(
               TEST,

@@ -36,7 +36,9 @@ final class EnvironmentVariables {
   static void check(Collection<String> variables, PrintStream warnings) {
     for (String variable : variables) {
       String name = toVariableName(variable);
+      // The source of a .env file lists each variable a second time, as a property with dots.
       if (name.startsWith(PREFIX)
+          && variable.indexOf('.') < 0
           && !COMMON_VARIABLES.contains(name)
           && !NON_PROPERTY_VARIABLES.contains(name)) {
         Optional<String> closest = Spelling.closestMatch(name, knownVariables());
@@ -51,7 +53,7 @@ final class EnvironmentVariables {
   }
 
   private static List<String> knownVariables() {
-    return Stream.concat(Part.propertyNames().stream(), LegacyProperties.names().stream())
+    return Stream.concat(PropertyNames.all().stream(), LegacyProperties.names().stream())
         .map(EnvironmentVariables::toVariableName)
         .toList();
   }

@@ -1,12 +1,13 @@
 package dev.glomers.part;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,38 +17,46 @@ import org.jspecify.annotations.Nullable;
  *
  * @param home the directory with the launcher scripts: a build's {@code target/}, or an unpacked
  *     release package
- * @param config the directory with the configuration files of the built-in parts
+ * @param config the directory with the configuration files of the project's parts. It need not
+ *     exist, because the class path can define parts too.
  */
 record Installation(Path home, Path config) {
-  /** The name of the configuration file whose settings apply to all parts. */
-  static final String SHARED_FILE = "application.properties";
+  /**
+   * The system property in which the launcher script passes its own directory. The script may run a
+   * copy of the jar that is stored elsewhere.
+   */
+  private static final String HOME_PROPERTY = "dev.glomers.home";
 
   /** Locates the installation from which the running code was started. */
   static Installation find() {
     Path home = findHome();
-    Path config = findConfigInAncestors(home);
-    if (config == null) {
-      // The build puts a copy of config/ here, so that target/ also works outside its project.
-      config = home.resolve("quarkus-app/config");
+    for (Path directory = home; directory != null; directory = directory.getParent()) {
+      Path config = directory.resolve("config");
+      boolean isProjectRoot = Files.exists(directory.resolve("pom.xml"));
+      if (Files.isRegularFile(config.resolve(ConfigFiles.SHARED_FILE))
+          || (isProjectRoot && (Files.isDirectory(config) || directory.equals(home.getParent())))) {
+        return new Installation(home, config);
+      }
     }
-    if (!Files.isDirectory(config)) {
-      throw new UncheckedIOException(
-          new FileNotFoundException(
-              "there is no config/" + SHARED_FILE + " in " + home + " or its parent directories"));
+    // The build puts a copy of config/ here, so that target/ also works outside its project.
+    return new Installation(home, home.resolve("quarkus-app/config"));
+  }
+
+  /** Returns false if the program runs from compiled classes: in a test, an IDE or dev mode. */
+  static boolean isPackaged() {
+    if (System.getProperty(HOME_PROPERTY) != null
+        || System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
+      return true;
     }
-    return new Installation(home, config);
+    return codeLocation().toString().endsWith("quarkus-run.jar");
   }
 
   private static Path findHome() {
-    // The launcher script passes its own directory, because it may run a copy of the jar that is
-    // stored elsewhere.
-    String launcherDirectory = System.getProperty("dev.glomers.home");
+    String launcherDirectory = System.getProperty(HOME_PROPERTY);
     if (launcherDirectory != null) {
       return Path.of(launcherDirectory);
     }
-    String codeUrl =
-        Installation.class.getProtectionDomain().getCodeSource().getLocation().toString();
-    Path code = Path.of(URI.create(codeUrl));
+    Path code = codeLocation();
     Path codeParent = code.resolveSibling("");
     if (codeParent.endsWith("quarkus-app")) {
       // The user ran java -jar target/quarkus-app/quarkus-run.jar.
@@ -59,35 +68,45 @@ record Installation(Path home, Path config) {
     return Files.isDirectory(code) ? codeParent : Path.of("target").toAbsolutePath();
   }
 
-  /**
-   * Returns the nearest {@code config/} in {@code start} or its ancestors that contains the shared
-   * configuration file or lies beside a {@code pom.xml}. Returns null if there is no such
-   * directory.
-   */
-  private static @Nullable Path findConfigInAncestors(Path start) {
-    for (Path directory = start; directory != null; directory = directory.getParent()) {
-      Path config = directory.resolve("config");
-      if (Files.isRegularFile(config.resolve(SHARED_FILE))
-          || (Files.isDirectory(config) && Files.exists(directory.resolve("pom.xml")))) {
-        return config;
-      }
-    }
-    return null;
+  private static Path codeLocation() {
+    URL location = Installation.class.getProtectionDomain().getCodeSource().getLocation();
+    return Path.of(URI.create(location.toString()));
+  }
+
+  /** Returns the directory that contains {@link #config}: the root of the project or package. */
+  Path project() {
+    return config.resolveSibling("");
+  }
+
+  /** Returns the build's directory of compiled classes and resources, which a package lacks. */
+  Path classes() {
+    return home.resolve("classes");
+  }
+
+  /** Returns the directory with one launcher script for each part. */
+  Path launchers() {
+    return home.resolve("nodes");
   }
 
   /**
    * Writes a shell script that runs {@code glomers} with these arguments, followed by the script's
    * own arguments. The script is a temporary file that is deleted when this process exits.
+   *
+   * @param workingDirectory the directory in which to run, or null for that of the script's caller
    */
-  Path createLauncherScript(String... arguments) {
+  Path createLauncherScript(@Nullable Path workingDirectory, List<String> arguments) {
+    String changeDirectory =
+        workingDirectory == null
+            ? ""
+            : "cd " + quoteForShell(workingDirectory.toString()) + " || exit\n";
     String command =
-        Stream.concat(Stream.of(home.resolve("glomers").toString()), Stream.of(arguments))
+        Stream.concat(Stream.of(home.resolve("glomers").toString()), arguments.stream())
             .map(Installation::quoteForShell)
             .collect(Collectors.joining(" "));
     try {
       Path script = Files.createTempFile("glomers-node-", ".sh");
       script.toFile().deleteOnExit();
-      Files.writeString(script, "#!/bin/sh\nexec " + command + " \"$@\"\n");
+      Files.writeString(script, "#!/bin/sh\n" + changeDirectory + "exec " + command + " \"$@\"\n");
       return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -11,7 +11,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
@@ -26,8 +25,11 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 final class LegacyProperties implements ConfigSourceFactory {
   private static final String PREFIX = "glomers.";
 
-  /** The priority of the legacy defaults: above {@code @WithDefault}, but below every file. */
-  private static final int DEFAULTS_ORDINAL = 1;
+  /**
+   * The priority of the defaults in this project's {@code application.properties}, which that file
+   * declares as its {@code config_ordinal}.
+   */
+  static final int DEFAULTS_ORDINAL = 90;
 
   private static final String ANY_VALUE = ".+";
   private static final String ZERO_DURATION = "[^1-9]+";
@@ -114,12 +116,6 @@ final class LegacyProperties implements ConfigSourceFactory {
           new Rule("txn.flush-interval", ANY_VALUE, "gossip.interval=$0"),
           new Rule("txn.retry-interval", ANY_VALUE, "gossip.retry-interval=$0"));
 
-  /**
-   * The deprecated settings, as {@code name=value}, about which this process has already warned.
-   * The set is static because a process builds its configuration many times.
-   */
-  private static final Set<String> WARNED_SETTINGS = ConcurrentHashMap.newKeySet();
-
   /** Makes a configuration translate the deprecated properties instead of rejecting them. */
   static SmallRyeConfigBuilder addTo(SmallRyeConfigBuilder builder) {
     for (String name : names()) {
@@ -141,7 +137,12 @@ final class LegacyProperties implements ConfigSourceFactory {
   public Iterable<ConfigSource> getConfigSources(ConfigSourceContext config) {
     String challenge = explicitValue(config, PREFIX + "challenge");
     Map<String, ConfigSource> sourceByProperty = new HashMap<>();
-    addSources(sourceByProperty, legacyDefaults(challenge, config), DEFAULTS_ORDINAL);
+    for (String setting : legacyDefaults(challenge, config)) {
+      if (explicitValue(config, setting.substring(0, setting.indexOf('='))).isEmpty()) {
+        addSources(
+            sourceByProperty, List.of(setting), DEFAULTS_ORDINAL + 1, "default of " + challenge);
+      }
+    }
     for (String name : names()) {
       String value = isRelevant(name, challenge, config) ? explicitValue(config, name) : "";
       if (!value.isEmpty()) {
@@ -149,7 +150,7 @@ final class LegacyProperties implements ConfigSourceFactory {
         // A translation ranks just below the source of the deprecated property. So if one file has
         // both the deprecated and the current name, the current name wins.
         int ordinal = config.getValue(name).getConfigSourceOrdinal() - 1;
-        addSources(sourceByProperty, replacements, ordinal);
+        addSources(sourceByProperty, replacements, ordinal, "translation of " + name);
         warnOnce(name + "=" + value, replacements);
       }
     }
@@ -218,7 +219,10 @@ final class LegacyProperties implements ConfigSourceFactory {
    * of the same property, but never lowers the property's ordinal.
    */
   private static void addSources(
-      Map<String, ConfigSource> sourceByProperty, List<String> settings, int minOrdinal) {
+      Map<String, ConfigSource> sourceByProperty,
+      List<String> settings,
+      int minOrdinal,
+      String sourceName) {
     for (String setting : settings) {
       int separator = setting.indexOf('=');
       String name = setting.substring(0, separator);
@@ -226,24 +230,26 @@ final class LegacyProperties implements ConfigSourceFactory {
       ConfigSource earlier = sourceByProperty.get(name);
       int ordinal = earlier == null ? minOrdinal : Math.max(minOrdinal, earlier.getOrdinal());
       sourceByProperty.put(
-          name, new MapBackedConfigSource(setting, Map.of(name, value), ordinal) {});
+          name, new MapBackedConfigSource(sourceName, Map.of(name, value), ordinal) {});
     }
   }
 
   private static void warnOnce(String setting, List<String> replacements) {
-    if (WARNED_SETTINGS.add(setting)) {
-      String advice =
-          replacements.isEmpty()
-              ? " and has no effect"
-              : "; replace it with " + String.join(", ", replacements);
-      System.err.println("glomers: " + setting + " is deprecated" + advice);
-    }
+    String advice =
+        replacements.isEmpty()
+            ? " and has no effect"
+            : "; replace it with " + String.join(", ", replacements);
+    Notices.printOnce(setting + " is deprecated" + advice);
   }
 
   /** Returns the value that the user set for a property, or "" if it is unset or only a default. */
   private static String explicitValue(ConfigSourceContext config, String name) {
     ConfigValue value = config.getValue(name);
-    boolean isSet = value != null && value.getValue() != null && value.getConfigSourceOrdinal() > 0;
-    return isSet ? value.getValue().strip() : "";
+    if (value == null || value.getValue() == null) {
+      return "";
+    }
+    boolean isDefault =
+        value.getProfile() == null && value.getConfigSourceOrdinal() <= DEFAULTS_ORDINAL;
+    return isDefault ? "" : value.getValue().strip();
   }
 }

@@ -1,66 +1,74 @@
 package dev.glomers.part;
 
 import dev.glomers.part.Figures.Figure;
+import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
-import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValidationException.Problem;
 import io.smallrye.config.ConfigValue;
-import io.smallrye.config.EnvConfigSource;
-import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.common.MapBackedConfigSource;
-import io.smallrye.config.inject.ConfigProducerUtil;
-import java.io.IOException;
-import java.io.Reader;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Properties;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One stage of a Gossip Glomers challenge, such as 3d, with its configuration: the solution to run,
  * the solution's settings, and the official test with its limits.
  *
- * <p>The configuration is the same that a node process of the part reads. It has four layers, and
- * each layer overrides those before it: the file shared by all parts, the part's own file,
- * environment variables, and system properties.
- *
- * @param name the full name of the part, such as {@code 3d-broadcast}
- * @param sources the configuration files and any overrides added by {@link #with}; environment
- *     variables and system properties apply without being listed here
+ * <p>The configuration is the one that Quarkus gives to a node process of the part. It is read when
+ * it is first needed, and several threads may use it.
  */
-public record Part(String name, List<ConfigSource> sources) {
-  private static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
-  private static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
-
+public final class Part {
   /** The priority of the properties given to {@link #with}, above that of every other source. */
   private static final int OVERRIDE_ORDINAL = 1000;
 
+  private final String name;
+  private final List<ConfigSource> sources;
+  private @Nullable Validated validated;
+
+  /** A configuration, with the problem of each mapping that the configuration had to omit. */
+  private record Validated(
+      SmallRyeConfig config, Map<ConfigClass, ConfigurationException> incompleteMappings) {}
+
   /**
-   * The difference in priority between consecutive files. The gap leaves an ordinal just below each
-   * file for the translations of that file's deprecated properties.
+   * Creates a part. {@link Parts#get} is the usual way to obtain one.
+   *
+   * @param name the full name of the part, such as {@code 3d-broadcast}
+   * @param sources the configuration files and any overrides; environment variables and system
+   *     properties apply without being listed here
    */
-  private static final int FILE_ORDINAL_STEP = 2;
+  public Part(String name, List<ConfigSource> sources) {
+    this.name = name;
+    this.sources = sources;
+  }
+
+  /** Returns the full name of the part, such as {@code 3d-broadcast}. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the configuration files, and any overrides that {@link #with} has added. */
+  public List<ConfigSource> sources() {
+    return sources;
+  }
 
   /** Returns the name of the solution that the part's nodes run, such as {@code broadcast}. */
   public String challenge() {
-    return configBuilder()
-        .build()
-        .getOptionalValue("glomers.challenge", String.class)
-        .orElse("none");
+    // An invalid property elsewhere in the part must not keep the part from being listed.
+    return QuarkusConfigBuilder.buildUnvalidated(sources)
+        .getOptionalValue(ConfigFile.CHALLENGE, String.class)
+        .orElse(ConfigFile.NO_CHALLENGE);
   }
 
   /**
@@ -70,11 +78,12 @@ public record Part(String name, List<ConfigSource> sources) {
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
    */
   public List<OfficialTest> tests() {
-    SmallRyeConfig config = buildValidated(configBuilder());
-    String workload = config.getConfigMapping(PartConfig.class).workload();
+    SmallRyeConfig config = configuration();
+    String workload = config(PartConfig.class).workload();
     try {
-      OfficialTest first = readOptions(OfficialTest.of(workload), FIRST_TEST_PREFIX, config);
-      OfficialTest second = readOptions(first.but(), SECOND_TEST_PREFIX, config);
+      OfficialTest first =
+          readOptions(OfficialTest.of(workload), PropertyNames.FIRST_TEST_PREFIX, config);
+      OfficialTest second = readOptions(first.but(), PropertyNames.SECOND_TEST_PREFIX, config);
       return second.equals(first) ? List.of(first) : List.of(first, second);
     } catch (IllegalArgumentException e) {
       throw new ConfigValidationException(new Problem[] {new Problem(e.getMessage())});
@@ -130,14 +139,27 @@ public record Part(String name, List<ConfigSource> sources) {
    * Returns the part's settings as an instance of a {@link ConfigMapping} interface.
    *
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   * @throws ConfigurationException if the part does not set a property that the mapping requires
    */
   public <C> C config(Class<C> mapping) {
-    return buildValidated(configBuilder().withMapping(mapping)).getConfigMapping(mapping);
+    ConfigClass requested = ConfigClass.configClass(mapping);
+    // A mapping that is declared in a test is not in the index of the application's classes.
+    Validated result =
+        PropertyNames.mappings().contains(requested) ? validated() : validate(List.of(requested));
+    ConfigurationException problem = result.incompleteMappings().get(requested);
+    if (problem != null) {
+      throw new ConfigurationException(String.valueOf(problem.getMessage()));
+    }
+    return result.config().getConfigMapping(mapping);
   }
 
-  /** Returns the whole configuration that a node of this part has, including {@code quarkus.*}. */
+  /**
+   * Returns the whole configuration that a node of this part has, including {@code quarkus.*}.
+   *
+   * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   */
   public SmallRyeConfig configuration() {
-    return buildValidated(configBuilder());
+    return validated().config();
   }
 
   /**
@@ -145,9 +167,10 @@ public record Part(String name, List<ConfigSource> sources) {
    *
    * @param type the type of the injection point, such as {@code Optional<Duration>}
    * @param defaultValue the annotation's {@code defaultValue}
+   * @throws ConfigurationException if the property is missing or malformed
    */
   public Object property(String name, Type type, String defaultValue) {
-    return ConfigProducerUtil.getValue(name, type, defaultValue, configuration());
+    return RequiredProperties.valueOf(name, type, defaultValue, configuration());
   }
 
   /** Returns a copy of this part in which the given properties override all other sources. */
@@ -158,107 +181,88 @@ public record Part(String name, List<ConfigSource> sources) {
   }
 
   /**
-   * Returns the value of every {@code glomers.*} property, without expanding expressions such as
-   * <code>${glomers.durability}</code>. A property that has no value maps to the empty string.
+   * Returns the value of every declared property, without expanding expressions such as <code>
+   * ${glomers.durability}</code>. A property that has no value maps to the empty string, unless
+   * only a {@code @ConfigProperty} declares it; then the property is left out.
    */
   public Map<String, String> rawProperties() {
-    SmallRyeConfig config = buildValidated(configBuilder());
+    List<String> injectedByName = PropertyNames.ofInjectionPoints();
     Map<String, String> rawValues = new TreeMap<>();
-    for (String property : propertyNames()) {
-      String rawValue = config.getConfigValue(property).getRawValue();
-      rawValues.put(property, Objects.requireNonNullElse(rawValue, ""));
+    for (String property : PropertyNames.all()) {
+      String rawValue = configuration().getConfigValue(property).getRawValue();
+      if (rawValue != null || !injectedByName.contains(property)) {
+        rawValues.put(property, Objects.requireNonNullElse(rawValue, ""));
+      }
     }
     return rawValues;
   }
 
+  /** Returns each declared property that has a value, with the source of that value. */
+  public List<ConfigValue> settings() {
+    return PropertyNames.all().stream()
+        .sorted()
+        .map(configuration()::getConfigValue)
+        .filter(value -> value.getValue() != null)
+        .toList();
+  }
+
   /**
-   * Returns the {@code glomers.*} properties that are set outside the files: by an environment
-   * variable, a system property or {@link #with}. They are needed to reproduce a run elsewhere.
+   * Returns the declared properties whose values do not follow from the project's files and the
+   * part's name. They come from the environment, the working directory, an additional profile or
+   * {@link #with}, and are needed to reproduce a run elsewhere.
    */
   public Map<String, String> overridden() {
-    // The translation of a deprecated environment variable ranks one below the environment.
-    int minOrdinal = EnvConfigSource.ORDINAL - 1;
-    SmallRyeConfig config = buildValidated(configBuilder());
+    // The translation of a deprecated property ranks one below the property's own source.
+    int minOrdinal = ConfigFiles.WORKING_DIRECTORY_ORDINAL - 1;
+    List<String> additionalProfiles = new ArrayList<>(configuration().getProfiles());
+    additionalProfiles.removeAll(List.of(name, LaunchMode.PROD_PROFILE));
     Map<String, String> overrides = new TreeMap<>();
-    for (String property : propertyNames()) {
-      ConfigValue value = config.getConfigValue(property);
-      if (value.getValue() != null && value.getConfigSourceOrdinal() >= minOrdinal) {
-        overrides.put(property, value.getValue());
+    for (ConfigValue value : settings()) {
+      if (value.getConfigSourceOrdinal() >= minOrdinal
+          || additionalProfiles.stream().anyMatch(profile -> comesFrom(profile, value))) {
+        overrides.put(value.getName(), value.getValue());
       }
     }
     return overrides;
   }
 
-  /** Returns the names of all {@code glomers.*} properties, except the deprecated ones. */
-  static List<String> propertyNames() {
-    Stream<String> mappedNames =
-        ClassIndex.annotatedBy(ConfigMapping.class).stream()
-            .map(ConfigClass::configClass)
-            .flatMap(mapping -> ConfigMappings.getProperties(mapping).keySet().stream());
-    return Stream.concat(testOptionPropertyNames(), mappedNames).toList();
+  private static boolean comesFrom(String profile, ConfigValue value) {
+    return profile.equals(value.getProfile())
+        || value.getConfigSourceName().contains(ConfigFiles.fileName(profile));
   }
 
-  /** Returns the names of the properties that set the options of the first and the second test. */
-  private static Stream<String> testOptionPropertyNames() {
-    return TestOption.ALL.stream()
-        .flatMap(option -> Stream.of(option.name(), option.name() + "[*]"))
-        .flatMap(suffix -> Stream.of(FIRST_TEST_PREFIX + suffix, SECOND_TEST_PREFIX + suffix));
+  private synchronized Validated validated() {
+    if (validated == null) {
+      validated = validate(List.of());
+    }
+    return validated;
   }
 
   /**
-   * Builds the configuration with every {@link ConfigMapping} of the project, so that a misspelled
-   * property is rejected here just as it is when a node process starts.
+   * Builds the configuration with every {@link ConfigMapping} of the application, so that a
+   * misspelled property is rejected here just as it is when a node process starts.
    */
-  private static SmallRyeConfig buildValidated(SmallRyeConfigBuilder builder) {
-    ClassIndex.annotatedBy(ConfigMapping.class).forEach(builder::withMapping);
-    testOptionPropertyNames().forEach(builder::withMappingIgnore);
-    return builder.build();
+  private Validated validate(List<ConfigClass> additionalMappings) {
+    List<ConfigClass> mappings = new ArrayList<>(PropertyNames.mappings());
+    mappings.addAll(additionalMappings);
+    var incomplete = RequiredProperties.findIncompleteMappings(mappings, sources);
+    mappings.removeAll(incomplete.keySet());
+
+    SmallRyeConfigBuilder builder = new QuarkusConfigBuilder(sources, mappings);
+    incomplete.keySet().forEach(mapping -> RequiredProperties.ignorePropertiesOf(mapping, builder));
+    PropertyNames.ofTestOptions().forEach(builder::withMappingIgnore);
+    PropertyNames.ofInjectionPoints().forEach(builder::withMappingIgnore);
+    return new Validated(builder.build(), incomplete);
   }
 
-  private SmallRyeConfigBuilder configBuilder() {
-    return LegacyProperties.addTo(new SmallRyeConfigBuilder())
-        // The default is the thread's context class loader, which is a different loader on the
-        // worker threads that simulate many seeds in parallel.
-        .forClassLoader(Part.class.getClassLoader())
-        .addDefaultInterceptors()
-        .addSystemSources()
-        .addDiscoveredConverters()
-        .withSources(sources);
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Part part && name.equals(part.name) && sources.equals(part.sources);
   }
 
-  /**
-   * Reads properties files into a mutable list of configuration sources. A later file overrides an
-   * earlier file, and environment variables and system properties override all files.
-   */
-  static List<ConfigSource> readSources(List<Path> files) {
-    int ordinal = PropertiesConfigSource.DEFAULT_ORDINAL;
-    List<ConfigSource> sources = new ArrayList<>();
-    for (Path file : files) {
-      ordinal += FILE_ORDINAL_STEP;
-      // PropertiesConfigSource is avoided, because its constructor spends 5 % of a node's startup
-      // time on formatting the name of the source.
-      sources.add(new MapBackedConfigSource(file.toString(), readProperties(file), ordinal) {});
-    }
-    return sources;
-  }
-
-  private static Map<String, String> readProperties(Path file) {
-    Properties properties = new Properties();
-    try (Reader text = TextFiles.open(file)) {
-      properties.load(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (IllegalArgumentException e) {
-      String message =
-          file
-              + ": a backslash followed by u starts a Unicode escape; write two backslashes instead";
-      throw new ConfigValidationException(new Problem[] {new Problem(message)});
-    }
-    Map<String, String> values = new HashMap<>();
-    for (String name : properties.stringPropertyNames()) {
-      values.put(name, properties.getProperty(name).strip());
-    }
-    return values;
+  @Override
+  public int hashCode() {
+    return name.hashCode();
   }
 
   @Override

@@ -1,22 +1,22 @@
 package dev.glomers.part;
 
-import io.smallrye.config.PropertiesConfigSource;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.quarkus.runtime.LaunchMode;
+import io.smallrye.config.common.MapBackedConfigSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The catalog of all {@linkplain Part parts}. Each file {@code application-<part>.properties} in
- * the installation's {@code config/} defines a built-in part. A user may supply a second directory
- * with further parts; a user's part replaces the built-in part of the same name.
+ * The catalog of all {@linkplain Part parts}. A part is a Quarkus configuration profile that
+ * selects a challenge or a workload, usually in the file {@code
+ * config/application-<part>.properties}. A user may supply a second directory with further parts; a
+ * file there replaces the project's file of the same name.
  *
  * <pre>{@code
  * Part part = Parts.find().get("3d-broadcast");
@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Parts {
-  private static final String FILE_PREFIX = "application-";
-  private static final String FILE_SUFFIX = ".properties";
-
   /** The command-line option that names the directory with the user's parts. */
   public static final String DIRECTORY_OPTION = "--parts";
 
@@ -35,6 +32,11 @@ public final class Parts {
    * given.
    */
   public static final String DIRECTORY_VARIABLE = "GLOMERS_PARTS";
+
+  private static final String LOCATIONS = "quarkus.config.locations";
+
+  /** The priority of the list of active profiles, above that of the system properties. */
+  private static final int PROFILES_ORDINAL = 500;
 
   /**
    * The directory with the user's parts for this process, or null if there is none. The field is
@@ -45,9 +47,18 @@ public final class Parts {
   private final Installation installation;
   private final @Nullable Path userDirectory;
 
-  Parts(Installation installation, @Nullable Path userDirectory) {
+  /** The working directory if it has configuration files of its own, and otherwise null. */
+  private final @Nullable Path workingDirectory;
+
+  private final ConfigFiles files;
+  private final Profiles profiles;
+
+  Parts(Installation installation, @Nullable Path userDirectory, Path workingDirectory) {
     this.installation = installation;
     this.userDirectory = userDirectory;
+    this.workingDirectory = WorkingDirectory.ifConfigured(workingDirectory, installation);
+    files = new ConfigFiles(installation, userDirectory, this.workingDirectory);
+    profiles = new Profiles(files);
   }
 
   /**
@@ -61,42 +72,25 @@ public final class Parts {
     String value =
         optionValue == null ? System.getenv().getOrDefault(DIRECTORY_VARIABLE, "") : optionValue;
     Path directory = value.isEmpty() ? null : Path.of(value).toAbsolutePath();
-    if (directory != null && (!Files.isDirectory(directory) || namesIn(directory).isEmpty())) {
+    if (directory != null && ConfigFiles.profilesWithFileIn(directory).isEmpty()) {
       throw new IllegalArgumentException(
-          "%s: %s must be a directory that contains a file named %s<part>%s"
+          "%s: %s must be a directory that contains a file named %s"
               .formatted(
                   optionValue == null ? DIRECTORY_VARIABLE : DIRECTORY_OPTION,
                   directory,
-                  FILE_PREFIX,
-                  FILE_SUFFIX));
+                  ConfigFiles.fileName("<part>")));
     }
     processUserDirectory = directory;
   }
 
-  /** Returns the catalog of this installation's built-in parts and of the user's parts, if any. */
+  /** Returns the catalog of the project's parts and of the user's parts, if any. */
   public static Parts find() {
-    return new Parts(Installation.find(), processUserDirectory);
+    return new Parts(Installation.find(), processUserDirectory, Path.of("").toAbsolutePath());
   }
 
   /** Returns the full names of all parts, in alphabetical order. */
   public List<String> names() {
-    return directories().stream()
-        .flatMap(directory -> namesIn(directory).stream())
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
-  private static List<String> namesIn(Path directory) {
-    try (Stream<Path> files = Files.list(directory)) {
-      return files
-          .map(file -> file.getFileName().toString())
-          .filter(file -> file.startsWith(FILE_PREFIX) && file.endsWith(FILE_SUFFIX))
-          .map(file -> file.substring(FILE_PREFIX.length(), file.length() - FILE_SUFFIX.length()))
-          .toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return files.profileNames().stream().filter(profiles::isPart).toList();
   }
 
   /**
@@ -105,13 +99,27 @@ public final class Parts {
    */
   public Optional<String> resolveName(String nameOrNumber) {
     // The launchers of nodes pass full names. Trying that case first spares a node's startup the
-    // listing of the directories.
-    if (Files.isRegularFile(fileOf(nameOrNumber))) {
+    // search for all profiles.
+    if (Files.isRegularFile(files.projectFileOf(nameOrNumber))) {
       return Optional.of(nameOrNumber);
     }
-    return names().stream()
-        .filter(name -> name.matches("\\d.*") && name.startsWith(nameOrNumber + "-"))
+    return files.profileNames().stream()
+        .filter(
+            name ->
+                name.equals(nameOrNumber)
+                    || (name.matches("\\d.*") && name.startsWith(nameOrNumber + "-")))
+        .filter(profiles::isPart)
         .findFirst();
+  }
+
+  /** Returns the first part in the list {@code quarkus.profile}, or empty if the list has none. */
+  public Optional<String> requestedByProfile() {
+    return profiles.activatedBy(requestedProfiles()).stream().filter(profiles::isPart).findFirst();
+  }
+
+  /** Returns whether {@code glomers.challenge} selects a challenge even if no part is active. */
+  public boolean hasChallengeWithoutPart() {
+    return profiles.hasChallengeWithoutProfile();
   }
 
   /**
@@ -124,11 +132,15 @@ public final class Parts {
         : resolveName(name).map(this::get).stream().toList();
   }
 
-  /** Reads the part with this full name, such as {@code 3d-broadcast}. */
+  /**
+   * Reads the part with this full name, such as {@code 3d-broadcast}, or this number.
+   *
+   * @throws IllegalArgumentException if there is no such part
+   */
   public Part get(String name) {
-    List<Path> files = sharedFiles();
-    files.add(fileOf(name));
-    return new Part(name, Part.readSources(files));
+    String fullName =
+        resolveName(name).orElseThrow(() -> new IllegalArgumentException("unknown part: " + name));
+    return new Part(fullName, sourcesOf(fullName));
   }
 
   /**
@@ -136,78 +148,108 @@ public final class Parts {
    * file of its own, so its test has Maelstrom's default options and no performance limits.
    */
   public Part ofWorkload(String workload) {
+    List<ConfigSource> sources = sourcesOf(null);
     Map<String, String> properties = Map.of(PartConfig.PREFIX + ".workload", workload);
-    List<ConfigSource> sources = Part.readSources(sharedFiles());
-    sources.add(new PropertiesConfigSource(properties, workload, 0));
+    sources.add(new MapBackedConfigSource("the option --workload", properties, 1) {});
     return new Part(workload, sources);
   }
 
   /**
-   * Returns an executable that runs one node of the part, for Maelstrom's option {@code --bin}. If
-   * the build made no launcher for the part, or the user supplied a directory of parts, this method
-   * writes a temporary script.
+   * Returns a new list of the configuration sources of a part, or of a process that runs no part if
+   * the argument is null. Both real and simulated nodes get their sources from this method.
+   */
+  List<ConfigSource> sourcesOf(@Nullable String part) {
+    List<String> selected = requestedProfiles();
+    if (!selected.isEmpty() && !selected.contains(part)) {
+      // A part that is named on the command line replaces one that quarkus.profile names.
+      selected.removeIf(profiles::definesTest);
+    }
+    if (part != null && !selected.contains(part)) {
+      // The part overrides prod, dev or test, and any further profile overrides the part.
+      boolean beginsWithLaunchMode =
+          !selected.isEmpty() && Profiles.OF_LAUNCH_MODES.contains(selected.get(0));
+      selected.add(beginsWithLaunchMode ? 1 : 0, part);
+    }
+    List<String> active = profiles.activatedBy(selected);
+
+    List<ConfigSource> sources = new ArrayList<>(files.sharedSources());
+    sources.addAll(files.readProfiles(active));
+    Map<String, String> selection =
+        Map.of(
+            LaunchMode.current().getProfileKey(),
+            String.join(",", active),
+            RequiredProperties.PART_FILE,
+            part == null ? "" : files.projectFileOf(part).toString());
+    sources.add(new MapBackedConfigSource("the selected part", selection, PROFILES_ORDINAL) {});
+    return sources;
+  }
+
+  /** Returns a new list of the requested profiles, with each part's number replaced by its name. */
+  private List<String> requestedProfiles() {
+    List<String> requested = new ArrayList<>();
+    for (String profile : profiles.requested()) {
+      requested.add(resolveName(profile).orElse(profile));
+    }
+    return requested;
+  }
+
+  /**
+   * Returns an executable that runs one node of the part, for Maelstrom's option {@code --bin}. The
+   * node has the configuration that the part has in this process. Its launcher is the one from the
+   * build if the environment variables, which the node inherits, are enough to ensure that.
+   * Otherwise this method writes a temporary script.
    */
   public Path findOrCreateLauncher(String partName) {
+    List<String> arguments = new ArrayList<>(List.of("node", partName));
     if (userDirectory != null) {
-      return installation.createLauncherScript(
-          "node", DIRECTORY_OPTION, userDirectory.toString(), partName);
+      arguments.addAll(List.of(DIRECTORY_OPTION, userDirectory.toString()));
     }
-    Path prebuilt = installation.home().resolve("nodes").resolve(partName);
-    return Files.exists(prebuilt) ? prebuilt : installation.createLauncherScript("node", partName);
-  }
-
-  /**
-   * Makes Quarkus read the shared configuration files and the part's own file, for a process that
-   * runs a node of that part. Must be called before Quarkus starts.
-   */
-  public void configureQuarkusForNode(String partName) {
-    configureQuarkus(get(partName).sources());
-  }
-
-  /**
-   * Makes Quarkus read only the shared configuration files, for a process that runs a command other
-   * than {@code node}. Must be called before Quarkus starts.
-   */
-  public void configureQuarkusForCommand() {
-    configureQuarkus(Part.readSources(sharedFiles()));
-  }
-
-  private void configureQuarkus(List<ConfigSource> sources) {
-    EnvironmentVariables.check(System.getenv().keySet(), System.err);
-    // Quarkus reads .env and config/ from the directory in user.dir, but the working directory may
-    // belong to an unrelated project. Changing the property does not affect relative paths, because
-    // the JDK has already cached the original value.
-    System.setProperty("user.dir", installation.config().toString());
-    PartConfigCustomizer.setSources(sources);
-  }
-
-  /** Returns the directories that contain parts: the built-in one, then the user's, if any. */
-  private List<Path> directories() {
-    return userDirectory == null
-        ? List.of(installation.config())
-        : List.of(installation.config(), userDirectory);
-  }
-
-  /** Returns a new list of the existing files whose settings apply to all parts. */
-  private List<Path> sharedFiles() {
-    List<Path> files = new ArrayList<>();
-    for (Path directory : directories()) {
-      Path file = directory.resolve(Installation.SHARED_FILE);
-      if (Files.exists(file)) {
-        files.add(file);
+    for (String name : new TreeSet<>(System.getProperties().stringPropertyNames())) {
+      if (configuresNode(name)) {
+        arguments.add("-D" + name + "=" + System.getProperty(name));
       }
     }
-    return files;
+    // The files in quarkus.config.locations may have relative paths.
+    boolean needsWorkingDirectory =
+        workingDirectory != null || get(partName).configuration().isPropertyPresent(LOCATIONS);
+
+    Path prebuilt = installation.launchers().resolve(partName);
+    if (arguments.size() == 2 && !needsWorkingDirectory && Files.exists(prebuilt)) {
+      return prebuilt;
+    }
+    return installation.createLauncherScript(
+        needsWorkingDirectory ? Path.of("").toAbsolutePath() : null, arguments);
+  }
+
+  private static boolean configuresNode(String property) {
+    return property.matches("(%|glomers\\.|quarkus\\.(profile|config\\.|log\\.)).*")
+        || PropertyNames.all().contains(property);
   }
 
   /**
-   * Returns the user's file for a part if it exists, and otherwise the path of the built-in file.
+   * Makes Quarkus read the configuration of a part, for a process that runs a node of that part.
+   * Must be called before Quarkus starts.
    */
-  private Path fileOf(String partName) {
-    String fileName = FILE_PREFIX + partName + FILE_SUFFIX;
-    if (userDirectory != null && Files.exists(userDirectory.resolve(fileName))) {
-      return userDirectory.resolve(fileName);
+  public void configureQuarkusForNode(String partName) {
+    configureQuarkus(partName);
+  }
+
+  /**
+   * Makes Quarkus read the configuration that all parts share, for a process that runs no part's
+   * node. Must be called before Quarkus starts.
+   */
+  public void configureQuarkusForCommand() {
+    configureQuarkus(null);
+  }
+
+  private void configureQuarkus(@Nullable String partName) {
+    EnvironmentVariables.check(System.getenv().keySet(), System.err);
+    EnvironmentVariables.check(files.envFileVariables(), System.err);
+    if (Installation.isPackaged()) {
+      // ConfigFiles reads .env, so Quarkus must not find that file in the directory user.dir.
+      // Relative paths are not affected, because the JDK has already cached the original value.
+      System.setProperty("user.dir", installation.launchers().toString());
     }
-    return installation.config().resolve(fileName);
+    PartConfigCustomizer.select(this, partName);
   }
 }

@@ -10,7 +10,7 @@ final class CommandModel {
   private CommandModel() {}
 
   static CommandLine root() {
-    return new CommandLine(Glomers.class).addMixin("parts", new PartsOption());
+    return new CommandLine(Glomers.class).addMixin("config", new ConfigOptions());
   }
 
   /** Returns the root command, followed by its subcommands in the order of the help. */

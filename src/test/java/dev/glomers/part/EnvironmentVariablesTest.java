@@ -21,7 +21,7 @@ class EnvironmentVariablesTest {
   void everyPropertyOfAnEarlierReleaseIsAcceptedWithoutAWarning(String release) throws IOException {
     List<String> released =
         Files.readAllLines(Path.of("src/test/resources/released", release, "properties.txt"));
-    assertThat(Stream.concat(Part.propertyNames().stream(), LegacyProperties.names().stream()))
+    assertThat(Stream.concat(PropertyNames.all().stream(), LegacyProperties.names().stream()))
         .containsAll(released);
     assertThat(checkAndCaptureWarnings(released)).isEmpty();
   }

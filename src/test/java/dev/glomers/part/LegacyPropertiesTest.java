@@ -35,7 +35,7 @@ class LegacyPropertiesTest {
   @ParameterizedTest
   @MethodSource("releasedPartFiles")
   void partFileOfAnEarlierReleaseStillSimulatesWithoutAnomalies(Path file) {
-    Part part = new Part("old", Part.readSources(List.of(file)));
+    Part part = new Part("old", sourcesOf(file));
     OfficialTest test = part.tests().get(0).but().timeLimit(2).rate(20).build();
     assertThat(Simulation.of(part, test).run(1).anomalies()).isEmpty();
   }
@@ -109,9 +109,16 @@ class LegacyPropertiesTest {
   private Part part(String settings, Map<String, String> variables) throws IOException {
     String text = (" part.workload=g-counter challenge=" + settings).replace(" ", "\nglomers.");
     Path file = Files.writeString(directory.resolve("part.properties"), text);
-    List<ConfigSource> sources = Part.readSources(List.of(file));
+    List<ConfigSource> sources = sourcesOf(file);
     sources.add(new EnvConfigSource(variables, EnvConfigSource.ORDINAL));
     return new Part("old", sources);
+  }
+
+  /** Returns a mutable list of the sources of a part that consists of one file. */
+  private static List<ConfigSource> sourcesOf(Path file) {
+    List<ConfigSource> sources = Parts.find().sourcesOf(null);
+    sources.add(ConfigFile.read(file, 266));
+    return sources;
   }
 
   private static String describeGossipConfig(Part part) {

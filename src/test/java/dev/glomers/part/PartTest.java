@@ -128,7 +128,7 @@ class PartTest {
     Path file = config.resolve("part.properties");
     Files.writeString(
         file, (hasByteOrderMark ? "\ufeff" : "") + text.replace("\n", " \t\r\n"), charset);
-    Part part = new Part("a part", Part.readSources(List.of(file)));
+    Part part = new Part("a part", List.of(ConfigFile.read(file, 260)));
     assertThat(part.challenge()).isEqualTo("broadcast");
     assertThat(part.toleratedFaults()).containsExactly("loss", "pause");
     assertThat(part.tests())
@@ -155,6 +155,6 @@ class PartTest {
   private Part part(String properties) throws IOException {
     String text = "glomers.challenge=none\n" + properties;
     Path file = Files.writeString(config.resolve("part.properties"), text);
-    return new Part("a part", Part.readSources(List.of(file)));
+    return new Part("a part", List.of(ConfigFile.read(file, 260)));
   }
 }

@@ -33,7 +33,7 @@ class PartsTest {
     Files.writeString(userDirectory.resolve("application-7-mine.properties"), "");
     Files.writeString(
         userDirectory.resolve("application-1-echo.properties"), "glomers.challenge=mine");
-    Parts combined = new Parts(Installation.find(), userDirectory);
+    Parts combined = new Parts(Installation.find(), userDirectory, Path.of(""));
     assertThat(combined.names())
         .containsAll(parts.names())
         .contains("7-mine")

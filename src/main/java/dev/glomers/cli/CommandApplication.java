@@ -1,0 +1,95 @@
+package dev.glomers.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.cli.sweep.Terminal;
+import dev.glomers.part.ClassIndex;
+import io.quarkus.runtime.QuarkusApplication;
+import jakarta.enterprise.context.Dependent;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** Runs the commands that picocli dispatches, which are all commands except a valid node. */
+@Dependent
+class CommandApplication implements QuarkusApplication {
+  /** The name that picocli gives to a command whose annotation has none. */
+  private static final String UNNAMED = "<main class>";
+
+  private final CommandLine commands;
+
+  CommandApplication(CommandLine commands) {
+    this.commands = commands;
+  }
+
+  @Override
+  public int run(String... args) {
+    HelpPage.install(commands);
+    commands.addMixin("config", new ConfigOptions());
+    addUserCommands();
+    int status =
+        commands
+            .setExecutionStrategy(CommandApplication::execute)
+            .setParameterExceptionHandler(CommandApplication::handleUsageError)
+            .setExecutionExceptionHandler(CommandApplication::handleException)
+            .execute(args);
+    return System.out.checkError() ? handleStdoutError(status) : status;
+  }
+
+  /** Adds each {@code @Command} class of a user's project, unless it is a subcommand already. */
+  private void addUserCommands() {
+    List<Class<?>> userCommands = new ArrayList<>(ClassIndex.annotatedBy(Command.class));
+    userCommands.removeIf(type -> type.getPackageName().equals(Glomers.class.getPackageName()));
+    for (Class<?> type : List.copyOf(userCommands)) {
+      userCommands.removeAll(List.of(type.getAnnotation(Command.class).subcommands()));
+    }
+    for (Class<?> type : userCommands) {
+      String name = type.getAnnotation(Command.class).name();
+      if (!name.equals(UNNAMED) && !commands.getSubcommands().containsKey(name)) {
+        commands.addSubcommand(type);
+      }
+    }
+  }
+
+  private static int execute(CommandLine.ParseResult args) {
+    if (args.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
+      // The help needs its colors and quotes no text from nodes or files, so it bypasses the
+      // filter.
+      PrintWriter out = new PrintWriter(Terminal.unfiltered(System.out), true, UTF_8);
+      args.commandSpec().commandLine().setOut(out);
+    }
+    return new CommandLine.RunLast().execute(args);
+  }
+
+  /** Returns the exit status of a command that could not write all of its output to stdout. */
+  private static int handleStdoutError(int status) {
+    // PrintStream swallows the exception, so write once more to learn what went wrong.
+    try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
+      out.write('\n');
+    } catch (IOException e) {
+      // A reader such as head or grep -q may close the pipe early, which is not an error.
+      if ("Broken pipe".equals(e.getMessage())) {
+        return status;
+      }
+      System.err.println("glomers: cannot write to stdout: " + e.getMessage());
+    }
+    return ExitStatus.ERROR.code();
+  }
+
+  private static int handleUsageError(CommandLine.ParameterException e, String... args) {
+    System.err.println("glomers: " + ErrorReport.describeUsageError(e));
+    return ExitStatus.ERROR.code();
+  }
+
+  private static int handleException(
+      Exception e, CommandLine command, CommandLine.ParseResult args) {
+    ErrorReport.print(e);
+    return ExitStatus.ERROR.code();
+  }
+}

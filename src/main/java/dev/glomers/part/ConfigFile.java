@@ -1,0 +1,81 @@
+package dev.glomers.part;
+
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.EnvConfigSource;
+import io.smallrye.config.common.MapBackedConfigSource;
+import java.io.IOException;
+import java.io.Reader;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+
+/**
+ * Reads one configuration file, in any encoding that {@link TextFiles} detects. The {@code ordinal}
+ * of a source is its priority: the source with the highest ordinal supplies a property's value.
+ */
+final class ConfigFile {
+  /** The property that selects the solution that a node runs. */
+  static final String CHALLENGE = "glomers.challenge";
+
+  /** The value of {@link #CHALLENGE} that selects no solution. */
+  static final String NO_CHALLENGE = "none";
+
+  private ConfigFile() {}
+
+  /** Reads a properties file from the file system. */
+  static ConfigSource read(Path file, int ordinal) {
+    return new MapBackedConfigSource(file.toString(), readValues(file), ordinal) {};
+  }
+
+  /** Reads a properties file from the class path, where it has the given name. */
+  static ConfigSource read(URL resource, String name, int ordinal) {
+    String description = name + " on the class path";
+    try (Reader text = TextFiles.open(resource.openStream())) {
+      return new MapBackedConfigSource(description, parse(text, description), ordinal) {};
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Reads a {@code .env} file, whose keys are the names of environment variables. */
+  static ConfigSource readEnv(Path file, int ordinal) {
+    return new EnvConfigSource(readValues(file), ordinal) {
+      @Override
+      public String getName() {
+        return file.toString();
+      }
+    };
+  }
+
+  private static Map<String, String> readValues(Path file) {
+    try (Reader text = TextFiles.open(file)) {
+      return parse(text, file.toString());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static Map<String, String> parse(Reader text, String fileName) throws IOException {
+    Properties properties = new Properties();
+    try {
+      properties.load(text);
+    } catch (IllegalArgumentException e) {
+      throw new ConfigurationException(
+          fileName
+              + ": a backslash followed by u starts a Unicode escape; write two backslashes"
+              + " instead");
+    }
+    Map<String, String> values = new HashMap<>();
+    for (String name : properties.stringPropertyNames()) {
+      values.put(name, properties.getProperty(name).strip());
+    }
+    // Shared files from earlier releases contain this line as a placeholder. It must not hide a
+    // part's challenge that is set in a source with a lower priority.
+    values.remove(CHALLENGE, NO_CHALLENGE);
+    return values;
+  }
+}

@@ -1,0 +1,74 @@
+package dev.glomers.part;
+
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.ConfigMappings.ConfigClass;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationTarget;
+import org.jboss.jandex.AnnotationValue;
+
+/** Lists the properties that the application declares, except the deprecated ones. */
+final class PropertyNames {
+  /** The prefix of the properties that set the options of a part's test. */
+  static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
+
+  /** The prefix of the properties in which a part's second test differs from its first. */
+  static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
+
+  private PropertyNames() {}
+
+  /** Returns the names of all declared properties. */
+  static Set<String> all() {
+    Set<String> names = new LinkedHashSet<>(ofTestOptions());
+    mappings().forEach(mapping -> names.addAll(new TreeSet<>(mapping.getProperties().keySet())));
+    names.addAll(ofInjectionPoints());
+    return names;
+  }
+
+  /** Returns the application's {@code @ConfigMapping} interfaces. */
+  static List<ConfigClass> mappings() {
+    return ClassIndex.annotatedBy(ConfigMapping.class).stream()
+        .map(ConfigClass::configClass)
+        .toList();
+  }
+
+  /** Returns the names of the properties that set the options of the first and the second test. */
+  static List<String> ofTestOptions() {
+    return TestOption.ALL.stream()
+        .flatMap(option -> Stream.of(option.name(), option.name() + "[*]"))
+        .flatMap(suffix -> Stream.of(FIRST_TEST_PREFIX + suffix, SECOND_TEST_PREFIX + suffix))
+        .toList();
+  }
+
+  /** Returns the names in the application's {@code @ConfigProperty} annotations. */
+  static List<String> ofInjectionPoints() {
+    return ClassIndex.index().getAnnotations(ConfigProperty.class).stream()
+        .filter(usage -> usage.target().kind() != AnnotationTarget.Kind.METHOD)
+        .map(PropertyNames::nameIn)
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the annotation's name, or else the default: the names of the class and the member. */
+  private static String nameIn(AnnotationInstance property) {
+    AnnotationValue name = property.value("name");
+    if (name != null) {
+      return name.asString();
+    }
+    AnnotationTarget target = property.target();
+    return switch (target.kind()) {
+      case FIELD -> target.asField().declaringClass() + "." + target.asField().name();
+      case RECORD_COMPONENT ->
+          target.asRecordComponent().declaringClass() + "." + target.asRecordComponent().name();
+      default ->
+          target.asMethodParameter().method().declaringClass()
+              + "."
+              + target.asMethodParameter().name();
+    };
+  }
+}
