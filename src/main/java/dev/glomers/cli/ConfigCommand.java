@@ -48,14 +48,17 @@ final class ConfigCommand implements Runnable {
     settings.sort(
         Comparator.comparingInt(ConfigValue::getConfigSourceOrdinal)
             .reversed()
-            .thenComparing(ConfigValue::getConfigSourceName));
-    String previousSource = null;
+            .thenComparing(ConfigValue::getConfigSourceName)
+            .thenComparing(ConfigValue::getName));
+    String previousHeading = null;
     for (ConfigValue setting : settings) {
-      String source = describeSource(setting);
-      if (!source.equals(previousSource)) {
+      String heading =
+          "# %s (priority %d)"
+              .formatted(describeSource(setting), Math.max(0, setting.getConfigSourceOrdinal()));
+      if (!heading.equals(previousHeading)) {
         out.println();
-        out.println("# " + source);
-        previousSource = source;
+        out.println(heading);
+        previousHeading = heading;
       }
       String profile = setting.getProfile() == null ? "" : "%" + setting.getProfile() + ".";
       out.println(profile + setting.getName() + "=" + setting.getValue());

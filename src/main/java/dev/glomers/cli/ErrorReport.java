@@ -30,6 +30,9 @@ final class ErrorReport {
   /** Matches the exception class names and error codes in the messages of SmallRye Config. */
   private static final String SMALLRYE_NOISE = "[\\w.]+Exception: |SRCFG\\d+: ";
 
+  /** Matches SmallRye Config's message about an unknown property, with its name and its source. */
+  private static final String UNKNOWN_PROPERTY = "(\\S+) in (.*) does not map to any root";
+
   private ErrorReport() {}
 
   /** Prints the failure on stderr. */
@@ -100,6 +103,8 @@ final class ErrorReport {
   private static String describeProblems(ConfigValidationException invalid) {
     return IntStream.range(0, invalid.getProblemCount())
         .mapToObj(i -> invalid.getProblem(i).getMessage())
+        .map(problem -> problem.replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2"))
+        .distinct()
         .collect(Collectors.joining("; "))
         .replaceAll(SMALLRYE_NOISE, "");
   }

@@ -2,14 +2,18 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Terminal;
 import dev.glomers.node.StdioNode;
+import dev.glomers.part.Installation;
 import dev.glomers.part.Parts;
 import dev.glomers.part.RequiredProperties;
 import dev.glomers.runtime.StorageException;
+import io.quarkus.runtime.Application;
 import io.quarkus.runtime.ApplicationLifecycleManager;
+import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import jakarta.enterprise.context.Dependent;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -46,6 +50,9 @@ public final class Main {
       changedProperties = properties.keySet();
       System.getProperties().putAll(properties);
       Parts.setUserDirectory(ConfigOptions.removeDirectory(arguments));
+      if (!Installation.isPackaged()) {
+        determineLaunchMode();
+      }
       Quarkus.run(selectApplication(Parts.find(), arguments), Main::exit, args);
     } catch (ExceptionInInitializerError | RuntimeException failure) {
       exit(ExitStatus.ERROR.code(), failure);
@@ -55,6 +62,19 @@ public final class Main {
       for (String name : changedProperties) {
         System.getProperties().compute(name, (unused, value) -> originalProperties.get(name));
       }
+    }
+  }
+
+  /**
+   * Makes Quarkus set its launch mode now, because the mode decides which property names the
+   * profiles: {@code quarkus.profile}, or {@code quarkus.test.profile} in a test.
+   */
+  private static void determineLaunchMode() {
+    try {
+      ClassLoader loader = Thread.currentThread().getContextClassLoader();
+      Class.forName(Application.APP_CLASS_NAME, /* initialize= */ true, loader);
+    } catch (ClassNotFoundException e) {
+      // An IDE has called the main method. Quarkus builds the application and calls it again.
     }
   }
 
@@ -72,16 +92,28 @@ public final class Main {
     }
 
     if (part.isPresent()) {
-      StdioNode.startReadingStdin();
+      startReadingStdin();
       parts.configureQuarkusForNode(part.get());
       return NodeApplication.class;
     }
     parts.configureQuarkusForCommand();
     if (usesProfile && parts.hasChallengeWithoutPart()) {
-      StdioNode.startReadingStdin();
+      startReadingStdin();
       return NodeApplication.class;
     }
     return CommandApplication.class;
+  }
+
+  private static void startReadingStdin() {
+    if (Installation.isPackaged()) {
+      StdioNode.startReadingStdin();
+      return;
+    }
+    // Dev mode and tests replace the standard streams. A test cannot write to the new System.in, so
+    // its node gets an empty input, and exits once it has created its beans.
+    boolean isTest = LaunchMode.current() == LaunchMode.TEST;
+    StdioNode.startReading(
+        isTest ? InputStream.nullInputStream() : System.in, Terminal.unfiltered(System.out));
   }
 
   /** Makes a native executable behave as the JVM does. */

@@ -12,8 +12,6 @@ import dev.glomers.runtime.Store;
 import dev.glomers.runtime.TsoClient;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.time.Duration;
 
 /**
@@ -25,7 +23,7 @@ final class NodeBeans {
   @Produces
   @Singleton
   LineWriter writer() {
-    return new LineWriter(new FileOutputStream(FileDescriptor.out), System::nanoTime);
+    return new LineWriter(StdioNode.output(), System::nanoTime);
   }
 
   /** Produces the messenger, which a challenge injects as its {@link MessageBus}. */

@@ -10,6 +10,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NoSuchElementException;
@@ -28,6 +31,9 @@ public final class StdioNode {
 
   /** The inbox is static because reading stdin begins before Quarkus creates this bean. */
   private static @Nullable Inbox inbox;
+
+  /** The stream for the node's messages. A {@code @QuarkusTest} runs no node, and discards them. */
+  private static OutputStream output = OutputStream.nullOutputStream();
 
   private final NodeConfig config;
   private final Instance<Challenge> challenges;
@@ -56,11 +62,17 @@ public final class StdioNode {
    * when {@link #run} is called.
    */
   public static void startReadingStdin() {
+    startReading(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
+  }
+
+  /** Starts like {@link #startReadingStdin}, for a node that uses other streams. */
+  public static void startReading(InputStream in, OutputStream out) {
+    output = out;
     // Stdout must carry only messages, so anything that other code prints or logs goes to stderr.
     System.setOut(System.err);
     // Quarkus sets this property too, but possibly after the reader thread has initialized logging.
     System.setProperty("logging.initial-configurator.min-level", "WARNING");
-    LineReader reader = new LineReader(new FileInputStream(FileDescriptor.in), MAX_LINE_BYTES);
+    LineReader reader = new LineReader(in, MAX_LINE_BYTES);
     Inbox newInbox = new Inbox(reader, System.err::println, StdioNode::processStartNanos);
     inbox = newInbox;
     EventLoop.startDaemon(
@@ -100,6 +112,10 @@ public final class StdioNode {
     if (config.dataDir().isEmpty()) {
       TemporaryDirectories.ofSystem().deleteJournal(TemporaryDirectories.parentPid(), nodeId);
     }
+  }
+
+  static OutputStream output() {
+    return output;
   }
 
   static Inbox inbox() {

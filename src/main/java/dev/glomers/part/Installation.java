@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param config the directory with the configuration files of the project's parts. It need not
  *     exist, because the class path can define parts too.
  */
-record Installation(Path home, Path config) {
+public record Installation(Path home, Path config) {
   /**
    * The system property in which the launcher script passes its own directory. The script may run a
    * copy of the jar that is stored elsewhere.
@@ -43,7 +43,7 @@ record Installation(Path home, Path config) {
   }
 
   /** Returns false if the program runs from compiled classes: in a test, an IDE or dev mode. */
-  static boolean isPackaged() {
+  public static boolean isPackaged() {
     if (System.getProperty(HOME_PROPERTY) != null
         || System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
       return true;

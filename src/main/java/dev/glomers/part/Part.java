@@ -10,6 +10,7 @@ import io.smallrye.config.ConfigValidationException.Problem;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import io.smallrye.config.SysPropConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -197,10 +198,27 @@ public final class Part {
     return rawValues;
   }
 
-  /** Returns each declared property that has a value, with the source of that value. */
+  /**
+   * Returns each declared property that has a value, and each of Quarkus's properties that the user
+   * has set, with the source of its value.
+   */
   public List<ConfigValue> settings() {
+    List<ConfigValue> settings = new ArrayList<>(declaredSettings());
+    for (String property : configuration().getPropertyNames()) {
+      if (property.startsWith("quarkus.")) {
+        ConfigValue value = configuration().getConfigValue(property);
+        // Higher ordinals belong to the list of profiles, and to values fixed by the build.
+        int ordinal = value.getConfigSourceOrdinal();
+        if (ordinal > LegacyProperties.DEFAULTS_ORDINAL && ordinal <= SysPropConfigSource.ORDINAL) {
+          settings.add(value);
+        }
+      }
+    }
+    return settings;
+  }
+
+  private List<ConfigValue> declaredSettings() {
     return PropertyNames.all().stream()
-        .sorted()
         .map(configuration()::getConfigValue)
         .filter(value -> value.getValue() != null)
         .toList();
@@ -217,7 +235,7 @@ public final class Part {
     List<String> additionalProfiles = new ArrayList<>(configuration().getProfiles());
     additionalProfiles.removeAll(List.of(name, LaunchMode.PROD_PROFILE));
     Map<String, String> overrides = new TreeMap<>();
-    for (ConfigValue value : settings()) {
+    for (ConfigValue value : declaredSettings()) {
       if (value.getConfigSourceOrdinal() >= minOrdinal
           || additionalProfiles.stream().anyMatch(profile -> comesFrom(profile, value))) {
         overrides.put(value.getName(), value.getValue());

@@ -35,8 +35,8 @@ public final class Parts {
 
   private static final String LOCATIONS = "quarkus.config.locations";
 
-  /** The priority of the list of active profiles, above that of the system properties. */
-  private static final int PROFILES_ORDINAL = 500;
+  /** The priority of the list of active profiles, above even that of a {@code @TestProfile}. */
+  private static final int PROFILES_ORDINAL = Integer.MAX_VALUE - 1;
 
   /**
    * The directory with the user's parts for this process, or null if there is none. The field is

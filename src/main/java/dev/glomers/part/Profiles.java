@@ -1,5 +1,7 @@
 package dev.glomers.part;
 
+import static io.smallrye.config.ProfileConfigSourceInterceptor.activeName;
+
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.common.utils.StringUtil;
 import java.util.ArrayList;
@@ -82,9 +84,11 @@ final class Profiles {
     boolean hasFile = !sources.isEmpty();
     sources.addAll(files.sharedSources());
     for (ConfigSource source : sources) {
-      if ((hasFile && source.getValue(property) != null)
-          || source.getValue("%" + profile + "." + property) != null) {
-        return true;
+      for (String key : source.getPropertyNames()) {
+        if ((hasFile || key.startsWith("%"))
+            && activeName(key, List.of(profile)).equals(property)) {
+          return true;
+        }
       }
     }
     return false;

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
@@ -104,7 +105,8 @@ public final class RequiredProperties {
    */
   static Object valueOf(String name, Type type, String defaultValue, Config config) {
     try {
-      return ConfigProducerUtil.getValue(name, type, defaultValue, config);
+      boolean hasDefault = !defaultValue.equals(ConfigProperty.UNCONFIGURED_VALUE);
+      return ConfigProducerUtil.getValue(name, type, hasDefault ? defaultValue : null, config);
     } catch (NoSuchElementException | IllegalArgumentException e) {
       throw new ConfigurationException(reword(String.valueOf(e.getMessage()), config));
     }
