@@ -29,6 +29,7 @@
     <!-- These orders start the slowest test classes first, so that all cores finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
+    <quarkus-test.phase>test</quarkus-test.phase>
 
     <!-- A framework sets the fields with these annotations, so NullAway needs no initializer -->
     <injected>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,jakarta.inject.Inject,org.junit.jupiter.api.io.TempDir</injected>
@@ -290,17 +291,40 @@
       </plugin>
 
       <plugin>
-        <!-- Test classes run in parallel in one JVM, so the JIT compiles the simulator only once -->
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-            <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
-            <!-- More threads than cores, because tests of processes wait -->
-            <junit.jupiter.execution.parallel.config.dynamic.factor>1.5</junit.jupiter.execution.parallel.config.dynamic.factor>
-            <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
-          </systemPropertyVariables>
-        </configuration>
+        <executions>
+          <execution>
+            <!-- Test classes run in parallel in one JVM, so the JIT compiles the simulator only once -->
+            <id>default-test</id>
+            <configuration>
+              <excludes>
+                <exclude>**/*QuarkusTest.java</exclude>
+                <exclude>**/*$*</exclude>
+              </excludes>
+              <systemPropertyVariables>
+                <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
+                <!-- More threads than cores, because tests of processes wait -->
+                <junit.jupiter.execution.parallel.config.dynamic.factor>1.5</junit.jupiter.execution.parallel.config.dynamic.factor>
+                <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Tests that start Quarkus change the system properties, so they have their own JVM -->
+            <id>quarkus-test</id>
+            <phase>${quarkus-test.phase}</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>**/*QuarkusTest.java</include>
+              </includes>
+              <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
 
       <plugin>
@@ -308,7 +332,7 @@
         <version>${surefire.version}</version>
         <configuration>
           <forkCount>2</forkCount>
-          <argLine>${argLine} -XX:TieredStopAtLevel=1</argLine>
+          <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
           <systemPropertyVariables>
             <build.version>${project.version}</build.version>
             <build.maven>${maven.home}/bin/mvn</build.maven>
@@ -392,6 +416,19 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+
+    <!-- -Dtest overrides the patterns of both executions of Surefire, so only one of them may run -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <quarkus-test.phase>none</quarkus-test.phase>
+      </properties>
     </profile>
 
     <!-- -DskipTests compiles no tests either, and leaves Error Prone to the next build with tests -->

@@ -71,7 +71,7 @@ final class ConfigCommand implements Runnable {
     String source = setting.getConfigSourceName();
     String workingDirectory = Path.of("").toAbsolutePath() + "/";
     return switch (source) {
-      case "SysPropConfigSource" -> "system properties (-D)";
+      case "SysPropConfigSource" -> "system properties and -D";
       case "EnvConfigSource" -> "environment variables";
       case "Runtime Values" -> "defaults recorded by the build";
       case "DefaultValuesConfigSource" -> "defaults in the code";

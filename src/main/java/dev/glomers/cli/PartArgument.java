@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.UserError;
+import dev.glomers.part.Installation;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Spelling;
@@ -57,6 +58,10 @@ final class PartArgument {
   }
 
   static String unknownPartMessage(String argument, List<String> names) {
+    if (names.isEmpty()) {
+      return "unknown part: %s; there are no parts in %s"
+          .formatted(argument, Installation.find().config());
+    }
     return "unknown part: " + argument + "; the parts are " + String.join(" ", names);
   }
 

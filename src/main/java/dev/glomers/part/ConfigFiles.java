@@ -63,15 +63,19 @@ final class ConfigFiles {
   /** The working directory, or null if it is the project or if its files are to be ignored. */
   private final @Nullable Path workingDirectory;
 
-  private final ClassLoader classLoader = ApplicationClasses.loader();
+  private final ClassLoader classLoader;
   private final List<ConfigSource> sharedSources = new ArrayList<>();
 
   /** Reads the shared files. The files of profiles are read on demand. */
   ConfigFiles(
-      Installation installation, @Nullable Path userDirectory, @Nullable Path workingDirectory) {
+      Installation installation,
+      @Nullable Path userDirectory,
+      @Nullable Path workingDirectory,
+      ClassLoader classLoader) {
     this.installation = installation;
     this.userDirectory = userDirectory;
     this.workingDirectory = workingDirectory;
+    this.classLoader = classLoader;
 
     addResources(sharedSources, MICROPROFILE + SUFFIX, MICROPROFILE_ORDINAL);
     addResources(sharedSources, SHARED_FILE, CLASS_PATH_ORDINAL);

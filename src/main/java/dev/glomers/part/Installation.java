@@ -28,7 +28,7 @@ public record Installation(Path home, Path config) {
   private static final String HOME_PROPERTY = "dev.glomers.home";
 
   /** Locates the installation from which the running code was started. */
-  static Installation find() {
+  public static Installation find() {
     Path home = findHome();
     for (Path directory = home; directory != null; directory = directory.getParent()) {
       Path config = directory.resolve("config");

@@ -4,9 +4,7 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import org.eclipse.microprofile.config.spi.ConfigSource;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the configuration files of the selected part to the configuration with which Quarkus starts
@@ -14,17 +12,6 @@ import org.jspecify.annotations.Nullable;
  * as a service.
  */
 public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomizer {
-  /** The catalog that the main method has read, with the part to run, or null for a command. */
-  private record Selection(Parts parts, @Nullable String part) {}
-
-  /** The selection for the next start. The field is static because Quarkus creates this object. */
-  private static final AtomicReference<@Nullable Selection> NEXT = new AtomicReference<>();
-
-  /** Selects the configuration for the next start of Quarkus. */
-  static void select(Parts parts, @Nullable String part) {
-    NEXT.set(new Selection(parts, part));
-  }
-
   @Override
   public void configBuilder(SmallRyeConfigBuilder builder) {
     if (builder instanceof QuarkusConfigBuilder) {
@@ -36,13 +23,7 @@ public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomiz
     // Quarkus discovers customizers only while it builds the application, and then it reads the
     // project's files itself. At run time, generated code calls this class.
     if (!builder.isAddDiscoveredCustomizers()) {
-      Selection selection = NEXT.getAndSet(null);
-      if (selection == null) {
-        // The main method does not run in a @QuarkusTest, so only the profile can select a part.
-        Parts parts = Parts.find();
-        selection = new Selection(parts, parts.requestedByProfile().orElse(null));
-      }
-      List<ConfigSource> sources = selection.parts().sourcesOf(selection.part());
+      List<ConfigSource> sources = Parts.takeSourcesOfStartingProcess();
       builder.withSources(sources);
       RequiredProperties.deferIncompleteMappings(builder, sources);
       if (setsUnmappedProperty(builder, sources)) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,10 @@ public final class Parts {
    */
   private static volatile @Nullable Path processUserDirectory;
 
+  /** The sources that the main method has selected, until Quarkus has read them. */
+  private static final AtomicReference<@Nullable List<ConfigSource>> NEXT_START =
+      new AtomicReference<>();
+
   private final Installation installation;
   private final @Nullable Path userDirectory;
 
@@ -53,11 +58,15 @@ public final class Parts {
   private final ConfigFiles files;
   private final Profiles profiles;
 
-  Parts(Installation installation, @Nullable Path userDirectory, Path workingDirectory) {
+  Parts(
+      Installation installation,
+      @Nullable Path userDirectory,
+      Path workingDirectory,
+      ClassLoader classPath) {
     this.installation = installation;
     this.userDirectory = userDirectory;
     this.workingDirectory = WorkingDirectory.ifConfigured(workingDirectory, installation);
-    files = new ConfigFiles(installation, userDirectory, this.workingDirectory);
+    files = new ConfigFiles(installation, userDirectory, this.workingDirectory, classPath);
     profiles = new Profiles(files);
   }
 
@@ -85,7 +94,11 @@ public final class Parts {
 
   /** Returns the catalog of the project's parts and of the user's parts, if any. */
   public static Parts find() {
-    return new Parts(Installation.find(), processUserDirectory, Path.of("").toAbsolutePath());
+    return new Parts(
+        Installation.find(),
+        processUserDirectory,
+        Path.of("").toAbsolutePath(),
+        ApplicationClasses.loader());
   }
 
   /** Returns the full names of all parts, in alphabetical order. */
@@ -250,6 +263,17 @@ public final class Parts {
       // Relative paths are not affected, because the JDK has already cached the original value.
       System.setProperty("user.dir", installation.launchers().toString());
     }
-    PartConfigCustomizer.select(this, partName);
+    NEXT_START.set(sourcesOf(partName));
+  }
+
+  /** Returns the sources with which Quarkus is to start now. */
+  static List<ConfigSource> takeSourcesOfStartingProcess() {
+    List<ConfigSource> sources = NEXT_START.getAndSet(null);
+    if (sources != null) {
+      return sources;
+    }
+    // The main method does not run in a @QuarkusTest, so only the profile can select a part.
+    Parts parts = find();
+    return parts.sourcesOf(parts.requestedByProfile().orElse(null));
   }
 }

@@ -61,14 +61,16 @@ final class PropertyNames {
       return name.asString();
     }
     AnnotationTarget target = property.target();
-    return switch (target.kind()) {
-      case FIELD -> target.asField().declaringClass() + "." + target.asField().name();
-      case RECORD_COMPONENT ->
-          target.asRecordComponent().declaringClass() + "." + target.asRecordComponent().name();
-      default ->
-          target.asMethodParameter().method().declaringClass()
-              + "."
-              + target.asMethodParameter().name();
-    };
+    String binaryName =
+        switch (target.kind()) {
+          case FIELD -> target.asField().declaringClass() + "." + target.asField().name();
+          case RECORD_COMPONENT ->
+              target.asRecordComponent().declaringClass() + "." + target.asRecordComponent().name();
+          default ->
+              target.asMethodParameter().method().declaringClass()
+                  + "."
+                  + target.asMethodParameter().name();
+        };
+    return binaryName.replace('$', '.');
   }
 }

@@ -14,6 +14,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * simulated part thereby gets the converters, interceptors, custom sources and recorded defaults
  * that its real node has.
  */
+@SuppressWarnings("overrides") // The superclass declares one inherited method without varargs.
 final class QuarkusConfigBuilder extends SmallRyeConfigBuilder {
   /** The customizer that Quarkus generates for the application when it builds the application. */
   private static final String GENERATED_CUSTOMIZER = "io.quarkus.runtime.generated.RunTimeConfig";

@@ -81,9 +81,11 @@ public final class RequiredPropertyExtension implements BuildCompatibleExtension
       return false;
     }
     String name = property.member("name").asString();
+    if (name.isEmpty()) {
+      name = defaultName.replace('$', '.');
+    }
     injectionPoint.removeAnnotation(annotation -> annotation.name().equals(property.name()));
-    injectionPoint.addAnnotation(
-        AnnotationBuilder.of(Deferred.class).value(name.isEmpty() ? defaultName : name).build());
+    injectionPoint.addAnnotation(AnnotationBuilder.of(Deferred.class).value(name).build());
     deferredTypes.add(type);
     return true;
   }

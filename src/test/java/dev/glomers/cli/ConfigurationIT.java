@@ -3,24 +3,78 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.cli.Shell.Result;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests where the packaged program reads its configuration, and how it reports invalid settings.
  */
 class ConfigurationIT extends LauncherFixture {
   @Test
-  void configurationFilesInTheWorkingDirectoryAreIgnored() throws Exception {
+  void fileInTheWorkingDirectoryConfiguresTheNodeAndIsAnnounced() throws Exception {
+    Path file = writeConfig("application.properties", "glomers.challenge=unique-ids");
+    Result result = run(Map.of(), INIT + GENERATE, node("1-echo").toString());
+    assertThat(result.out()).contains("generate_ok");
+    assertThat(result.err()).contains(file.toRealPath().toString()).hasLineCount(1);
+  }
+
+  @Test
+  @DisabledIf(Shell.NATIVE)
+  void filesInTheDirectoryWhereMaelstromStartsNodesAreIgnoredWithANotice() throws Exception {
+    writeConfig("application.properties", "glomers.challenge=unique-ids");
     Files.writeString(workDirectory.resolve(".env"), "GLOMERS_CHALLENGE=txn\n");
-    Path config = Files.createDirectory(workDirectory.resolve("config"));
-    Files.writeString(config.resolve("application.properties"), "glomers.challenge=txn\n");
-    Files.writeString(config.resolve("application.yaml"), "glomers: {}\n");
-    assertEchoesQuietly(run(Map.of(), INIT + ECHO, node("1-echo").toString()));
-    assertThat(run(Map.of(), "", glomers("parts")).err()).isEmpty();
+    String temporaryDirectory = "-Djava.io.tmpdir=" + workDirectory;
+    Result result = run(Map.of(), INIT + ECHO, node("1-echo").toString(), temporaryDirectory);
+    assertThat(result.out()).contains("echo_ok");
+    assertThat(result.err()).contains("ignored", ".env", "application.properties").hasLineCount(1);
+  }
+
+  @Test
+  void profileWithoutACommandRunsThatPartsNode() throws Exception {
+    writeConfig("application-ids.properties", "glomers.challenge=unique-ids");
+    Map<String, String> profiles = Map.of("QUARKUS_PROFILE", "1-echo,ids");
+    assertThat(run(profiles, INIT + GENERATE, glomers()).out()).contains("generate_ok");
+  }
+
+  @Test
+  @DisabledIf(Shell.NATIVE)
+  void jarRunsThePartThatTheProfileSystemPropertyNames() throws Exception {
+    String jar = TARGET.resolve("quarkus-app/quarkus-run.jar").toString();
+    assertEchoesQuietly(
+        run(Map.of(), INIT + ECHO, java(), "-Dquarkus.profile=1-echo", "-jar", jar));
+  }
+
+  /** Each source replaces the echo challenge by one that cannot answer the echo workload. */
+  @ParameterizedTest
+  @ValueSource(strings = {"%prod key", "locations", "option"})
+  void simulatedAndRealNodesOfATestReadTheSameSource(String source) throws Exception {
+    String setting = "glomers.challenge=unique-ids";
+    Map<String, String> variables = new HashMap<>();
+    List<String> options = new ArrayList<>(List.of("1", "--time-limit", "1", "--shrink", "0s"));
+    switch (source) {
+      case "%prod key" -> writeConfig("application.properties", "%prod." + setting);
+      case "locations" -> {
+        Files.writeString(workDirectory.resolve("extra.properties"), setting);
+        variables.put("QUARKUS_CONFIG_LOCATIONS", "extra.properties");
+      }
+      default -> options.add("-D" + setting);
+    }
+    for (String command : List.of("simulate", "test")) {
+      String[] arguments =
+          Stream.concat(Stream.of(command), options.stream()).toArray(String[]::new);
+      Result result = run(variables, "", glomers(arguments));
+      assertThat(result.status()).as("%s: %s", command, result).isEqualTo(1);
+    }
   }
 
   @Test
@@ -106,7 +160,7 @@ class ConfigurationIT extends LauncherFixture {
     Path standalone = Files.move(copyBuild("copy"), workDirectory.resolve("standalone"));
     Files.move(standalone.resolve("quarkus-app/config"), workDirectory.resolve("gone"));
     Result result = run(Map.of(), "", standalone.resolve("nodes/1-echo").toString());
-    assertThat(result.err()).contains("no config/application.properties").hasLineCount(1);
+    assertThat(result.err()).contains("no parts in", "config").hasLineCount(1);
     assertThat(result.status()).isEqualTo(2);
   }
 
@@ -126,5 +180,10 @@ class ConfigurationIT extends LauncherFixture {
     String property = "-Dquarkus.profile=2-unique-ids";
     String[] command = {java(), property, "-jar", jar, "node"};
     assertThat(run(variable, INIT + GENERATE, command).out()).contains("generate_ok");
+  }
+
+  private Path writeConfig(String fileName, String text) throws IOException {
+    Path config = Files.createDirectories(workDirectory.resolve("config"));
+    return Files.writeString(config.resolve(fileName), text);
   }
 }

@@ -33,7 +33,8 @@ class PartsTest {
     Files.writeString(userDirectory.resolve("application-7-mine.properties"), "");
     Files.writeString(
         userDirectory.resolve("application-1-echo.properties"), "glomers.challenge=mine");
-    Parts combined = new Parts(Installation.find(), userDirectory, Path.of(""));
+    Parts combined =
+        new Parts(Installation.find(), userDirectory, Path.of(""), getClass().getClassLoader());
     assertThat(combined.names())
         .containsAll(parts.names())
         .contains("7-mine")

@@ -1,0 +1,44 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quarkus.test.junit.main.Launch;
+import io.quarkus.test.junit.main.LaunchResult;
+import io.quarkus.test.junit.main.QuarkusMainTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** Tests the commands whose outcome depends on how the main method starts Quarkus. */
+@QuarkusMainTest
+@Isolated("starts Quarkus")
+class ApplicationQuarkusTest {
+  @Test
+  @Launch({"config", "3d", "-Dglomers.gossip.guard=7ms"})
+  void configCommandListsEachPropertyUnderItsSource(LaunchResult result) {
+    assertThat(result.getOutputStream())
+        .containsSubsequence(
+            "# Active profiles: test,3d-broadcast",
+            "# system properties and -D (priority 400)",
+            "glomers.gossip.guard=7ms",
+            "# config/application-3d-broadcast.properties (priority 266)",
+            "glomers.gossip.interval=335ms",
+            "# application.properties on the class path (priority 90)",
+            "glomers.gossip.topology=star");
+  }
+
+  @Test
+  @Launch(
+      value = {"-Dglomers.challenge=missing"},
+      exitCode = 2)
+  void challengeWithoutACommandStartsANode(LaunchResult result) {
+    assertThat(result.getErrorOutput()).contains("no challenge missing");
+  }
+
+  @Test
+  @Launch(
+      value = {"simulate", "1", "-Dglomers.gossip.intervall=1s"},
+      exitCode = 2)
+  void misspelledPropertyIsReportedOnce(LaunchResult result) {
+    assertThat(result.getErrorOutput()).containsOnlyOnce("glomers.gossip.intervall");
+  }
+}

@@ -1,0 +1,32 @@
+package dev.glomers.part;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.junit.jupiter.api.Test;
+
+/** Tests that {@code application.properties} shows all tuning, with the defaults of the code. */
+class DefaultTuningTest {
+  private final ConfigSource file =
+      ConfigFile.read(Path.of("src/main/resources/application.properties"), 250);
+
+  @Test
+  void fileListsEveryTuningPropertyWithItsDefault() {
+    Map<String, String> defaults = new TreeMap<>();
+    PropertyNames.mappings().forEach(mapping -> defaults.putAll(mapping.getProperties()));
+    defaults.values().removeIf(value -> value == null);
+    defaults.keySet().removeIf(name -> name.matches("glomers\\.(challenge|part\\..*)"));
+
+    Map<String, String> listed = new TreeMap<>(file.getProperties());
+    listed.keySet().removeIf(name -> !name.startsWith("glomers."));
+    assertThat(listed).isEqualTo(defaults);
+  }
+
+  @Test
+  void fileHasThePriorityOfDefaults() {
+    assertThat(file.getOrdinal()).isEqualTo(LegacyProperties.DEFAULTS_ORDINAL);
+  }
+}
