@@ -1,5 +1,6 @@
 package dev.glomers;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
@@ -114,9 +115,9 @@ class ArchitectureTest {
       simulation.evidence: protocol simulation.workload
       simulation.service: protocol
       simulation.workload: part protocol runtime
-      part:
       runtime: protocol
-      protocol:
+      protocol: part
+      part:
       """;
 
   @ArchTest
@@ -159,8 +160,9 @@ class ArchitectureTest {
           .resideInAPackage("picocli..");
 
   /**
-   * Three kinds of cycles are intended: a workload and its checker share message types, Raft's
-   * roles hand over to each other, and the JSON binding reads records that may contain raw JSON.
+   * Four kinds of cycles are intended: a workload and its checker share message types, Raft's roles
+   * hand over to each other, the JSON binding reads records that may contain raw JSON, and the fast
+   * binding hands values to Jackson's mapper or to a sorter, which may hand parts back.
    */
   @ArchTest
   static final ArchRule classesFormNoUnintendedDependencyCycles =
@@ -181,7 +183,8 @@ class ArchitectureTest {
               })
           .should()
           .beFreeOfCycles()
-          .ignoreDependency(nameMatching(".*[.]Binding.*"), nameMatching(".*[.]Json"));
+          .ignoreDependency(nameMatching(".*[.]Binding.*"), nameMatching(".*[.]Json"))
+          .ignoreDependency(alwaysTrue(), nameMatching(".*[.](MapperFallback|StableOrder)"));
 
   @ArchTest
   static final ArchRule challengesDoNotDependOnEachOther =

@@ -2,6 +2,7 @@ package dev.glomers.browser;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.microsoft.playwright.impl.driver.Driver;
 import dev.glomers.page.RunAddress;
@@ -115,6 +116,11 @@ class SimulatorIT {
 
   /** Asserts that the lists are equal and not empty, reporting only the first differing line. */
   private static void assertSameLines(List<String> actual, List<String> expected) {
+    // The build warns about a user's challenge that needs the mapper. No built-in one may need it.
+    assumeFalse(
+        actual.stream().anyMatch(line -> line.contains("needs Jackson's mapper"))
+            && !MapperUsage.ofChallenges().describe().isEmpty(),
+        "the browser cannot run this part");
     for (int i = 0; i < Math.min(actual.size(), expected.size()); i++) {
       assertThat(actual.get(i)).isEqualTo(expected.get(i));
     }

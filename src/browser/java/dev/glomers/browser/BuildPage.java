@@ -30,6 +30,12 @@ public final class BuildPage {
   private BuildPage() {}
 
   public static void main(String... unused) throws Exception {
+    for (String use : MapperUsage.ofChallenges().describe()) {
+      System.err.println(
+          "[WARNING] "
+              + use
+              + " needs Jackson's mapper, so glomers.html will refuse the runs that use it");
+    }
     Map<String, Map<String, String>> parts = new TreeMap<>();
     Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.rawProperties()));
     String partTableJson = Json.of(new PartTable(parts)).toString();

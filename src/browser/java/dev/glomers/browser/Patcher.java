@@ -1,6 +1,7 @@
 package dev.glomers.browser;
 
 import dev.glomers.part.ClassIndex;
+import dev.glomers.protocol.MapperFallback;
 import jakarta.inject.Named;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ public final class Patcher implements ClassHolderTransformer {
   private final List<Method> patches =
       Stream.of(
               JacksonPatches.class,
+              MapperPatches.class,
               StringJsonParser.class,
               PartTable.class,
               JdkPatches.class,
@@ -39,6 +41,14 @@ public final class Patcher implements ClassHolderTransformer {
     if (target.getName().equals(ClassIndex.class.getName())) {
       hardCodeChallengeClasses(target, context);
     }
+    if (target.getName().equals(MapperFallback.class.getName())) {
+      // The static caches lead to the mapper, and the patched methods do not use them.
+      target.removeMethod(target.getMethod(new MethodDescriptor("<clinit>", void.class)));
+    }
+    if (target.getName().equals(MapperPatches.class.getName())) {
+      hardCodeTakenOverClasses(target, context);
+    }
+    TypeReferences.transform(target, context);
     for (Method patch : patches) {
       if (patch.getAnnotation(Patch.class).value().getName().equals(target.getName())) {
         apply(patch, target, context);
@@ -61,6 +71,15 @@ public final class Patcher implements ClassHolderTransformer {
       challenges.invokeVirtual("add", boolean.class, body.constant(challenge).cast(Object.class));
     }
     challenges.cast(List.class).returnValue();
+  }
+
+  /** The browser has too little metadata to look for annotations and customizers itself. */
+  private static void hardCodeTakenOverClasses(
+      ClassHolder patches, ClassHolderTransformerContext context) {
+    String names = String.join(" ", MapperUsage.ofChallenges().takenOverClassNames());
+    MethodHolder method =
+        patches.getMethod(new MethodDescriptor("takenOverClassNames", String.class));
+    ProgramEmitter.create(method, context.getHierarchy()).constant(" " + names + " ").returnValue();
   }
 
   /** Gives the target class a method that passes its arguments to the patch. */

@@ -31,6 +31,7 @@ public final class Simulator {
   public static void trace(String partTableJson, String address, LineConsumer output) {
     SimulatedRun run = runAt(address, partTableJson);
     run.simulation().run(run.seed(), new JsonLinesTrace(line -> output.accept(line)));
+    MapperPatches.requireNotRefused();
   }
 
   /**
@@ -44,14 +45,21 @@ public final class Simulator {
           output.accept(line);
           return true;
         };
+    // The result of a refused run would be wrong, so the visualizer must not receive it.
+    EventSink untilRefused =
+        line -> {
+          MapperPatches.requireNotRefused();
+          return sink.send(line);
+        };
     try {
-      runAt(address, partTableJson).streamTo(sink);
+      runAt(address, partTableJson).streamTo(untilRefused);
     } catch (RuntimeException e) {
       sink.sendFailure(e);
     }
   }
 
   private static SimulatedRun runAt(String address, String partTableJson) {
+    MapperPatches.startRun();
     return SimulatedRun.of(RunAddress.parse(address), PartTable.install(partTableJson)::findPart);
   }
 }

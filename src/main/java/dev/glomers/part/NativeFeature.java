@@ -1,6 +1,18 @@
 package dev.glomers.part;
 
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
 import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import org.graalvm.nativeimage.hosted.Feature;
 import org.graalvm.nativeimage.hosted.RuntimeClassInitialization;
 import org.graalvm.nativeimage.hosted.RuntimeProxyCreation;
@@ -14,6 +26,20 @@ import org.graalvm.nativeimage.hosted.RuntimeReflection;
 public final class NativeFeature implements Feature {
   /** The name of the interface {@code Trace}, whose package this package must not depend on. */
   private static final String TRACE = "dev.glomers.simulation.network.Trace";
+
+  /** The collections that Jackson may instantiate by reflection for a component of a message. */
+  private static final List<Class<?>> COLLECTIONS =
+      List.of(
+          ArrayDeque.class,
+          ArrayList.class,
+          HashMap.class,
+          HashSet.class,
+          LinkedHashMap.class,
+          LinkedHashSet.class,
+          LinkedList.class,
+          PriorityQueue.class,
+          TreeMap.class,
+          TreeSet.class);
 
   @Override
   public void afterRegistration(AfterRegistrationAccess access) {
@@ -35,6 +61,8 @@ public final class NativeFeature implements Feature {
       Class<?> type = access.findClassByName(name);
       if (type != null && type != NativeFeature.class) {
         registerForReflection(type);
+        // Jackson creates arrays by reflection.
+        RuntimeReflection.register(type.arrayType());
         if (type.isInterface() && trace.isAssignableFrom(type)) {
           RuntimeProxyCreation.register(type);
         }
@@ -44,6 +72,18 @@ public final class NativeFeature implements Feature {
       if (mappingImplementation != null) {
         registerForReflection(mappingImplementation);
       }
+    }
+    registerJacksonDependencies();
+  }
+
+  /** Registers the classes outside of the project that Jackson instantiates by reflection. */
+  private static void registerJacksonDependencies() {
+    List<Class<?>> types = new ArrayList<>(COLLECTIONS);
+    // Quarkus looks up quarkus.jackson.property-naming-strategy among these classes.
+    types.addAll(List.of(PropertyNamingStrategies.class.getClasses()));
+    for (Class<?> type : types) {
+      RuntimeReflection.register(type);
+      RuntimeReflection.register(type.getConstructors());
     }
   }
 

@@ -16,9 +16,10 @@ import java.util.Optional;
 /**
  * Chooses, for a Java type, the function that reads that type from JSON.
  *
- * <p>The supported types are {@link Json}, {@code String}, {@code int}, {@code long}, {@code
+ * <p>The fast binding reads {@link Json}, {@code String}, {@code int}, {@code long}, {@code
  * boolean} and their boxes, {@code BigInteger}, {@code List}, {@code Map} with string keys, {@code
- * Optional}, records, and classes with a static {@code @JsonCreator} method.
+ * Optional}, records, and classes with a static {@code @JsonCreator} method. Any other type goes to
+ * {@link MapperFallback}.
  *
  * <p>JSON's {@code null} is a value only for {@link Json}. For an {@code Optional} of any other
  * type it means that the field is absent, and everywhere else it is an error.
@@ -32,6 +33,14 @@ final class Bindings {
 
   private Bindings() {}
 
+  /** Returns the reader for the body of a message. */
+  @SuppressWarnings("unchecked") // The mapper returns an instance of the class.
+  static <T> ValueReader<T> forBody(Class<T> bodyClass) {
+    return MapperFallback.takesOver(bodyClass)
+        ? (ValueReader<T>) MapperFallback.bodyReader(bodyClass)
+        : of(bodyClass);
+  }
+
   static RecordReader forRecord(Class<?> recordType) {
     return RECORD_READERS.get(recordType);
   }
@@ -44,9 +53,50 @@ final class Bindings {
 
   /** Returns the reader for a type that may be generic, such as {@code List<Long>}. */
   static ValueReader<?> forType(Type type) {
+    if (needsMapper(type)) {
+      return MapperFallback.reader(type);
+    }
     return type instanceof ParameterizedType generic
         ? forGenericType(generic.getRawType(), generic.getActualTypeArguments())
         : forClass((Class<?>) type);
+  }
+
+  /**
+   * Returns whether the mapper reads a type as a whole. For a record the answer may be false
+   * although the mapper reads some of its components.
+   */
+  static boolean needsMapper(Type type) {
+    if (type instanceof ParameterizedType generic) {
+      Type rawType = generic.getRawType();
+      Type[] arguments = generic.getActualTypeArguments();
+      boolean isKnownContainer =
+          rawType == Optional.class
+              || rawType == List.class
+              || (rawType == Map.class && arguments[0] == String.class);
+      return !isKnownContainer || needsMapper(arguments[arguments.length - 1]);
+    } else if (type instanceof Class<?> plain) {
+      return !isScalar(plain)
+          && (MapperFallback.takesOver(plain)
+              || !(plain.isRecord() || creatorOf(plain).isPresent()));
+    }
+    return true;
+  }
+
+  /** Returns whether a class is one of those that {@link #forClass} reads in a single step. */
+  static boolean isScalar(Class<?> type) {
+    return type == Json.class
+        || type == String.class
+        || type == long.class
+        || type == Long.class
+        || type == int.class
+        || type == Integer.class
+        || type == BigInteger.class
+        || type == boolean.class
+        || type == Boolean.class;
+  }
+
+  static Optional<Method> creatorOf(Class<?> type) {
+    return Reflection.findAnnotatedMethod(type, JsonCreator.class);
   }
 
   private static ValueReader<?> forGenericType(Type rawType, Type[] typeArguments) {
@@ -54,10 +104,8 @@ final class Bindings {
       return optionalReader(typeArguments[0]);
     } else if (rawType == List.class) {
       return listReader(forType(typeArguments[0]));
-    } else if (rawType == Map.class && typeArguments[0] == String.class) {
-      return mapReader(forType(typeArguments[1]));
     }
-    throw Reflection.unsupportedType(rawType);
+    return mapReader(forType(typeArguments[1]));
   }
 
   private static ValueReader<?> forClass(Class<?> type) {
@@ -74,7 +122,7 @@ final class Bindings {
     } else if (type == boolean.class || type == Boolean.class) {
       return reader -> reader.requireNotNull().readBoolean();
     }
-    Optional<Method> creator = Reflection.findAnnotatedMethod(type, JsonCreator.class);
+    Optional<Method> creator = creatorOf(type);
     return creator.isPresent() ? creatorReader(creator.get()) : forRecord(type);
   }
 

@@ -138,7 +138,11 @@ public final class Codec {
       @Nullable Object inReplyTo,
       Object body) {
     writeHeader(out, src, dest, type, msgId, inReplyTo);
-    out.writeFields(RecordLayout.of(body.getClass()), body);
+    if (body instanceof Record && MapperFallback.takesOver(body.getClass())) {
+      MapperFallback.writeBodyFields(out, type, body);
+    } else {
+      out.writeFields(RecordLayout.of(body.getClass()), body);
+    }
     out.writeRaw(END_OF_LINE);
   }
 

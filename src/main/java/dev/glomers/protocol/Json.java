@@ -2,6 +2,7 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -64,7 +65,11 @@ public final class Json extends JsonWriter.Writable {
     this.smallInteger = smallInteger;
   }
 
-  /** Converts a record, a collection, a map, a string, an integer or a boolean to JSON. */
+  /**
+   * Converts any value that Jackson can map to JSON, by the same rules as a message's body.
+   *
+   * @throws IllegalArgumentException if Jackson cannot write the value
+   */
   public static Json of(Object value) {
     if (value instanceof Json json) {
       return json;
@@ -121,6 +126,18 @@ public final class Json extends JsonWriter.Writable {
       return type.cast(smallInteger);
     }
     return JsonReader.readRequest(text, 0, text.length, Bindings.of(type));
+  }
+
+  /**
+   * Converts this value to a generic type, as in {@code json.as(new TypeReference<List<Long>>()
+   * {})}.
+   *
+   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} if the value does not fit the
+   *     type
+   */
+  @SuppressWarnings("unchecked") // The reader for a type returns an instance of that type.
+  public <T> T as(TypeReference<T> type) {
+    return (T) JsonReader.readRequest(text, 0, text.length, Bindings.forType(type.getType()));
   }
 
   /**

@@ -54,13 +54,11 @@ public final class JsonWriter {
   }
 
   /**
-   * Appends null, {@link Json}, a string, an integer, a boolean, an {@code Optional}, a collection,
-   * an {@code int[]}, a map, a record, or an object with a {@code @JsonValue} method.
+   * Appends any value that Jackson can map. This class itself writes null, {@link Json}, strings,
+   * integers, booleans, {@code Optional}s, collections, {@code int[]}, maps, records, and objects
+   * with a {@code @JsonValue} method. Any other value goes to {@link MapperFallback}.
    *
-   * <p>Floating-point numbers are not supported: no message needs them, and JSON cannot express NaN
-   * or infinity.
-   *
-   * @throws IllegalArgumentException for a value of any other type
+   * @throws IllegalArgumentException if Jackson cannot write the value
    */
   public JsonWriter value(@Nullable Object value) {
     if (value instanceof Integer number) {
@@ -78,11 +76,11 @@ public final class JsonWriter {
     } else if (value instanceof Optional<?> optional) {
       value(optional.orElse(null));
     } else if (value instanceof Collection<?> elements) {
-      writeArray(elements);
+      writeArray(StableOrder.of(elements));
     } else if (value instanceof int[] numbers) {
       writeArray(Arrays.stream(numbers).boxed().toList());
     } else if (value instanceof Map<?, ?> map) {
-      writeObject(map);
+      writeObject(StableOrder.of(map));
     } else {
       writeCustomType(value);
     }
@@ -104,21 +102,33 @@ public final class JsonWriter {
       writeCommaUnlessFirst();
       if (field.getKey() instanceof Integer key) {
         put('"').number(key).put('"');
+      } else if (field.getKey() instanceof String key) {
+        string(key);
       } else {
-        string(field.getKey().toString());
+        string(MapperFallback.fieldName(field.getKey()));
       }
       put(':').value(field.getValue());
     }
     put('}');
   }
 
-  /** Appends the result of the value's {@code @JsonValue} method, or else the value as a record. */
+  static Optional<Method> jsonValueMethod(Class<?> type) {
+    return JSON_VALUE_METHODS.get(type);
+  }
+
   private void writeCustomType(Object value) {
-    Optional<Method> jsonValueMethod = JSON_VALUE_METHODS.get(value.getClass());
-    if (jsonValueMethod.isPresent()) {
+    Optional<Method> jsonValueMethod = jsonValueMethod(value.getClass());
+    boolean hasKnownShape = jsonValueMethod.isPresent() || value instanceof Record;
+    if (!hasKnownShape || MapperFallback.takesOver(value.getClass())) {
+      writeRaw(MapperFallback.write(value));
+    } else if (jsonValueMethod.isPresent()) {
       value(Reflection.callGetter(jsonValueMethod.get(), value));
-      return;
+    } else {
+      writeRecord(value);
     }
+  }
+
+  private void writeRecord(Object value) {
     RecordLayout layout = RecordLayout.of(value.getClass());
     put(layout.isArray() ? '[' : '{');
     writeComponents(layout, value, layout.isArray());
@@ -148,7 +158,7 @@ public final class JsonWriter {
   }
 
   /** No JSON value ends with an opening bracket, so such a bracket means an empty container. */
-  private void writeCommaUnlessFirst() {
+  void writeCommaUnlessFirst() {
     byte previous = bytes[length - 1];
     if (previous != '[' && previous != '{') {
       put(',');

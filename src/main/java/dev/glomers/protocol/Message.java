@@ -50,7 +50,7 @@ public record Message(
   public <T> T body(Class<T> bodyClass) {
     return bodyClass.isInstance(parsedBody)
         ? bodyClass.cast(parsedBody)
-        : JsonReader.readRequest(line, bodyOffset, bodyLength, Bindings.of(bodyClass));
+        : JsonReader.readRequest(line, bodyOffset, bodyLength, Bindings.forBody(bodyClass));
   }
 
   /**

@@ -36,7 +36,7 @@ final class MessageParser {
     MessageParser parser = new MessageParser(bodyTypes);
     try {
       JsonReader.read(line, offset, length, parser::readLine);
-    } catch (JsonTypeException bodyDoesNotFitItsRecord) {
+    } catch (JsonTypeException | IllegalArgumentException bodyDoesNotFitItsRecord) {
       // Parse again without the record. Message.body reports the error when it is called.
       return parse(line, offset, length, unusedType -> null);
     } catch (IOException e) {
@@ -62,7 +62,7 @@ final class MessageParser {
     int bodyLength = line.length - 1 - bodyOffset;
     try {
       JsonReader.read(line, bodyOffset, bodyLength, parser::readBody);
-    } catch (IOException malformedBody) {
+    } catch (IOException | IllegalArgumentException malformedBody) {
       return null;
     }
     boolean isLastField = parser.bodyLength == bodyLength;
@@ -121,7 +121,10 @@ final class MessageParser {
         case "type" -> {
           type = readString("body.type", reader);
           Class<?> bodyClass = type == null || passedRecordField ? null : bodyTypes.apply(type);
-          builder = bodyClass == null ? null : Bindings.forRecord(bodyClass).newBuilder();
+          builder =
+              bodyClass == null || MapperFallback.takesOver(bodyClass)
+                  ? null
+                  : Bindings.forRecord(bodyClass).newBuilder();
         }
         case "msg_id" -> msgId = readId("body.msg_id", reader);
         case "in_reply_to" -> inReplyTo = readId("body.in_reply_to", reader);

@@ -47,7 +47,8 @@ record RecordLayout(boolean isArray, List<Component> components, Constructor<?> 
 
   private static RecordLayout inspect(Class<?> type) {
     if (!type.isRecord()) {
-      throw Reflection.unsupportedType(type);
+      throw new IllegalArgumentException(
+          "the body of a message must be a record, not a " + type.getName());
     }
     List<Component> components = new ArrayList<>();
     List<Class<?>> parameterTypes = new ArrayList<>();

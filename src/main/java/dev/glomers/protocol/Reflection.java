@@ -49,9 +49,4 @@ final class Reflection {
       throw new IllegalArgumentException("cannot write " + instance.getClass() + " as JSON", e);
     }
   }
-
-  /** Returns the exception for a Java type that has no JSON form. */
-  static IllegalArgumentException unsupportedType(Object type) {
-    return new IllegalArgumentException("no JSON form is defined for " + type);
-  }
 }

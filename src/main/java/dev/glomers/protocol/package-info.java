@@ -9,9 +9,18 @@
  * unchanged. A failed request is an {@link dev.glomers.protocol.RpcException}.
  *
  * <p>Jackson's streaming parser does all parsing, behind {@link dev.glomers.protocol.JsonReader}.
- * The mapping to records is our own ({@code RecordLayout}, {@code RecordReader} and {@code
- * Bindings}), although it honors four of Jackson's annotations. There are two reasons not to use
- * Jackson's data binding:
+ * Two bindings map JSON to Java types, and both follow the protocol's conventions:
+ *
+ * <ul>
+ *   <li>The <em>fast binding</em> ({@code Bindings}, {@code RecordReader}, {@code RecordLayout} and
+ *       {@link dev.glomers.protocol.JsonWriter}) handles records of integers, strings, booleans,
+ *       lists and maps. The built-in challenges need nothing else.
+ *   <li>The <em>mapper</em> ({@code MessageMapper}) handles every other type. It is a copy of the
+ *       {@linkplain dev.glomers.protocol.ApplicationMapper application's ObjectMapper}, and {@link
+ *       dev.glomers.protocol.MapperFallback} creates it when a type first needs it.
+ * </ul>
+ *
+ * <p>There are two reasons not to use the mapper for everything:
  *
  * <ol>
  *   <li>TeaVM cannot compile it for the browser.

@@ -1,5 +1,6 @@
 package dev.glomers.runtime;
 
+import dev.glomers.protocol.MapperFallback;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
 import java.util.ArrayList;
@@ -37,6 +38,7 @@ final class HandlerRegistry implements Handlers {
 
   @Override
   public <Q extends Record> void request(Class<Q> bodyType, BiFunction<String, Q, ?> handler) {
+    MapperFallback.requireReadable(bodyType);
     String type = MessageType.of(bodyType);
     if (handlers.put(type, new Handler<>(bodyType, handler)) != null) {
       throw new IllegalStateException("two handlers for the message type " + type);

@@ -32,7 +32,10 @@ import java.util.function.Supplier;
  *
  * <p>The body of a message is a record. On the wire, the body's {@code type} is the record's simple
  * name in snake case, and the body's fields are the record's components in snake case. Fields that
- * the record does not declare are ignored.
+ * the record does not declare are ignored, and every component is required unless it is an {@code
+ * Optional}. A component may have any type that Jackson maps, and Jackson's annotations and the
+ * application's {@code ObjectMapper} customizers apply. Registering a handler throws {@link
+ * IllegalStateException} if Jackson cannot create one of the record's components.
  *
  * <p>A request handler returns the record to reply with, or a {@link CompletionStage} of that
  * record to reply later. The node replies with an error in these cases:

@@ -256,7 +256,7 @@ public final class Messenger implements MessageBus {
         } else {
           fail(ErrorCode.CRASH.code(), "expected " + MessageType.of(replyType) + ", not " + reply);
         }
-      } catch (RpcException malformed) {
+      } catch (RpcException | IllegalArgumentException malformed) {
         // The receiver may have executed the request, so the error code must be an indefinite one.
         fail(ErrorCode.CRASH.code(), malformed.getMessage() + ": " + reply);
       }

@@ -119,11 +119,11 @@ class NodeRequestTest {
     assertThat(node.drainSent()).singleElement().asString().contains("'in_reply_to':5,'code':13");
   }
 
-  record NotConvertibleToJson(Thread thread) {}
+  record NotConvertibleToJson(Object withoutProperties) {}
 
   @Test
   void replyThatCannotBeEncodedAsJsonBecomesACrashError() {
-    NotConvertibleToJson unencodable = new NotConvertibleToJson(Thread.currentThread());
+    NotConvertibleToJson unencodable = new NotConvertibleToJson(new Object());
     node.start(
         echoHandledBy(
             echo ->
