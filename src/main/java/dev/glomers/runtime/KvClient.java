@@ -1,5 +1,6 @@
 package dev.glomers.runtime;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An asynchronous client for one of Maelstrom's key-value stores. The {@link Store} annotation
- * selects the store. Keys and values may be any objects that can be converted to JSON.
+ * selects the store. Keys and values may be any objects that Jackson can map to JSON.
  *
  * <pre>{@code
  * SharedCounter(@Store("lin-kv") KvClient kv) {
@@ -116,11 +117,26 @@ public final class KvClient {
 
   /** Reads the value of a key as the given type. The result is empty if the key does not exist. */
   public <T> CompletionStage<Optional<T>> read(Object key, Class<T> type) {
+    return readAndConvert(key, json -> json.as(type));
+  }
+
+  /**
+   * Reads the value of a key as a generic type. The result is empty if the key does not exist.
+   *
+   * <pre>{@code
+   * kv.read("offsets", new TypeReference<Map<String, Long>>() {})
+   * }</pre>
+   */
+  public <T> CompletionStage<Optional<T>> read(Object key, TypeReference<T> type) {
+    return readAndConvert(key, json -> json.as(type));
+  }
+
+  private <T> CompletionStage<Optional<T>> readAndConvert(Object key, Function<Json, T> convert) {
     return request(new Read(Json.of(key)), ReadOk.class)
         .handle(
             (reply, failure) -> {
               if (failure == null) {
-                return Optional.of(reply.value().as(type));
+                return Optional.of(convert.apply(reply.value()));
               }
               RpcException error = RpcException.from(failure);
               if (error.is(ErrorCode.KEY_DOES_NOT_EXIST)) {
@@ -163,16 +179,30 @@ public final class KvClient {
    * @return a stage of the value that was written
    */
   public <T> CompletionStage<T> update(Object key, Class<T> type, Function<Optional<T>, T> change) {
-    Function<Optional<T>, CompletionStage<T>> writeBack =
-        current -> {
-          T updated = change.apply(current);
+    return updateJson(key, stored -> change.apply(stored.map(json -> json.as(type))));
+  }
+
+  /** Updates a value of a generic type, like {@link #update(Object, Class, Function)}. */
+  public <T> CompletionStage<T> update(
+      Object key, TypeReference<T> type, Function<Optional<T>, T> change) {
+    return updateJson(key, stored -> change.apply(stored.map(json -> json.as(type))));
+  }
+
+  /**
+   * Compares with the JSON that was read, and not with the converted value. Writing that value
+   * again might give other JSON, such as a set in another order, and the loop would never end.
+   */
+  private <T> CompletionStage<T> updateJson(Object key, Function<Optional<Json>, T> change) {
+    Function<Optional<Json>, CompletionStage<T>> writeBack =
+        stored -> {
+          T updated = change.apply(stored);
           // No stored value is ever null. If two clients race to create a key, the compare-and-set
           // from null therefore succeeds for only one of them.
-          Object expected = current.isPresent() ? current.get() : Json.NULL;
+          Json expected = stored.orElse(Json.NULL);
           return casOrCreate(key, expected, updated).thenApply(unused -> updated);
         };
     return repeat(
-        () -> read(key, type).thenCompose(writeBack),
+        () -> read(key, Json.class).thenCompose(writeBack),
         error -> error.is(ErrorCode.PRECONDITION_FAILED));
   }
 

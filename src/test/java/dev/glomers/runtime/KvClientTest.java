@@ -2,12 +2,14 @@ package dev.glomers.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -54,6 +56,24 @@ class KvClientTest {
     assertThat(takeSentFields()).isEqualTo("'key':['k',1]");
     reply("'type':'read_ok','value':{'x':1,'y':[2]}");
     assertThat(outcome(read)).isEqualTo("Optional[Point[x=1, y=[2]]]");
+  }
+
+  @Test
+  void readConvertsTheStoredJsonToAGenericType() {
+    CompletionStage<Optional<List<Point>>> read = kv.read("k", new TypeReference<List<Point>>() {});
+    reply("'type':'read_ok','value':[{'x':1,'y':2}]");
+    assertThat(outcome(read)).isEqualTo("Optional[[Point[x=1, y=2]]]");
+  }
+
+  @Test
+  void updateComparesWithTheStoredJsonAndNotWithTheConvertedValue() {
+    CompletionStage<Set<Double>> update =
+        kv.update("k", new TypeReference<Set<Double>>() {}, stored -> stored.orElseThrow());
+    assertThat(takeSentFields()).isEqualTo("'key':'k'");
+    reply("'type':'read_ok','value':[2,1,1]");
+    assertThat(takeSentFields()).startsWith("'key':'k','from':[2,1,1],'to':[2.0,1.0]");
+    reply("'type':'cas_ok'");
+    assertThat(outcome(update)).isEqualTo("[2.0, 1.0]");
   }
 
   @Test
