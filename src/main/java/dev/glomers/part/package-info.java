@@ -4,10 +4,15 @@
  * {@code config/application-<part>.properties}. That file names the solution to run, tunes the
  * solution, and gives the options and the performance limits of the official test.
  *
- * <p>Begin reading at {@link dev.glomers.part.Parts}, which finds the files, and at {@link
- * dev.glomers.part.Part}, which reads them. An {@link dev.glomers.part.OfficialTest} is a workload
+ * <p>Begin reading at {@link dev.glomers.part.Parts}, which finds the parts, and at {@link
+ * dev.glomers.part.Part}, which reads one. An {@link dev.glomers.part.OfficialTest} is a workload
  * with a value for each {@link dev.glomers.part.TestOption}. {@link dev.glomers.part.Figures} holds
  * the measurements of a run, or the limits on those measurements.
+ *
+ * <p>A part is a Quarkus configuration profile. {@code ConfigFiles} reads the files, and {@code
+ * Profiles} decides which profiles are active. The resulting sources reach a real node through
+ * {@link dev.glomers.part.PartConfigCustomizer}, and a simulated node through {@code
+ * QuarkusConfigBuilder}.
  *
  * <p>Every node process loads its configuration through this package before it can reply to {@code
  * init}. Code on that path avoids the {@link dev.glomers.part.ClassIndex} and other slow steps.

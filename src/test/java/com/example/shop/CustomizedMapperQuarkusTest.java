@@ -19,9 +19,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests an application that customizes Quarkus's mapper. */
 @QuarkusTest
-@TestProfile(CustomizedMapperTest.WithCustomizer.class)
+@TestProfile(CustomizedMapperQuarkusTest.WithCustomizer.class)
 @Isolated
-class CustomizedMapperTest {
+class CustomizedMapperQuarkusTest {
   /** Quarkus enables the nested bean only for this profile. */
   public static final class WithCustomizer implements QuarkusTestProfile {
     @Singleton
