@@ -14,6 +14,7 @@
  * <ul>
  *   <li>{@link Handlers}, to receive messages and reply to requests;
  *   <li>{@link MessageBus}, to send messages and make RPCs;
+ *   <li>{@link Stages}, to continue once several RPCs have completed;
  *   <li>{@link Scheduler}, for time, timers and randomness;
  *   <li>{@link KvClient}, to use Maelstrom's key-value stores;
  *   <li>{@link Storage} and {@link GroupCommit}, to keep state across a crash;

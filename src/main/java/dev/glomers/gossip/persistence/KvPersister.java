@@ -9,6 +9,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.runtime.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,10 +125,8 @@ public final class KvPersister {
   }
 
   private CompletionStage<Void> readAllPeers() {
-    return CompletableFuture.allOf(
-        cluster.peers().stream()
-            .map(peer -> readChunksFrom(peer, 0).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new));
+    return Stages.all(cluster.peers().stream().map(peer -> readChunksFrom(peer, 0)).toList())
+        .thenAccept(unused -> {});
   }
 
   private CompletionStage<Void> readChunksFrom(String peer, int chunkIndex) {

@@ -1,0 +1,49 @@
+package dev.glomers.runtime;
+
+/**
+ * A mistake in a challenge's use of the runtime, with the way to fix it. A real node logs the
+ * mistake and continues. The simulator ends the run, even if the challenge catches this exception.
+ */
+public final class NodeBug extends IllegalStateException {
+  private static final long serialVersionUID = 1L;
+
+  /** The kinds of mistakes. */
+  public enum Kind {
+    /** The challenge made the event loop wait. */
+    BLOCKED,
+    /** A request's handler returned something other than a record or a stage of a record. */
+    NOT_A_REPLY
+  }
+
+  private final Kind kind;
+  private final String observation;
+  private final String remedy;
+
+  NodeBug(Kind kind, String observation, String remedy) {
+    super(observation + ". " + remedy);
+    this.kind = kind;
+    this.observation = observation;
+    this.remedy = remedy;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Returns what the challenge did and in which line, as a clause without a final period. */
+  public String observation() {
+    return observation;
+  }
+
+  /** Returns what to write instead, in complete sentences. */
+  public String remedy() {
+    return remedy;
+  }
+
+  /** Returns the message alone, because the name of this class would tell the user nothing. */
+  @Override
+  @SuppressWarnings("OverrideThrowableToString") // getMessage cannot remove the class name.
+  public String toString() {
+    return observation + ". " + remedy;
+  }
+}

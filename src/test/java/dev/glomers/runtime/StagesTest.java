@@ -1,0 +1,62 @@
+package dev.glomers.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.RpcException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class StagesTest {
+  private final CompletableFuture<String> first = new CompletableFuture<>();
+  private final CompletableFuture<String> second = new CompletableFuture<>();
+
+  @Test
+  void listHasTheOrderOfTheStagesAndWaitsForAllOfThem() {
+    CompletionStage<List<String>> all = Stages.all(List.of(first, second));
+    second.complete("b");
+    assertThat(all).isNotDone();
+    first.complete("a");
+    assertThat(all).isCompletedWithValue(List.of("a", "b"));
+  }
+
+  @Test
+  void mapHasTheKeysInTheirOriginalOrder() {
+    Map<Integer, CompletionStage<String>> stages = new LinkedHashMap<>();
+    stages.put(2, first);
+    stages.put(1, second);
+    CompletionStage<Map<Integer, String>> all = Stages.all(stages);
+    stages.clear();
+    second.complete("b");
+    first.complete("a");
+    assertThat(all.toCompletableFuture().join()).containsExactly(entry(2, "a"), entry(1, "b"));
+  }
+
+  @Test
+  void noStagesCompleteImmediately() {
+    assertThat(Stages.all(List.of())).isCompletedWithValue(List.of());
+    assertThat(Stages.all(Map.of())).isCompletedWithValue(Map.of());
+  }
+
+  @Test
+  void stagesWithoutAValueCanBeGathered() {
+    CompletionStage<Void> done = CompletableFuture.completedStage(null);
+    assertThat(Stages.all(List.of(done, done)).toCompletableFuture().join()).hasSize(2);
+  }
+
+  @Test
+  void earliestFailureFailsTheResultWithoutWaitingForTheOthers() {
+    CompletableFuture<List<String>> all = Stages.all(List.of(first, second)).toCompletableFuture();
+    RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no reply");
+    second.completeExceptionally(timeout);
+    assertThat(all).isCompletedExceptionally();
+    first.completeExceptionally(new RpcException(ErrorCode.ABORT, "later"));
+    assertThatThrownBy(all::join).cause().isSameAs(timeout);
+  }
+}
