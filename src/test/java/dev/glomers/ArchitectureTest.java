@@ -3,7 +3,7 @@ package dev.glomers;
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -76,10 +76,11 @@ class ArchitectureTest {
       """
       cli: cli.sweep cli.test limits maelstrom node page part processes report runtime simulation
           simulation.diagnosis simulation.fault simulation.network simulation.search simulation.workload
+          simulation.world
       cli.test: cli.sweep page part processes simulation simulation.diagnosis simulation.network
           simulation.search simulation.workload
       cli.sweep: page part protocol simulation simulation.diagnosis simulation.fault
-          simulation.network simulation.search simulation.workload
+          simulation.logging simulation.network simulation.search simulation.workload
       page: limits part protocol simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
       limits: gossip part
@@ -111,6 +112,8 @@ class ArchitectureTest {
           simulation.workload.transaction
       simulation.workload.transaction: part protocol simulation.workload
       simulation.world: simulation.evidence protocol runtime simulation.network simulation.service simulation.workload
+          simulation.logging
+      simulation.logging: part runtime
       simulation.network: protocol simulation.workload
       simulation.evidence: protocol simulation.workload
       simulation.service: protocol
@@ -280,11 +283,11 @@ class ArchitectureTest {
           .that()
           .resideInAnyPackage(SOLUTION_PACKAGES)
           .should()
-          // A solution may use SmallRye's annotations to declare its properties.
+          // A solution may use SmallRye's annotations to declare its properties, and may log.
           .dependOnClassesThat(
               resideInAnyPackage(
                       "io.quarkus..", "io.smallrye..", "picocli..", "java.io..", "java.nio..")
-                  .and(resideOutsideOfPackage("io.smallrye.config")));
+                  .and(resideOutsideOfPackages("io.smallrye.config", "io.quarkus.logging")));
 
   private static boolean isForbiddenAccess(JavaAccess<?> access) {
     String owner = access.getTargetOwner().getName();

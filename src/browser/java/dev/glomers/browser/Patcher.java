@@ -30,6 +30,7 @@ public final class Patcher implements ClassHolderTransformer {
               StringJsonParser.class,
               PartTable.class,
               JdkPatches.class,
+              MonitoringPatches.class,
               TParameter.class,
               TRecordComponent.class)
           .flatMap(declaringClass -> Stream.of(declaringClass.getMethods()))
@@ -49,6 +50,9 @@ public final class Patcher implements ClassHolderTransformer {
       hardCodeTakenOverClasses(target, context);
     }
     TypeReferences.transform(target, context);
+    if (MonitoringPatches.EMPTIED_CLASSES.contains(target.getName())) {
+      MonitoringPatches.emptyAllMethods(target, context);
+    }
     for (Method patch : patches) {
       if (patch.getAnnotation(Patch.class).value().getName().equals(target.getName())) {
         apply(patch, target, context);

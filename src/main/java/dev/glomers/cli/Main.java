@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.graalvm.nativeimage.VMRuntime;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,9 @@ public final class Main {
     Locale.setDefault(Locale.ROOT);
     // Quarkus sets this property too, but JDK 25 also needs it if we exit before Quarkus starts.
     System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
+    // Until Quarkus has read its configuration, it would queue the debug records of all libraries.
+    // The first record is expensive, because it looks up the name of the host.
+    Logger.getLogger("").setLevel(Level.INFO);
     Terminal terminal = Terminal.installFilter();
     Properties originalProperties = (Properties) System.getProperties().clone();
     Set<String> changedProperties = Set.of();

@@ -1,10 +1,13 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.SavedFailure;
-import java.io.IOException;
+import dev.glomers.simulation.world.StallMonitor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,22 +45,48 @@ final class SimulateCommand implements Callable<Integer> {
   @Mixin TestOptions testOptions;
 
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws Exception {
     SimulateSession session = new SimulateSession(options, testOptions, spec.commandLine());
     if (options.failure.replayFile == null) {
-      return session.run().code();
+      return runUnlessStuck(session).code();
     }
     SavedFailure saved = SavedFailure.read(options.failure.replayFile);
     saved.properties().forEach(System::setProperty);
     try {
       // Parsing again overwrites the fields of the mixins that the session reads.
       spec.root().commandLine().parseArgs(argumentsForReplay(saved));
-      return session.run().code();
+      return runUnlessStuck(session).code();
     } finally {
       saved.properties().keySet().forEach(System::clearProperty);
       saved
           .versionWarning(session.lastAnomalies())
           .ifPresent(warning -> System.err.println("glomers: " + warning));
+    }
+  }
+
+  /**
+   * Runs the session on another thread, and abandons that thread if a node waits in a way that
+   * cannot be interrupted. The {@link StallMonitor} has printed the node's line by then.
+   */
+  private static ExitStatus runUnlessStuck(SimulateSession session) throws Exception {
+    FutureTask<ExitStatus> task = new FutureTask<>(session::run);
+    Runnable abandon = () -> task.cancel(/* mayInterruptIfRunning= */ false);
+    StallMonitor.addStuckListener(abandon);
+    try {
+      Thread thread = new Thread(task, "session");
+      thread.setDaemon(true);
+      thread.start();
+      return task.get();
+    } catch (CancellationException e) {
+      System.err.println("glomers: the simulation cannot continue, because a node is blocked");
+      return ExitStatus.TEST_FAILED;
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof Exception cause ? cause : e;
+    } finally {
+      StallMonitor.removeStuckListener(abandon);
     }
   }
 

@@ -24,4 +24,9 @@ final class SimulateOptions {
       names = "--json",
       description = "Instead of a table, print one line of JSON for each run as soon as it ends.")
   boolean json;
+
+  @Option(
+      names = "--log-stderr",
+      description = "Print on stderr all that the nodes log or print, with the time and the node.")
+  boolean logStderr;
 }

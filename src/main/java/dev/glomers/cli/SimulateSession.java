@@ -128,6 +128,9 @@ final class SimulateSession {
     runner.run(test);
     if (test.sweep().runCount() > 0) {
       finishedTests.add(test);
+      if (options.logStderr) {
+        test.log().forEach(System.err::println);
+      }
       if (!options.output.files().isEmpty()) {
         test.writeFiles(writer, testCase.fileSuffix(PartArgument.ALL.equals(options.part.name)));
       }

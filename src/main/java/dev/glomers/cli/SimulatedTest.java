@@ -9,6 +9,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
@@ -17,6 +18,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,21 @@ record SimulatedTest(
     writer.runAndWrite(sweep, seed, suffix, trace -> simulation.run(seed, trace));
   }
 
+  /** Reruns the representative seed, and returns all lines that the nodes logged, in order. */
+  List<String> log() {
+    List<String> lines = new ArrayList<>();
+    Trace collector =
+        new Trace() {
+          @Override
+          public void logged(long timeNanos, String node, String line) {
+            lines.add("%.3f s: %s".formatted(timeNanos / 1e9, line));
+          }
+        };
+    long seed = sweep.representativeSeed();
+    simulationOfSeed.apply(seed).run(seed, collector);
+    return lines;
+  }
+
   /** If the sweep did not pass, reruns the representative seed and stores the diagnosed causes. */
   void diagnoseFailure() {
     if (!sweep.passed()) {
@@ -109,6 +126,9 @@ record SimulatedTest(
     Run original = simulation.run(seed);
     if (original.valid()) {
       return; // The seed failed only the determinism check, which the shrinker does not repeat.
+    }
+    if (saveFile == null && original.anomalies().get(0).kind().equals("blocked")) {
+      return; // The report already names the line, and each further run may wait for seconds.
     }
     long deadlineNanos = System.nanoTime() + budget.toNanos();
     Shrinker.Failure shrunk =

@@ -6,6 +6,7 @@ import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class Agreement<R> {
    *     with {@link ErrorCode#TIMEOUT} if the command was applied but its result is unknown
    */
   public CompletionStage<R> submit(Object command) {
-    Submission<R> submission = new Submission<>(Json.of(command), new CompletableFuture<>());
+    Submission<R> submission = new Submission<>(Json.of(command), new NonBlockingFuture<>());
     queued.add(submission);
     onSubmit.run();
     return submission.result();
@@ -168,7 +169,7 @@ public final class Agreement<R> {
     CompletableFuture<R> result =
         entry.session().equals(session)
             ? removeOldestProposed().result()
-            : new CompletableFuture<>();
+            : new NonBlockingFuture<>();
     try {
       result.complete(machine.apply(machineState, entry.command()));
     } catch (RpcException e) {

@@ -11,6 +11,7 @@ import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import jakarta.inject.Provider;
@@ -135,7 +136,7 @@ public final class Consensus {
     String session = cluster.self() + "." + scheduler.random().nextLong(Long.MAX_VALUE);
 
     // Messages and commands wait until the node has recovered its persistent state.
-    CompletableFuture<Raft> recovered = new CompletableFuture<>();
+    CompletableFuture<Raft> recovered = new NonBlockingFuture<>();
     Runnable onSubmit =
         () -> {
           if (recovered.isDone()) {

@@ -6,6 +6,7 @@ import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.scheduling.Membership;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Invariants;
+import dev.glomers.runtime.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +41,7 @@ final class ClientAcks {
    * acknowledgement level, and all earlier requests have completed.
    */
   CompletionStage<Void> await(String log, int end) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
+    CompletableFuture<Void> done = new NonBlockingFuture<>();
     waiters.add(new Waiter(log, end, done));
     completeSatisfied();
     return done;

@@ -13,6 +13,7 @@ import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import jakarta.inject.Provider;
@@ -95,7 +96,7 @@ public final class Gossip {
       return start(cluster, on, CompletableFuture.completedFuture(number), items);
     }
     Supplier<CompletionStage<Recovery>> recover = recoveryProcedure(cluster);
-    CompletableFuture<Recovery> recovered = new CompletableFuture<>();
+    CompletableFuture<Recovery> recovered = new NonBlockingFuture<>();
     // Recovery may send requests, and a node must not send anything before it replies to init.
     scheduler.after(Duration.ZERO, () -> recover.get().thenAccept(recovered::complete));
     return startAfter(recovered, cluster, on, items);

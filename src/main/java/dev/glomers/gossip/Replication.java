@@ -22,13 +22,13 @@ import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.MessageBus;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Observed;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -185,7 +185,7 @@ public final class Replication implements Observed {
   public CompletionStage<Void> informed() {
     boolean hasPersistence = config.durability() != Durability.MEMORY;
     return hasPersistence || config.acknowledge() == Acknowledge.RECEIVED
-        ? CompletableFuture.completedStage(null)
+        ? NonBlockingFuture.done()
         : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
   }
 

@@ -3,7 +3,11 @@ package dev.glomers.node;
 import dev.glomers.node.LineReader.MessageBatch;
 import dev.glomers.protocol.Message;
 import dev.glomers.runtime.Node;
+import dev.glomers.runtime.NodeBug;
+import dev.glomers.runtime.NodeStack;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.runtime.Watchdog;
+import dev.glomers.runtime.Watchdog.Stall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -21,6 +25,7 @@ final class EventLoop {
   private final Consumer<String> log;
   private final Consumer<String> onNewTest;
   private final StallDetector stallDetector;
+  private final Watchdog watchdog;
 
   /**
    * The earliest time at which any client can have sent a request, on the scheduler's clock. It is
@@ -30,7 +35,7 @@ final class EventLoop {
   private long clientsStartNanos = Long.MIN_VALUE;
 
   /**
-   * Creates an event loop, which does nothing until {@link #run} is called.
+   * Creates an event loop, which does nothing until the same thread calls {@link #run}.
    *
    * @param onNewTest is called with the node's id when an {@code init} message begins a new
    *     Maelstrom test, before the challenge starts
@@ -49,6 +54,7 @@ final class EventLoop {
     this.log = log;
     this.onNewTest = onNewTest;
     stallDetector = new StallDetector(scheduler.now().toNanos());
+    watchdog = Watchdog.attach();
   }
 
   /**
@@ -60,7 +66,9 @@ final class EventLoop {
    */
   void run(Duration drainTimeout) {
     inbox.setBodyTypes(node::bodyTypeOf);
-    Thread writerThread = startDaemon("writer", () -> writer.writeUntilEnd(this::onOutputClosed));
+    Thread writerThread =
+        startDaemon(
+            "writer", () -> writer.writeUntilEnd(this::onOutputClosed, this::warnIfStalled));
     try {
       while (!writer.isOutputClosed() && !inbox.isInputExhausted()) {
         runOnce();
@@ -70,6 +78,26 @@ final class EventLoop {
       writerThread.join();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
+    } finally {
+      watchdog.detach();
+    }
+  }
+
+  /**
+   * Logs the line in which the event loop is stuck, if it is. The idle writer thread calls this.
+   */
+  void warnIfStalled() {
+    Stall stall = watchdog.sample().orElse(null);
+    if (stall != null && stall.deservesWarning()) {
+      log.accept(stall.bug().toString());
+    }
+  }
+
+  /** Logs a blocking call of the event that has just ended, since a stage may have swallowed it. */
+  private void endEvent() {
+    NodeBug blockingCall = watchdog.endEvent();
+    if (blockingCall != null) {
+      log.accept(blockingCall.toString());
     }
   }
 
@@ -119,11 +147,13 @@ final class EventLoop {
     long arrivalNanos = stallDetector.earliestArrivalNanos(readNanos);
     for (Message message : batch.messages()) {
       Duration arrival = Duration.ofNanos(Math.max(arrivalNanos, clientsStartNanos));
+      watchdog.beginEvent();
       if (!node.isInitialized() && "init".equals(message.type())) {
         deliverInit(message, arrival);
       } else {
         node.receive(message, arrival);
       }
+      endEvent();
     }
   }
 
@@ -142,13 +172,15 @@ final class EventLoop {
   /** Runs tasks until none is due. A task's exception is logged, unless the journal has failed. */
   private void runDueTasks() {
     for (Runnable task = pollDueTask(); task != null; task = pollDueTask()) {
+      watchdog.beginEvent();
       try {
         task.run();
       } catch (StorageException e) {
         throw e;
       } catch (RuntimeException e) {
-        log.accept("timer failed: " + e);
+        log.accept("timer failed: " + e + NodeStack.of(e).atUserLine());
       }
+      endEvent();
     }
   }
 

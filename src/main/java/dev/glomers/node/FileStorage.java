@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
@@ -70,7 +71,7 @@ final class FileStorage implements Storage {
 
   @Override
   public CompletionStage<Void> open(String node, Consumer<Json> replay) {
-    CompletableFuture<Void> opened = new CompletableFuture<>();
+    CompletableFuture<Void> opened = new NonBlockingFuture<>();
     EventLoop.startDaemon("storage", () -> runStorageThread(node, replay, opened));
     return opened;
   }
@@ -86,7 +87,7 @@ final class FileStorage implements Storage {
   }
 
   private CompletionStage<Void> enqueue(WriteMode mode, List<?> records) {
-    PendingWrite write = new PendingWrite(mode, records, new CompletableFuture<>());
+    PendingWrite write = new PendingWrite(mode, records, new NonBlockingFuture<>());
     pendingWrites.add(write);
     return write.durable();
   }

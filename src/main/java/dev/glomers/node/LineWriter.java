@@ -1,11 +1,13 @@
 package dev.glomers.node;
 
 import dev.glomers.runtime.Transport;
+import dev.glomers.runtime.Watchdog;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -103,11 +105,13 @@ final class LineWriter implements Transport {
    *
    * @param onOutputClosed is called when a write fails. All later batches are then discarded, so
    *     that the event loop never blocks on a full queue.
+   * @param onIdle is called after each {@link Watchdog#SAMPLE_INTERVAL} without output. A blocked
+   *     event loop produces no output, so the writer thread can watch it and saves another thread.
    */
-  void writeUntilEnd(Consumer<IOException> onOutputClosed) {
+  void writeUntilEnd(Consumer<IOException> onOutputClosed, Runnable onIdle) {
     try {
       long lastWriteEndNanos = nanoClock.getAsLong();
-      for (Batch batch = queue.take(); batch != END_OF_OUTPUT; batch = queue.take()) {
+      for (Batch batch = nextBatch(onIdle); batch != END_OF_OUTPUT; batch = nextBatch(onIdle)) {
         boolean waitedForEarlierWrite = batch.sentNanos - lastWriteEndNanos < 0;
         boolean isOld = nanoClock.getAsLong() - batch.sentNanos > MAX_STALL_NANOS;
         boolean delayedByStall = isOld && !waitedForEarlierWrite;
@@ -118,6 +122,16 @@ final class LineWriter implements Transport {
       }
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  private Batch nextBatch(Runnable onIdle) throws InterruptedException {
+    while (true) {
+      Batch batch = queue.poll(Watchdog.SAMPLE_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
+      if (batch != null) {
+        return batch;
+      }
+      onIdle.run();
     }
   }
 

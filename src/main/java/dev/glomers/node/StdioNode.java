@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,10 +55,9 @@ public final class StdioNode {
   }
 
   /**
-   * Reserves stdout for messages and starts the thread that reads stdin. That thread also
-   * initializes the logging framework, which would otherwise take a large part of Quarkus's startup
-   * time. Both jobs run on a second core while Quarkus starts, so {@code init} is already decoded
-   * when {@link #run} is called.
+   * Reserves stdout for messages and starts the thread that reads stdin. That thread runs on a
+   * second core while Quarkus starts, so {@code init} is already decoded when {@link #run} is
+   * called.
    */
   public static void startReadingStdin() {
     startReading(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
@@ -70,18 +68,10 @@ public final class StdioNode {
     output = out;
     // Stdout must carry only messages, so anything that other code prints or logs goes to stderr.
     System.setOut(System.err);
-    // Quarkus sets this property too, but possibly after the reader thread has initialized logging.
-    System.setProperty("logging.initial-configurator.min-level", "WARNING");
     LineReader reader = new LineReader(in, MAX_LINE_BYTES);
     Inbox newInbox = new Inbox(reader, System.err::println, StdioNode::processStartNanos);
     inbox = newInbox;
-    EventLoop.startDaemon(
-        "reader",
-        () -> {
-          // Requesting any logger initializes the logging framework.
-          Logger.getLogger(StdioNode.class);
-          newInbox.readUntilEnd();
-        });
+    EventLoop.startDaemon("reader", newInbox::readUntilEnd);
   }
 
   /** Returns when this process was created, on the {@link System#nanoTime} scale. */

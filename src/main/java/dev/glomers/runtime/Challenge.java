@@ -25,7 +25,11 @@ package dev.glomers.runtime;
  *
  * <p>All handlers, timers and callbacks of a node run on one event loop, one at a time, so a
  * challenge needs no locks. A challenge must take time, timers and randomness only from the
- * scheduler, so that the simulator can run it deterministically.
+ * scheduler, so that the simulator can run it deterministically. It must never block that event
+ * loop, for example with {@code join()}.
+ *
+ * <p>A challenge logs as any Quarkus application does, for example with {@code
+ * io.quarkus.logging.Log}. A real node logs to stderr, and a simulated node to the log of its run.
  */
 public interface Challenge {
   /**

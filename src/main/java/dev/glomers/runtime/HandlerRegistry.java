@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -28,8 +30,21 @@ final class HandlerRegistry implements Handlers {
   private final List<Consumer<Invariants>> invariantChecks = new ArrayList<>();
   private final List<Supplier<Map<String, ?>>> stateSuppliers = new ArrayList<>();
 
-  /** A challenge's handler function, with the record type to which it expects bodies converted. */
-  record Handler<Q>(Class<Q> bodyType, BiFunction<String, Q, ?> function) {
+  /**
+   * A challenge's handler function, with the record type to which it expects bodies converted.
+   *
+   * @param oneWay whether the handler was registered for a message that gets no reply
+   * @param registration holds the stack trace of the registration, for error messages
+   */
+  record Handler<Q>(
+      Class<Q> bodyType,
+      BiFunction<String, Q, ?> function,
+      boolean oneWay,
+      Throwable registration) {
+    Handler<Q> asOneWay() {
+      return new Handler<>(bodyType, function, /* oneWay= */ true, registration);
+    }
+
     /** Calls the function, and returns its result: a reply, a stage of a reply, or null. */
     @Nullable Object handle(Message message) {
       return function.apply(Objects.requireNonNull(message.src()), message.body(bodyType));
@@ -40,9 +55,28 @@ final class HandlerRegistry implements Handlers {
   public <Q extends Record> void request(Class<Q> bodyType, BiFunction<String, Q, ?> handler) {
     MapperFallback.requireReadable(bodyType);
     String type = MessageType.of(bodyType);
-    if (handlers.put(type, new Handler<>(bodyType, handler)) != null) {
+    Handler<Q> registered = new Handler<>(bodyType, handler, /* oneWay= */ false, new Throwable());
+    if (handlers.put(type, registered) != null) {
       throw new IllegalStateException("two handlers for the message type " + type);
     }
+  }
+
+  @Override
+  public <M extends Record> void message(Class<M> bodyType, BiConsumer<String, M> handler) {
+    Handlers.super.message(bodyType, handler);
+    markOneWay(bodyType);
+  }
+
+  @Override
+  public <T, M extends Record> void message(
+      Class<M> bodyType, CompletableFuture<T> receiver, Receipt<T, M> handler) {
+    Handlers.super.message(bodyType, receiver, handler);
+    markOneWay(bodyType);
+  }
+
+  private void markOneWay(Class<?> bodyType) {
+    String type = MessageType.of(bodyType);
+    handlers.put(type, Objects.requireNonNull(handlers.get(type)).asOneWay());
   }
 
   @Override

@@ -49,6 +49,14 @@ import java.util.function.Supplier;
  *       ErrorCode#MALFORMED_REQUEST}, and the handler is not called.
  *   <li>If the body's type has no handler, the error is {@link ErrorCode#NOT_SUPPORTED}.
  * </ul>
+ *
+ * <p>The compiler cannot check a handler's result, because Java has no type for "a record or a
+ * stage of a record". Any other result is reported at the first request, with the line that
+ * registered the handler: a real node logs it and replies with {@link ErrorCode#CRASH}, and the
+ * simulator ends the run.
+ *
+ * <p>A handler must never wait, for example with {@code join()}. It chains its next step with
+ * {@code thenApply} or {@code thenCompose} instead, and {@link Stages} gathers many stages.
  */
 public interface Handlers {
   /**

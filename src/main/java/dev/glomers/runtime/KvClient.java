@@ -229,7 +229,7 @@ public final class KvClient {
    */
   public <T> CompletionStage<T> repeat(
       Supplier<CompletionStage<T>> operation, Predicate<RpcException> isRetryable) {
-    CompletableFuture<T> result = new CompletableFuture<>();
+    CompletableFuture<T> result = new NonBlockingFuture<>();
     attempt(operation, isRetryable, INITIAL_BACKOFF, result);
     return result;
   }

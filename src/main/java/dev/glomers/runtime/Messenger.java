@@ -241,7 +241,7 @@ public final class Messenger implements MessageBus {
       OnTimeout onTimeout,
       CompletableFuture<R> result) {
     Rpc(String dest, Record body, Class<R> replyType, OnTimeout onTimeout) {
-      this(dest, body, replyType, onTimeout, new CompletableFuture<>());
+      this(dest, body, replyType, onTimeout, new NonBlockingFuture<>());
     }
 
     /** Completes the result from a reply, unless a timeout or an earlier reply has completed it. */

@@ -37,6 +37,7 @@ public final class Node {
   private final Challenge challenge;
   private final Messenger messenger;
   private final Consumer<String> logSink;
+  private final @Nullable Consumer<NodeBug> bugListener;
   private final HandlerRegistry handlers = new HandlerRegistry();
   private final Queue<Request> receivedBeforeInit = new ArrayDeque<>();
 
@@ -66,6 +67,20 @@ public final class Node {
    * @param logSink receives the node's log, one line per call
    */
   public Node(Challenge challenge, Messenger messenger, Consumer<String> logSink) {
+    this(challenge, messenger, logSink, null);
+  }
+
+  /**
+   * Creates a node that also tells a listener when a handler's result is not a reply.
+   *
+   * @param bugListener is called after the node has logged the bug and replied with an error
+   */
+  public Node(
+      Challenge challenge,
+      Messenger messenger,
+      Consumer<String> logSink,
+      @Nullable Consumer<NodeBug> bugListener) {
+    this.bugListener = bugListener;
     this.challenge = challenge;
     this.messenger = messenger;
     this.logSink = logSink;
@@ -155,8 +170,7 @@ public final class Node {
   /** Handles an {@code init} message. Repeating the same {@code init} is idempotent. */
   private void initialize(Request request) {
     try {
-      Init init = request.message().body(Init.class);
-      Cluster announced = new Cluster(init.nodeId(), init.nodeIds());
+      Cluster announced = announcedCluster(request.message());
       if (cluster == null) {
         startChallenge(announced);
       } else if (!cluster.equals(announced)) {
@@ -167,10 +181,17 @@ public final class Node {
       while (!receivedBeforeInit.isEmpty()) {
         dispatch(receivedBeforeInit.remove());
       }
-    } catch (IllegalArgumentException e) {
-      reject(request, ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
     } catch (RuntimeException e) {
       replyWithFailure(request, e);
+    }
+  }
+
+  private static Cluster announcedCluster(Message message) {
+    try {
+      Init init = message.body(Init.class);
+      return new Cluster(init.nodeId(), init.nodeIds());
+    } catch (IllegalArgumentException e) {
+      throw new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
     }
   }
 
@@ -201,16 +222,16 @@ public final class Node {
     try {
       Object result = handler.handle(request.message());
       if (result instanceof CompletionStage<?> stage) {
-        replyWhenComplete(request, stage);
+        replyWhenComplete(request, handler, stage);
       } else {
-        replyWithResult(request, result);
+        replyWithResult(request, handler, result, /* fromStage= */ false);
       }
     } catch (RuntimeException e) {
       replyWithFailure(request, e);
     }
   }
 
-  private void replyWhenComplete(Request request, CompletionStage<?> stage) {
+  private void replyWhenComplete(Request request, Handler<?> handler, CompletionStage<?> stage) {
     if (request.message().msgId() == null) {
       // A stage for a one-way message means that the message is buffered until its receiver object
       // exists. The receiver will run too late to report this message's latency.
@@ -218,7 +239,7 @@ public final class Node {
     }
     pendingRequestCount++;
     stage
-        .thenAccept(result -> replyWithResult(request, result))
+        .thenAccept(result -> replyWithResult(request, handler, result, /* fromStage= */ true))
         .whenComplete(
             (unused, failure) -> {
               pendingRequestCount--;
@@ -228,12 +249,21 @@ public final class Node {
             });
   }
 
-  /** Replies with a handler's result. A null result is a bug unless the message was one-way. */
-  private void replyWithResult(Request request, @Nullable Object result) {
-    if (result != null) {
+  /** Replies with a handler's result. The result must be a record if the sender expects a reply. */
+  private void replyWithResult(
+      Request request, Handler<?> handler, @Nullable Object result, boolean fromStage) {
+    if (result instanceof Record) {
       sendReply(request, result);
     } else if (request.message().msgId() != null) {
-      replyWithFailure(request, new IllegalStateException("the handler returned no reply"));
+      NodeBug bug = WrongResults.describe(handler, result, fromStage);
+      replyWithFailure(request, bug);
+      // A sender that ignores the reply may use a request to deliver a one-way message. That works.
+      boolean mayBeIntended =
+          handler.oneWay()
+              || (result == null && !isClient(Objects.requireNonNull(request.message().src())));
+      if (bugListener != null && !mayBeIntended) {
+        bugListener.accept(bug);
+      }
     }
   }
 
@@ -247,8 +277,8 @@ public final class Node {
     sendReply(request, new ErrorBody(error.code(), text));
     Throwable bug = error.getCause();
     if (bug != null) {
-      StackTraceElement[] stack = bug.getStackTrace();
-      String location = stack.length == 0 ? "" : " at " + stack[0];
+      // The message of a NodeBug already names the line.
+      String location = bug instanceof NodeBug ? "" : NodeStack.of(bug).atUserLine();
       log("handler failed: " + text + location + ": " + quote(request.message()));
     } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
       log(text + ": " + quote(request.message()));

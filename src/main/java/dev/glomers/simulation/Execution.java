@@ -114,7 +114,7 @@ final class Execution {
   /** Executes the run, and returns its result without the history and the plan. */
   Run runWithoutHistory() {
     try {
-      return runToCompletion();
+      return world.eventRunner().runMany(this::runToCompletion);
     } catch (Violation violation) {
       return checkAbortedRun(List.of(violation.anomaly()));
     } catch (AllNodesSilencedException e) {

@@ -46,7 +46,8 @@ import java.util.stream.Stream;
  *     partition: started} and {@code partition: dropped}
  * @param situations maps each coverage point that the nodes declared to whether any node reached
  *     it. It is empty unless {@link Simulation#marking} has enabled the recording of coverage.
- * @param log the first 100 lines that the nodes logged
+ * @param log the first 100 lines that the nodes' runtime logged, such as the failures of handlers,
+ *     followed by the first 100 lines that the challenges logged. A trace receives all lines.
  * @param history all client operations; absent after {@link #withoutHistory}
  * @param plan the faults and operations that took place; absent after {@link #withoutHistory}
  * @param maelstrom what is known about the verdict that Maelstrom would give, apart from the

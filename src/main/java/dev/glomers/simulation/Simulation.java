@@ -1,5 +1,6 @@
 package dev.glomers.simulation;
 
+import dev.glomers.part.CurrentPart;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -14,6 +15,7 @@ import java.util.NoSuchElementException;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a Maelstrom test against simulated nodes, in virtual time, and checks the result.
@@ -45,6 +47,9 @@ public final class Simulation {
   /** Consistency models that the solution claims to satisfy, beyond those that the test names. */
   private List<String> extraConsistencyModels = List.of();
 
+  /** The part whose configuration the nodes have, or null if they belong to no part. */
+  private @Nullable Part part;
+
   private boolean recordsCoverage;
   private List<Intervention> interventions = List.of();
 
@@ -70,7 +75,11 @@ public final class Simulation {
    */
   public static Simulation of(Part part, OfficialTest test) {
     return of(test, Wiring.nodeFactory(part))
-        .modifiedCopy(copy -> copy.extraConsistencyModels = part.extraConsistencyModels());
+        .modifiedCopy(
+            copy -> {
+              copy.part = part;
+              copy.extraConsistencyModels = part.extraConsistencyModels();
+            });
   }
 
   /** Creates a simulation whose nodes run the challenges that a factory creates. */
@@ -187,7 +196,7 @@ public final class Simulation {
 
   /** Runs the test with one seed, and reports every event to a trace as it happens. */
   public Run run(long seed, Trace trace) {
-    return prepare(seed, trace).run();
+    return CurrentPart.callWith(part, () -> prepare(seed, trace).run());
   }
 
   /**
@@ -197,12 +206,12 @@ public final class Simulation {
    */
   @Deprecated
   public Run run(long seed, dev.glomers.simulation.Trace trace) {
-    return prepare(seed, trace).run();
+    return CurrentPart.callWith(part, () -> prepare(seed, trace).run());
   }
 
   /** Returns the same result as {@code run(seed).withoutHistory()}, without building the plan. */
   public Run runWithoutHistory(long seed) {
-    return prepare(seed, Trace.NONE).runWithoutHistory();
+    return CurrentPart.callWith(part, () -> prepare(seed, Trace.NONE).runWithoutHistory());
   }
 
   private Execution prepare(long seed, Trace trace) {
@@ -239,6 +248,7 @@ public final class Simulation {
   private Simulation copyWith(OfficialTest newTest) {
     Simulation copy = new Simulation(newTest, platform);
     copy.extraConsistencyModels = extraConsistencyModels;
+    copy.part = part;
     copy.recordsCoverage = recordsCoverage;
     copy.interventions = interventions;
     copy.director = director;

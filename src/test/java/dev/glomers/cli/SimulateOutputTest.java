@@ -133,4 +133,11 @@ class SimulateOutputTest {
       assertThat(result.exitCode()).isEqualTo(2);
     }
   }
+
+  @Test
+  @Launch({"simulate", "1", "--nemesis", "pause", "--time-limit", "60", "--log-stderr"})
+  void logOfAValidRunIsMentionedAndPrintedOnRequest(LaunchResult result) {
+    assertThat(result.getOutput()).contains("--log-stderr prints all lines");
+    assertThat(result.getErrorOutput()).containsPattern("\\d s: n0: withheld a reply");
+  }
 }

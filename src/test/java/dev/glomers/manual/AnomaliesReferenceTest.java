@@ -95,6 +95,7 @@ class AnomaliesReferenceTest {
       case "process" -> ProcessExample.run("echo", entry.example());
       case "process broadcast" -> ProcessExample.run("broadcast", entry.example());
       case "node" -> NodeExample.run(entry.example());
+      case "handler" -> HandlerExample.run(entry.example());
       case "report" -> List.of(deafNodeWithReport(entry.example()));
       default -> HistoryExample.run(entry.exampleType(), entry.example());
     };

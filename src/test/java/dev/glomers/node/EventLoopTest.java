@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.StorageException;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
@@ -21,10 +22,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +45,7 @@ class EventLoopTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private LongSupplier processStartNanos = System::nanoTime;
   private Inbox inbox = newInbox(InputStream.nullInputStream());
+  private @Nullable EventLoop loop;
 
   record Ping() {}
 
@@ -74,7 +78,42 @@ class EventLoopTest {
     Node node = new Node(challenge, new Messenger(scheduler, writer), log::add);
     inbox = newInbox(in);
     EventLoop.startDaemon("reader", inbox::readUntilEnd);
-    new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add).run(drainTimeout);
+    loop = new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add);
+    loop.run(drainTimeout);
+  }
+
+  @Test
+  void joinOnAnIncompleteStageIsLoggedEvenIfACallbackSwallowsTheException() {
+    run(
+        (cluster, on) ->
+            on.request(
+                Ping.class,
+                ping -> {
+                  NonBlockingFuture.done().thenRun(() -> new NonBlockingFuture<>().join());
+                  return new PingOk();
+                }),
+        input(INIT, ping(2)),
+        out,
+        ONE_MINUTE);
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .contains("join() at ", "blocks the event loop", "thenCompose");
+    assertThat(output()).contains("ping_ok");
+  }
+
+  @Test
+  void eventThatOutlastsSeveralSamplesIsLoggedOnce() {
+    run(
+        (cluster, on) -> {
+          for (int sample = 0; sample < 10; sample++) {
+            Objects.requireNonNull(loop).warnIfStalled();
+          }
+        },
+        input(INIT),
+        out,
+        ONE_MINUTE);
+    assertThat(log).singleElement().asString().contains("has occupied the event loop");
   }
 
   @Test
@@ -200,7 +239,11 @@ class EventLoopTest {
         input(INIT, ping(2)),
         out,
         ONE_MINUTE);
-    assertThat(log).containsExactly("timer failed: java.lang.IllegalStateException: bug");
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .startsWith("timer failed: java.lang.IllegalStateException: bug at ")
+        .contains("(EventLoopTest.java:");
     assertThat(output()).contains("ping_ok");
   }
 

@@ -31,7 +31,7 @@ class LineWriterTest {
     send(writer, "b\n");
     send(writer, "c\n");
     writer.endOutput();
-    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet());
+    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet(), () -> {});
     assertThat(out).hasToString("a\nb\nc\n");
     assertThat(outputClosedCalls).hasValue(0);
   }
@@ -44,7 +44,7 @@ class LineWriterTest {
     buffer[0] = 'b';
     writer.send("c1", buffer, 2);
     writer.endOutput();
-    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet());
+    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet(), () -> {});
     assertThat(out).hasToString("a\nb\n");
   }
 
@@ -52,7 +52,8 @@ class LineWriterTest {
   void tenMegabytesAreWrittenCompletelyWithoutExplicitFlushes() throws InterruptedException {
     LineWriter writer = new LineWriter(out, System::nanoTime);
     Thread writerThread =
-        new Thread(() -> writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet()));
+        new Thread(
+            () -> writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet(), () -> {}));
     writerThread.start();
     String line = "x".repeat(999) + "\n";
     for (int i = 0; i < 10_000; i++) {
@@ -78,7 +79,7 @@ class LineWriterTest {
       writer.flush();
     }
     writer.endOutput();
-    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet());
+    writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet(), () -> {});
     assertThat(times).isExhausted();
   }
 
@@ -108,7 +109,8 @@ class LineWriterTest {
             },
             System::nanoTime);
     Thread writerThread =
-        new Thread(() -> writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet()));
+        new Thread(
+            () -> writer.writeUntilEnd(unused -> outputClosedCalls.incrementAndGet(), () -> {}));
     writerThread.start();
     for (int i = 0; i < 100; i++) {
       send(writer, "a\n");

@@ -127,4 +127,15 @@ class NodeInitTest {
     assertThat(node.drainSent())
         .containsExactly("{'src':'n1','dest':'n2','body':{'type':'gossip','number':1}}", INIT_OK);
   }
+
+  @Test
+  void illegalArgumentFromStartIsABugOfTheChallengeAndNotAMalformedInit() {
+    node.host((cluster, on) -> Integer.parseInt("many"));
+    node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1']");
+    assertThat(node.drainSent()).singleElement().asString().contains("'code':13");
+    assertThat(node.drainLog())
+        .singleElement()
+        .asString()
+        .contains("handler failed: java.lang.NumberFormatException", "(NodeInitTest.java:");
+  }
 }

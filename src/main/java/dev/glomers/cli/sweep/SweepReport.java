@@ -81,6 +81,11 @@ public final class SweepReport {
     if (singlePart && sweep.runCount() == 1 && !sweep.firstRun().figures().isEmpty()) {
       notes.add(sweep.firstRun().counted());
     }
+    if (singlePart && sweep.runCount() == 1 && sweep.invalidCount() == 0) {
+      sweep.firstRun().log().stream()
+          .findFirst()
+          .ifPresent(line -> notes.add("logged at " + line + " (--log-stderr prints all lines)"));
+    }
     for (SkippedCheck check : sweep.skippedChecks()) {
       // Stateless nodes never have invariants, so that note would clutter a report on all parts.
       if (singlePart || check != SkippedCheck.Simple.NO_INVARIANTS) {
@@ -106,6 +111,9 @@ public final class SweepReport {
     run.log().stream()
         .limit(MAX_LOG_LINES_PER_RUN)
         .forEach(line -> out.println("  logged at " + line));
+    if (run.log().size() > MAX_LOG_LINES_PER_RUN) {
+      out.println("  the nodes logged more lines, which --log-stderr prints");
+    }
     out.println("  to reproduce: " + sweep.replayCommand(run.seed()));
   }
 

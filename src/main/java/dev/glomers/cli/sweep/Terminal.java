@@ -3,6 +3,7 @@ package dev.glomers.cli.sweep;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.simulation.logging.NodeLog;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.util.regex.Pattern;
@@ -17,6 +18,8 @@ import picocli.CommandLine.Help.Ansi;
  * character, except tabs and line ends, as a JSON escape: a backslash, {@code u} and four digits.
  * Lines of JSON therefore keep their meaning. Our own colors and the progress bar must bypass the
  * filter through {@link #unfiltered}.
+ *
+ * <p>Text that a simulated node prints does not reach the terminal at all, but that node's log.
  */
 public final class Terminal implements AutoCloseable {
   /** Matches the UTF-8 bytes of a control character: C0, DEL, or the two bytes of C1. */
@@ -100,6 +103,11 @@ public final class Terminal implements AutoCloseable {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
+      NodeLog nodeLog = NodeLog.current();
+      if (nodeLog != null) {
+        nodeLog.print(bytes, offset, length);
+        return;
+      }
       byte[] escaped = escape(bytes, offset, length);
       super.write(escaped, 0, escaped.length);
     }

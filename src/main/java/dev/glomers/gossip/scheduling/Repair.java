@@ -8,6 +8,7 @@ import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.FailureDetector;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.runtime.Invariants;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.List;
@@ -266,7 +267,7 @@ public final class Repair {
    * @return a stage that completes once this node has applied a batch from the required peers
    */
   public CompletionStage<Void> catchUp(CatchUpFrom from) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
+    CompletableFuture<Void> done = new NonBlockingFuture<>();
     catchUp = new CatchUp(from, done);
     membership.targets().forEach(peer -> requestSync(peer, "it is catching up"));
     completeCatchUpIfDone();

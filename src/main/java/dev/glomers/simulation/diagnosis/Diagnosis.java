@@ -35,6 +35,8 @@ public final class Diagnosis {
   /** Kinds of anomalies in which a node broke the protocol, except by a late reply. */
   private static final Set<String> PROTOCOL_KINDS =
       Set.of(
+          "blocked",
+          "not-a-reply",
           "ended",
           "not-a-message",
           "ignored-text",

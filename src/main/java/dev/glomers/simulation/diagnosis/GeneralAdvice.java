@@ -6,6 +6,7 @@ import dev.glomers.simulation.workload.Evidence;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -14,6 +15,11 @@ import java.util.stream.Stream;
  */
 final class GeneralAdvice {
   private record Advice(String meaning, String remedy) {}
+
+  /**
+   * The kinds whose evidence names a line of the node's code, and has the remedy as its details.
+   */
+  private static final Set<String> SELF_EXPLAINING_KINDS = Set.of("blocked", "not-a-reply");
 
   private static final Advice POLL_SKIPPED =
       new Advice(
@@ -60,6 +66,10 @@ final class GeneralAdvice {
     Evidence evidence = anomaly.evidence();
     if (evidence instanceof ProtocolViolation violation) {
       return ProtocolAdvice.explain(violation);
+    }
+    if (SELF_EXPLAINING_KINDS.contains(anomaly.kind())) {
+      String remedy = String.join(" ", evidence.details());
+      return new Cause(anomaly.kind(), evidence.summary(), remedy, List.of());
     }
     List<String> allLines =
         Stream.concat(Stream.of(evidence.summary()), evidence.details().stream()).toList();

@@ -25,10 +25,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JsonLinesTrace implements Trace {
   private final Consumer<String> output;
+  private final boolean includesLog;
 
   /** Creates a trace that passes each line to {@code output}, without a line terminator. */
   public JsonLinesTrace(Consumer<String> output) {
+    this(output, /* includesLog= */ true);
+  }
+
+  private JsonLinesTrace(Consumer<String> output, boolean includesLog) {
     this.output = output;
+    this.includesLog = includesLog;
+  }
+
+  /** Creates a trace that omits the lines that the nodes log. */
+  public static JsonLinesTrace withoutLog(Consumer<String> output) {
+    return new JsonLinesTrace(output, /* includesLog= */ false);
   }
 
   @Override
@@ -100,7 +111,9 @@ public final class JsonLinesTrace implements Trace {
 
   @Override
   public void logged(long timeNanos, String node, String line) {
-    write(new Line(timeNanos, "logged").with("node", node).with("line", line));
+    if (includesLog) {
+      write(new Line(timeNanos, "logged").with("node", node).with("line", line));
+    }
   }
 
   private void write(Line line) {

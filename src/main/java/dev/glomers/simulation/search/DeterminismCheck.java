@@ -11,7 +11,8 @@ import java.util.Optional;
 /**
  * Checks that nodes are deterministic, by running one seed twice and comparing the traces. The
  * traces differ only if a node depends on something that the simulator does not control, such as
- * the system clock, the iteration order of a hash table or another thread.
+ * the system clock, the iteration order of a hash table or another thread. Log lines are not
+ * compared, because they have no effect on the run.
  *
  * <p>The idea comes from the burn test of Cassandra's Accord.
  */
@@ -33,7 +34,7 @@ public final class DeterminismCheck {
   /**
    * The second run has an event that the first run does not have at the same position.
    *
-   * @param index the event's position in the trace, counted from 0
+   * @param index the event's position in the trace without its log lines, counted from 0
    * @param traceLine the second run's event, as a line of JSON
    */
   public record DifferentEvent(int index, String traceLine) implements Divergence {
@@ -58,8 +59,9 @@ public final class DeterminismCheck {
   /** Runs a seed twice, and returns the first difference between the runs if there is one. */
   public static Optional<Divergence> findDivergence(Simulation simulation, long seed) {
     DeterminismCheck check = new DeterminismCheck();
-    simulation.run(seed, new JsonLinesTrace(line -> check.firstRunHashes.add(line.hashCode())));
-    simulation.run(seed, new JsonLinesTrace(check::compareWithFirstRun));
+    simulation.run(
+        seed, JsonLinesTrace.withoutLog(line -> check.firstRunHashes.add(line.hashCode())));
+    simulation.run(seed, JsonLinesTrace.withoutLog(check::compareWithFirstRun));
     return check.firstDivergence.or(check::missingEvents);
   }
 

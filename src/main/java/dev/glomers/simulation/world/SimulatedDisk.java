@@ -1,6 +1,7 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.StorageException;
@@ -83,7 +84,7 @@ final class SimulatedDisk {
     return new Storage() {
       @Override
       public CompletionStage<Void> open(String node, Consumer<Json> recordConsumer) {
-        CompletableFuture<Void> opened = new CompletableFuture<>();
+        CompletableFuture<Void> opened = new NonBlockingFuture<>();
         scheduler.after(drawAccessTime(), () -> replay(recordConsumer, opened));
         return opened;
       }
@@ -115,7 +116,7 @@ final class SimulatedDisk {
 
   private CompletionStage<Void> write(WriteMode mode, List<?> records, Scheduler scheduler) {
     List<Json> encoded = records.stream().map(Json::of).toList();
-    PendingWrite write = new PendingWrite(mode, encoded, new CompletableFuture<>());
+    PendingWrite write = new PendingWrite(mode, encoded, new NonBlockingFuture<>());
     pendingWrites.add(write);
     if (!syncInProgress) {
       startSync(scheduler);

@@ -4,9 +4,11 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
+import dev.glomers.runtime.NodeStack;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import dev.glomers.runtime.Transport;
+import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
@@ -75,8 +77,16 @@ public final class SimulatedNode extends ServerNode {
   protected void begin() {
     Incarnation started = new Incarnation(random.split());
     Messenger messenger = new Messenger(started, started);
-    challenge = challengeFactory.create(messenger, started, () -> attachDisk().storage(started));
-    runtime = new Node(challenge, messenger, line -> world.log(id(), line));
+    started.runEvent(
+        () ->
+            challenge =
+                challengeFactory.create(messenger, started, () -> attachDisk().storage(started)));
+    runtime =
+        new Node(
+            challenge(),
+            messenger,
+            line -> world.log(id(), line),
+            bug -> world.eventRunner().report(id(), bug));
     incarnation = started;
   }
 
@@ -158,8 +168,12 @@ public final class SimulatedNode extends ServerNode {
 
   private void handle(Packet packet, Duration arrivalTime) {
     world.delivered(packet);
-    runtime().receive(packet.message(runtime()::bodyTypeOf), arrivalTime);
-    checkAndTrace(new MessageReceived(packet));
+    Objects.requireNonNull(incarnation)
+        .runEvent(
+            () -> {
+              runtime().receive(packet.message(runtime()::bodyTypeOf), arrivalTime);
+              checkAndTrace(new MessageReceived(packet));
+            });
   }
 
   /** Checks the node's invariants after an event, and reports the node's state to the trace. */
@@ -188,8 +202,16 @@ public final class SimulatedNode extends ServerNode {
      */
     private final long startNanos = nowNanos();
 
+    private final NodeLog log =
+        new NodeLog(line -> world.logFromChallenge(id(), line), this::wallClock);
+
     Incarnation(RandomGenerator random) {
       this.random = random;
+    }
+
+    /** Runs code that calls the challenge. */
+    void runEvent(Runnable event) {
+      world.eventRunner().run(id(), log, event);
     }
 
     @Override
@@ -239,10 +261,13 @@ public final class SimulatedNode extends ServerNode {
         if (isPaused()) {
           missedEvents.add(this::fire);
         } else if (incarnation == Incarnation.this) {
-          if (!canceled) {
-            runTask();
-          }
-          checkAndTrace(new TimerFired());
+          runEvent(
+              () -> {
+                if (!canceled) {
+                  runTask();
+                }
+                checkAndTrace(new TimerFired());
+              });
         }
       }
 
@@ -250,7 +275,7 @@ public final class SimulatedNode extends ServerNode {
         try {
           task.run();
         } catch (RuntimeException e) {
-          world.log(id(), id() + ": timer failed: " + e);
+          world.log(id(), id() + ": timer failed: " + e + NodeStack.of(e).atUserLine());
         }
       }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The environment that the nodes, services and clients of one run share. The world creates and
@@ -35,7 +36,9 @@ public final class World {
   private final Network network;
   private final ProtocolMonitor protocolMonitor;
   private final InvariantChecker invariantChecker;
-  private final List<String> logLines = new ArrayList<>();
+  private final EventRunner eventRunner;
+  private final List<String> runtimeLogLines = new ArrayList<>();
+  private final List<String> challengeLogLines = new ArrayList<>();
   private int nextClientNumber;
 
   /**
@@ -55,6 +58,7 @@ public final class World {
     this.random = random;
     this.trace = trace;
     nodeIds = IntStream.range(0, nodeCount).mapToObj(index -> "n" + index).toList();
+    eventRunner = new EventRunner(clock);
     network = new Network(clock, latency, faults, random, trace);
     protocolMonitor = new ProtocolMonitor(clock, trace, nodeCount);
     invariantChecker = new InvariantChecker(clock, coverage, this::checkOwnInvariants);
@@ -100,6 +104,10 @@ public final class World {
     return invariantChecker;
   }
 
+  public EventRunner eventRunner() {
+    return eventRunner;
+  }
+
   /** Allocates an unused client ID: {@code c0}, then {@code c1}, and so on. */
   public String allocateClientId() {
     return "c" + nextClientNumber++;
@@ -120,16 +128,32 @@ public final class World {
     trace.delivered(nowNanos(), packet);
   }
 
-  /** Records a log line of the node or service with this ID, in the trace and the run's log. */
+  /**
+   * Records a line of the runtime, such as a handler's failure, in the trace and the run's log.
+   *
+   * @param id the ID of the node or service that the line is about
+   */
   public void log(String id, String line) {
+    record(runtimeLogLines, id, line);
+  }
+
+  /** Records a line that a node's challenge has logged or printed. */
+  void logFromChallenge(String id, String line) {
+    record(challengeLogLines, id, id + ": " + line);
+  }
+
+  private void record(List<String> logLines, String id, String line) {
     if (logLines.size() < MAX_LOG_LINES) {
       logLines.add("%.3f s: %s".formatted(nowNanos() / 1e9, line));
     }
     trace.logged(nowNanos(), id, line);
   }
 
-  /** Returns the first {@value #MAX_LOG_LINES} log lines of the run, each prefixed by its time. */
+  /**
+   * Returns the first {@value #MAX_LOG_LINES} lines of the runtime, followed by as many of the
+   * challenges, each prefixed by its time. A verbose challenge therefore cannot hide a failure.
+   */
   public List<String> logLines() {
-    return List.copyOf(logLines);
+    return Stream.concat(runtimeLogLines.stream(), challengeLogLines.stream()).toList();
   }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
  * which nodes send messages. The callbacks of a future that is completed directly run newest first.
  * The callbacks of a future that completes because another future did run oldest first.
  */
-public final class TCompletableFuture<T> implements TCompletionStage<T> {
+public class TCompletableFuture<T> implements TCompletionStage<T> {
   private final Deque<Dependent> dependents = new ArrayDeque<>(2);
   private boolean done;
   private T value;
@@ -112,7 +112,7 @@ public final class TCompletableFuture<T> implements TCompletionStage<T> {
 
   /** Returns a new future, which {@code step} must complete once this future is done. */
   private <U> TCompletableFuture<U> newDependentStage(Consumer<TCompletableFuture<U>> step) {
-    TCompletableFuture<U> target = new TCompletableFuture<>();
+    TCompletableFuture<U> target = newIncompleteFuture();
     addDependent(
         () -> {
           try {
@@ -134,6 +134,10 @@ public final class TCompletableFuture<T> implements TCompletionStage<T> {
             target.setOutcome(null, wrap(failure));
           }
         });
+  }
+
+  public <U> TCompletableFuture<U> newIncompleteFuture() {
+    return new TCompletableFuture<>();
   }
 
   public boolean isDone() {

@@ -1,0 +1,54 @@
+package dev.glomers.simulation.logging;
+
+import dev.glomers.runtime.NodeStack;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.logging.LogRecord;
+import org.jboss.logmanager.ExtLogRecord;
+import org.jboss.logmanager.formatters.PatternFormatter;
+
+/**
+ * Formats a log record as a real node's console does, but with nothing that varies between two runs
+ * of a seed: the time is simulated, the thread, process and host are constants, and a stack trace
+ * ends with the node's own code.
+ */
+final class RecordFormat {
+  /** Matches the symbol for the real time since the start of logging, with its width. */
+  private static final String RELATIVE_TIME = "(?<!%)%[-.\\d]*r";
+
+  private final PatternFormatter formatter;
+
+  /** Creates a format from a value of {@code quarkus.log.console.format}. */
+  RecordFormat(String pattern) {
+    formatter = new PatternFormatter("%z{UTC}" + pattern.replaceAll(RELATIVE_TIME, ""));
+  }
+
+  /** Returns the lines of a record that was logged at the given simulated time. */
+  List<String> lines(LogRecord original, Instant time) {
+    ExtLogRecord record = new ExtLogRecord(ExtLogRecord.wrap(original));
+    record.setInstant(time);
+    record.setThreadName("main");
+    record.setLongThreadID(1);
+    record.setProcessName("glomers");
+    record.setProcessId(1);
+    record.setHostName("localhost");
+    record.setThrown(null);
+    StringBuilder text = new StringBuilder(formatter.format(record).stripTrailing());
+
+    String separator = ": ";
+    Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Throwable cause = original.getThrown();
+        cause != null && seen.add(cause);
+        cause = cause.getCause()) {
+      text.append(separator).append(cause);
+      for (String frame : NodeStack.of(cause).linesThroughUserCode()) {
+        text.append("\n\tat ").append(frame);
+      }
+      separator = "\nCaused by: ";
+    }
+    return text.toString().lines().toList();
+  }
+}

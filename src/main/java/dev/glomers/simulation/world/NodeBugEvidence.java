@@ -1,0 +1,36 @@
+package dev.glomers.simulation.world;
+
+import dev.glomers.runtime.NodeBug;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
+import java.util.List;
+
+/**
+ * The evidence that a simulated node blocked its event loop, or returned a result that is no reply.
+ *
+ * @param timeNanos the time of the event in which the bug showed, since the start of the run
+ */
+public record NodeBugEvidence(String node, long timeNanos, NodeBug bug) implements Evidence {
+  Anomaly toAnomaly() {
+    return switch (bug.kind()) {
+      case BLOCKED -> new Anomaly("blocked", this, /* beyondMaelstrom= */ false);
+      case NOT_A_REPLY -> new Anomaly("not-a-reply", this, /* beyondMaelstrom= */ true);
+    };
+  }
+
+  @Override
+  public String summary() {
+    return "In %s at %.3f s, %s.".formatted(node, timeNanos / 1e9, bug.observation());
+  }
+
+  @Override
+  public List<String> details() {
+    return List.of(bug.remedy());
+  }
+
+  @Override
+  public List<Operation> operations() {
+    return List.of();
+  }
+}
