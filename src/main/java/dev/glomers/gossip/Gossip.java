@@ -16,6 +16,8 @@ import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.Store;
+import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -48,13 +50,35 @@ public final class Gossip {
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final Provider<Storage> storage;
+  private final KvClient seqKv;
+  private final KvClient linKv;
   private final GossipConfig config;
 
+  /** Creates an engine without dependency injection, with its own clients of the stores. */
   public Gossip(
       MessageBus bus, Scheduler scheduler, Provider<Storage> storage, GossipConfig config) {
+    this(
+        bus,
+        scheduler,
+        storage,
+        new KvClient("seq-kv", bus, scheduler),
+        new KvClient("lin-kv", bus, scheduler),
+        config);
+  }
+
+  @Inject
+  Gossip(
+      MessageBus bus,
+      Scheduler scheduler,
+      Provider<Storage> storage,
+      @Store("seq-kv") KvClient seqKv,
+      @Store("lin-kv") KvClient linKv,
+      GossipConfig config) {
     this.bus = bus;
     this.scheduler = scheduler;
     this.storage = storage;
+    this.seqKv = seqKv;
+    this.linKv = linKv;
     this.config = config;
     String prefix = "glomers.gossip.";
     ConfigChecks.requireAtLeast(Duration.ZERO, config.interval(), prefix + "interval");
@@ -126,8 +150,7 @@ public final class Gossip {
       Storage disk = storage.get();
       return () -> DiskJournal.recover(disk, scheduler, cluster.self());
     }
-    String store = config.durability() == Durability.SEQ_KV ? "seq-kv" : "lin-kv";
-    KvClient kv = new KvClient(store, bus, scheduler);
+    KvClient kv = config.durability() == Durability.SEQ_KV ? seqKv : linKv;
     return new KvPersister(kv, scheduler, config.storeDelay(), cluster)::recover;
   }
 
