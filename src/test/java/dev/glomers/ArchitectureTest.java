@@ -102,7 +102,8 @@ class ArchitectureTest {
       simulation.diagnosis: simulation.evidence part protocol simulation simulation.network simulation.workload
       simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
-          simulation.workload.set simulation.workload.rwregister simulation.world
+          simulation.workload.set simulation.workload.rwregister simulation.world simulation.injection
+      simulation.injection: part protocol runtime
       simulation.fault: part simulation.network simulation.world
       simulation.workload.kafka: part protocol simulation.workload
       simulation.workload.linkv: part protocol simulation.workload

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.function.Predicate;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.CompositeIndex;
 import org.jboss.jandex.IndexReader;
@@ -42,6 +44,32 @@ public final class ClassIndex {
         .filter(usage -> usage.target().kind() == AnnotationTarget.Kind.CLASS)
         .<Class<?>>map(usage -> load(usage.target().asClass().name().toString()))
         .toList();
+  }
+
+  /**
+   * Returns the classes that use one of the annotations, on the class, a member or a parameter.
+   *
+   * @param nameFilter selects classes by their binary names; the other classes are not loaded
+   */
+  public static List<Class<?>> using(
+      List<Class<? extends Annotation>> annotations, Predicate<String> nameFilter) {
+    return annotations.stream()
+        .flatMap(annotation -> index().getAnnotations(annotation).stream())
+        .flatMap(usage -> enclosingClassName(usage.target()).stream())
+        .distinct()
+        .filter(nameFilter)
+        .<Class<?>>map(ClassIndex::load)
+        .toList();
+  }
+
+  private static Optional<String> enclosingClassName(AnnotationTarget target) {
+    return switch (target.kind()) {
+      case CLASS -> Optional.of(target.asClass().name().toString());
+      case FIELD -> enclosingClassName(target.asField().declaringClass());
+      case METHOD -> enclosingClassName(target.asMethod().declaringClass());
+      case METHOD_PARAMETER -> enclosingClassName(target.asMethodParameter().method());
+      default -> Optional.empty();
+    };
   }
 
   /** Returns the binary names of all indexed classes. */

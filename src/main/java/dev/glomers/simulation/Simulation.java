@@ -71,7 +71,8 @@ public final class Simulation {
    * Creates a simulation of the solution for one part (one stage of a challenge, such as 3d). The
    * part supplies the challenge class and its configuration.
    *
-   * @throws NoSuchElementException if the part's challenge or the test's workload does not exist
+   * @throws NoSuchElementException if the part's challenge or the test's workload does not exist,
+   *     or if the challenge uses a feature of CDI that the simulator lacks
    */
   public static Simulation of(Part part, OfficialTest test) {
     return of(test, Wiring.nodeFactory(part))

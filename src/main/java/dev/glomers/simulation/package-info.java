@@ -26,6 +26,7 @@
  * packages that are listed after it:
  *
  * <ul>
+ *   <li>{@code injection}: the replacement for CDI, which gives each incarnation its own beans;
  *   <li>{@code fault}: the catalog of faults, and the nemesis that injects them;
  *   <li>{@code world}: nodes, disks, client connections and the checks of invariants;
  *   <li>{@code service}: Maelstrom's key-value stores and timestamp oracle;

@@ -49,10 +49,8 @@ class WiringTest {
   }
 
   private static <C extends Challenge> C instantiate(Class<C> challenge) {
-    NodeFactory nodes = Wiring.nodeFactory(Parts.find().get("1-echo"), challenge);
-    return new TestCluster<>(1, collaborators -> challenge.cast(nodes.create(collaborators)))
-        .node(0)
-        .challenge();
+    Wiring<C> wiring = Wiring.of(Parts.find().get("1-echo"), challenge);
+    return new TestCluster<>(1, wiring).node(0).challenge();
   }
 
   @Test
@@ -72,7 +70,7 @@ class WiringTest {
   void errorForAnUninjectableParameterNamesItsTypeAndConstructor() {
     assertThatThrownBy(() -> instantiate(UnqualifiedStore.class))
         .hasMessageContaining("KvClient")
-        .hasMessageContaining("UnqualifiedStore(");
+        .hasMessageContaining("the constructor of " + UnqualifiedStore.class.getName());
   }
 
   /** A challenge that sends one request through each deprecated way to inject a service client. */
@@ -96,7 +94,7 @@ class WiringTest {
 
   @Test
   void deprecatedQualifiersInjectClientsOfTheMatchingServices() {
-    NodeFactory nodes = Wiring.nodeFactory(Parts.find().get("1-echo"), DeprecatedQualifiers.class);
+    NodeFactory nodes = Wiring.of(Parts.find().get("1-echo"), DeprecatedQualifiers.class);
     TestCluster<Challenge> cluster = new TestCluster<>(1, nodes::create);
     cluster.run(Duration.ofSeconds(1));
     assertThat(cluster.sent())

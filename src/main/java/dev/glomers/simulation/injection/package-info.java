@@ -1,0 +1,20 @@
+/**
+ * The simulator's replacement for CDI. Quarkus has one container per process, but each incarnation
+ * of each simulated node needs its own beans, also in a plain JUnit test.
+ *
+ * <p>{@link dev.glomers.simulation.injection.Injector} is the entry point. It works in three steps:
+ *
+ * <ol>
+ *   <li>{@code BeanCatalog} discovers the beans and observers of the application.
+ *   <li>{@code BeanGraph} starts from the challenge and resolves every injection point that a node
+ *       can reach. It refuses everything that would not behave as it does in a real node. Both
+ *       steps happen once, before the first run.
+ *   <li>A {@link dev.glomers.simulation.injection.Container} instantiates the graph for one
+ *       incarnation.
+ * </ol>
+ *
+ * <p>The rules are those of ArC, the CDI implementation of Quarkus, and a test compares the two.
+ * There are no client proxies, so an {@code @ApplicationScoped} bean is created when it is
+ * injected, and not at the first call of one of its methods.
+ */
+package dev.glomers.simulation.injection;
