@@ -7,15 +7,14 @@ import dev.glomers.protocol.Tuple;
 import dev.glomers.simulation.diagnosis.Cause;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.workload.JepsenForm;
-import jakarta.inject.Singleton;
 import org.teavm.extension.introspect.IntrospectClass;
 import org.teavm.extension.introspect.IntrospectMethod;
 import org.teavm.extension.spi.reflection.SimpleReflectionPolicy;
 
 /**
  * Selects the classes that support reflection in the browser build; TeaVM removes the metadata of
- * all others. The JSON mapping needs records, dependency injection needs the constructors of beans,
- * and {@link PartTable} needs the configuration interfaces.
+ * all others. The JSON mapping needs records, and {@link PartTable} needs the configuration
+ * interfaces.
  */
 public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
   @Override
@@ -41,8 +40,6 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
                 method.hasAnnotation(JsonValue.class)
                     || method.isConstructor()
                     || isAccessor(method));
-    selectClasses(withAnnotation(Singleton.class))
-        .reflectableMethods(IntrospectMethod::isConstructor);
     selectClasses(
             type -> isProjectClass(type) && type.isInterface() && type.name().contains("Config"))
         .reflectableMethods(ABSTRACT)

@@ -97,6 +97,25 @@ public record PartTable(Map<String, Map<String, String>> parts) {
     return configValue(self, mapping.getAnnotation(ConfigMapping.class).prefix(), mapping);
   }
 
+  /**
+   * Returns the value for a {@code @ConfigProperty}. The code from {@code WiringCompiler} calls it.
+   *
+   * @param defaultValue the value of a property that is not set, or the empty string for none
+   */
+  public static Optional<Object> optionalProperty(
+      Part part, String name, Class<?> type, String defaultValue) {
+    boolean isSet = Objects.requireNonNull(installed.parts.get(part.name())).containsKey(name);
+    String text = isSet ? property(part, name) : defaultValue;
+    return text.isEmpty() ? Optional.empty() : Optional.of(convert(name, text, type));
+  }
+
+  /** Returns the value for a {@code @ConfigProperty} whose type is not {@link Optional}. */
+  public static Object requiredProperty(
+      Part part, String name, Class<?> type, String defaultValue) {
+    return optionalProperty(part, name, type, defaultValue)
+        .orElseThrow(() -> new IllegalArgumentException(name + ": this property is required"));
+  }
+
   /** Returns the text of a property, applying any override and following any reference. */
   private static String property(Part part, String name) {
     String configured = Objects.requireNonNull(installed.parts.get(part.name())).get(name);
@@ -129,7 +148,10 @@ public record PartTable(Map<String, Map<String, String>> parts) {
           new Class<?>[] {group},
           (proxy, method, arguments) -> values.get(method.getName()));
     }
-    String text = property(part, name);
+    return convert(name, property(part, name), type);
+  }
+
+  private static Object convert(String name, String text, Type type) {
     try {
       return convert(text, type);
     } catch (RuntimeException e) {
@@ -153,8 +175,10 @@ public record PartTable(Map<String, Map<String, String>> parts) {
       return Integer.valueOf(text);
     } else if (type == long.class) {
       return Long.valueOf(text);
+    } else if (type == double.class) {
+      return Double.valueOf(text);
     } else if (type == boolean.class) {
-      return Boolean.valueOf(text);
+      return List.of("true", "1", "yes", "y", "on").contains(text.toLowerCase(Locale.ROOT));
     } else if (type == String.class) {
       return text;
     }

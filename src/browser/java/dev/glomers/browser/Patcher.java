@@ -1,14 +1,11 @@
 package dev.glomers.browser;
 
-import dev.glomers.part.ClassIndex;
 import dev.glomers.protocol.MapperFallback;
-import jakarta.inject.Named;
+import dev.glomers.simulation.injection.WiringCompiler;
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.teavm.classlib.java.lang.reflect.TParameter;
 import org.teavm.classlib.java.lang.reflect.TRecordComponent;
 import org.teavm.model.AccessLevel;
 import org.teavm.model.ClassHolder;
@@ -31,7 +28,7 @@ public final class Patcher implements ClassHolderTransformer {
               PartTable.class,
               JdkPatches.class,
               MonitoringPatches.class,
-              TParameter.class,
+              BrowserWiring.class,
               TRecordComponent.class)
           .flatMap(declaringClass -> Stream.of(declaringClass.getMethods()))
           .filter(method -> method.isAnnotationPresent(Patch.class))
@@ -39,8 +36,8 @@ public final class Patcher implements ClassHolderTransformer {
 
   @Override
   public void transformClass(ClassHolder target, ClassHolderTransformerContext context) {
-    if (target.getName().equals(ClassIndex.class.getName())) {
-      hardCodeChallengeClasses(target, context);
+    if (target.getName().equals(BrowserWiring.class.getName())) {
+      WiringCompiler.generateCreateMethod(target, context.getHierarchy());
     }
     if (target.getName().equals(MapperFallback.class.getName())) {
       // The static caches lead to the mapper, and the patched methods do not use them.
@@ -58,23 +55,6 @@ public final class Patcher implements ClassHolderTransformer {
         apply(patch, target, context);
       }
     }
-  }
-
-  /**
-   * Makes {@link ClassIndex#annotatedBy} return a fixed list of the challenge classes. The browser
-   * cannot read the index file, and a simulation looks up nothing else in the index.
-   */
-  private static void hardCodeChallengeClasses(
-      ClassHolder index, ClassHolderTransformerContext context) {
-    index.removeMethod(index.getMethod(new MethodDescriptor("<clinit>", void.class)));
-    MethodHolder method =
-        index.getMethod(new MethodDescriptor("annotatedBy", Class.class, List.class));
-    ProgramEmitter body = ProgramEmitter.create(method, context.getHierarchy());
-    ValueEmitter challenges = body.construct(ArrayList.class);
-    for (Class<?> challenge : ClassIndex.annotatedBy(Named.class)) {
-      challenges.invokeVirtual("add", boolean.class, body.constant(challenge).cast(Object.class));
-    }
-    challenges.cast(List.class).returnValue();
   }
 
   /** The browser has too little metadata to look for annotations and customizers itself. */
