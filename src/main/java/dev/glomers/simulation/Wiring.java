@@ -14,7 +14,7 @@ import java.util.function.Function;
  * {@link Simulation}:
  *
  * <pre>{@code
- * Part part = Parts.find().get("4-counter").with(Map.of("my.batch-size", "3"));
+ * Part part = Parts.find().get("4-g-counter").with(Map.of("my.batch-size", "3"));
  * var cluster = new TestCluster<>(2, Wiring.of(part, MyCounter.class));
  * cluster.request(0, new Add(5));
  * assertThat(cluster.node(0).bean(PendingAdds.class).sum()).isEqualTo(5);

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Test;
 
-/** Tests how the simulator injects dependencies into a challenge's constructor, in place of CDI. */
+/** Tests constructor injection into classes that have no CDI annotations. */
 class WiringTest {
   /** A challenge that does nothing. */
   abstract static class IdleChallenge implements Challenge {

@@ -78,9 +78,18 @@ final class Bean {
       return declaredBy(field, owner, field.getGenericType(), field.getName(), Dependent.class);
     }
     Method method = (Method) producer;
-    // The default name of a getter's bean is the name of its JavaBeans property.
-    String name = lowerCaseFirst(method.getName().replaceFirst("^(get|is)(?=[A-Z])", ""));
-    return declaredBy(method, owner, method.getGenericReturnType(), name, Dependent.class);
+    Type type = method.getGenericReturnType();
+    return declaredBy(method, owner, type, defaultName(method), Dependent.class);
+  }
+
+  /** Returns the name of a method, or that of its JavaBeans property if the method is a getter. */
+  private static String defaultName(Method producer) {
+    String name = producer.getName();
+    if (!name.matches("(get|is)[A-Z].*")) {
+      return name;
+    }
+    String property = name.replaceFirst("get|is", "");
+    return property.matches("[A-Z]{2}.*") ? property : lowerCaseFirst(property);
   }
 
   static Bean builtIn(
@@ -96,8 +105,7 @@ final class Bean {
       Class<? extends Annotation> defaultScope) {
     List<Annotation> annotations = Annotations.withStereotypes(source);
     Set<Qualifier> qualifiers = Qualifier.among(Annotations.of(source));
-    if (Annotations.find(annotations, Named.class).filter(n -> n.value().isEmpty()).isPresent()) {
-      qualifiers.remove(Qualifier.named(""));
+    if (qualifiers.remove(Qualifier.named(""))) {
       qualifiers.add(Qualifier.named(defaultName));
     }
     // A declared scope takes precedence over an inherited one, and both over a stereotype's.

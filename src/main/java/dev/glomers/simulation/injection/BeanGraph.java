@@ -29,7 +29,7 @@ final class BeanGraph {
   private final Map<Bean, Recipe> recipes = new LinkedHashMap<>();
 
   /** The reachable observers, each with the call of its method if it has one. */
-  private final Map<Observer, Optional<Call>> observerCalls = new IdentityHashMap<>();
+  private final IdentityHashMap<Observer, Optional<Call>> observerCalls = new IdentityHashMap<>();
 
   /** The keys of {@link #observerCalls}, in the order in which they are notified. */
   private final List<Observer> observers;

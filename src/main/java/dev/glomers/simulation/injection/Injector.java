@@ -83,9 +83,8 @@ public final class Injector {
     } else if (use.bean().source() == BuiltIn.CONFIG_PROPERTY) {
       try {
         settings.property(site);
-      } catch (NoSuchElementException | IllegalArgumentException e) {
-        String reason = String.valueOf(e.getMessage()).replaceAll("SRCFG\\d+: ", "");
-        throw InjectionException.causedBy(e, "cannot inject " + site + ": " + reason);
+      } catch (RuntimeException e) {
+        throw InjectionException.causedBy(e, "cannot inject " + site + ": " + e.getMessage());
       }
     }
   }

@@ -84,7 +84,7 @@ record Resolver(BeanCatalog catalog, Settings settings) {
       Site element = site.ofTypeArgument();
       Set<Qualifier> qualifiers = Qualifier.among(site.annotations());
       qualifiers.removeIf(qualifier -> qualifier.type() == All.class);
-      return new Dependency.Every(element, lookUp(element, qualifiers));
+      return new Dependency.Every(element, Bean.preferred(lookUp(element, qualifiers)));
     } else if (type == Instance.class || type == Provider.class) {
       Site element = site.ofTypeArgument();
       List<Bean> candidates = lookUp(element, element.requiredQualifiers());
