@@ -19,9 +19,10 @@ package dev.glomers.runtime;
  * }
  * }</pre>
  *
- * <p>A challenge declares its collaborators as constructor parameters: a {@link MessageBus}, a
- * {@link KvClient}, a {@link Scheduler} and, if its state must survive a crash, a {@code Provider}
- * of {@link Storage}.
+ * <p>A challenge is a CDI bean. It injects its collaborators through its constructor or its fields:
+ * a {@link MessageBus}, a {@link KvClient}, a {@link Scheduler} and, if its state must survive a
+ * crash, a {@code Provider} of {@link Storage}. It can also inject configuration properties and its
+ * own helper beans. In the simulator, each node has its own beans, and a restart replaces them.
  *
  * <p>All handlers, timers and callbacks of a node run on one event loop, one at a time, so a
  * challenge needs no locks. A challenge must take time, timers and randomness only from the
