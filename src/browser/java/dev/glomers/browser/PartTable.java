@@ -67,6 +67,11 @@ public record PartTable(Map<String, Map<String, String>> parts) {
   }
 
   @Patch(Part.class)
+  public static boolean declares(Part self, String property) {
+    return Objects.requireNonNull(installed.parts.get(self.name())).containsKey(property);
+  }
+
+  @Patch(Part.class)
   public static Map<String, String> overridden(Part self) {
     return overrides;
   }

@@ -1,19 +1,15 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Terminal;
-import dev.glomers.node.StdioNode;
 import dev.glomers.part.Installation;
 import dev.glomers.part.Parts;
 import dev.glomers.part.RequiredProperties;
 import dev.glomers.runtime.StorageException;
 import io.quarkus.runtime.Application;
 import io.quarkus.runtime.ApplicationLifecycleManager;
-import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
-import jakarta.enterprise.context.Dependent;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -97,28 +93,16 @@ public final class Main {
     }
 
     if (part.isPresent()) {
-      startReadingStdin();
+      NodeApplication.startReadingInput();
       parts.configureQuarkusForNode(part.get());
       return NodeApplication.class;
     }
     parts.configureQuarkusForCommand();
     if (usesProfile && parts.hasChallengeWithoutPart()) {
-      startReadingStdin();
+      NodeApplication.startReadingInput();
       return NodeApplication.class;
     }
     return CommandApplication.class;
-  }
-
-  private static void startReadingStdin() {
-    if (Installation.isPackaged()) {
-      StdioNode.startReadingStdin();
-      return;
-    }
-    // Dev mode and tests replace the standard streams. A test cannot write to the new System.in, so
-    // its node gets an empty input, and exits once it has created its beans.
-    boolean isTest = LaunchMode.current() == LaunchMode.TEST;
-    StdioNode.startReading(
-        isTest ? InputStream.nullInputStream() : System.in, Terminal.unfiltered(System.out));
   }
 
   /** Makes a native executable behave as the JVM does. */
@@ -130,22 +114,6 @@ public final class Main {
     // Silence the warning that the run-time profile, which names a part, differs from the build's.
     String recorder = "io.quarkus.runtime.configuration.ConfigRecorder";
     System.setProperty("quarkus.log.category.\"" + recorder + "\".level", "ERROR");
-  }
-
-  /** Runs this process as one node of a cluster until its input ends. */
-  @Dependent
-  static class NodeApplication implements QuarkusApplication {
-    private final StdioNode node;
-
-    NodeApplication(StdioNode node) {
-      this.node = node;
-    }
-
-    @Override
-    public int run(String... args) {
-      node.run();
-      return ExitStatus.OK.code();
-    }
   }
 
   /**

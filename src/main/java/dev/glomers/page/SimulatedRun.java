@@ -38,8 +38,11 @@ public record SimulatedRun(
    * @throws RuntimeException if the address is invalid; the message names the offending parameter
    */
   public static SimulatedRun of(RunAddress address, Function<String, Part> partByName) {
+    Part unchanged = partByName.apply(address.get("part"));
+    Map<String, String> properties = properties(address, unchanged);
     Map<String, String> options = testOptions(address);
-    Part part = partByName.apply(address.get("part")).with(properties(address));
+    options.keySet().removeAll(properties.keySet());
+    Part part = unchanged.with(properties);
     List<OfficialTest> officialTests = part.tests();
     OfficialTest.Builder test = officialTests.get(0).but();
     options.forEach((name, text) -> test.read(TestOption.named(name), text));
@@ -60,10 +63,11 @@ public record SimulatedRun(
     return new SimulatedRun(part, simulation, seed, official, longParameter(address, "from", 0));
   }
 
-  private static Map<String, String> properties(RunAddress address) {
+  /** An address may set the application's own properties, but not those of Quarkus. */
+  private static Map<String, String> properties(RunAddress address, Part part) {
     Map<String, String> properties = new TreeMap<>();
     for (String name : address.names()) {
-      if (name.startsWith(PROPERTY_PREFIX)) {
+      if (name.startsWith(PROPERTY_PREFIX) || (name.contains(".") && part.declares(name))) {
         properties.put(name, address.get(name));
       }
     }
@@ -73,7 +77,7 @@ public record SimulatedRun(
   private static Map<String, String> testOptions(RunAddress address) {
     Map<String, String> options = new TreeMap<>();
     for (String name : address.names()) {
-      if (!name.startsWith(PROPERTY_PREFIX) && !RESERVED_PARAMETERS.contains(name)) {
+      if (!RESERVED_PARAMETERS.contains(name)) {
         options.put(name, address.get(name));
       }
     }

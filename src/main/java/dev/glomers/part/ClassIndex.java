@@ -72,6 +72,11 @@ public final class ClassIndex {
     };
   }
 
+  /** Returns whether the application is a separate project, which uses this one as a library. */
+  public static boolean hasSeparateProject() {
+    return index() instanceof CompositeIndex;
+  }
+
   /** Returns the binary names of all indexed classes. */
   static List<String> classNames() {
     return index().getKnownClasses().stream().map(type -> type.name().toString()).toList();

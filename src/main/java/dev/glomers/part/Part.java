@@ -174,6 +174,11 @@ public final class Part {
     return RequiredProperties.valueOf(name, type, defaultValue, configuration());
   }
 
+  /** Returns whether a {@code @ConfigMapping} or a {@code @ConfigProperty} has this property. */
+  public boolean declares(String property) {
+    return PropertyNames.all().contains(property);
+  }
+
   /** Returns a copy of this part in which the given properties override all other sources. */
   public Part with(Map<String, String> properties) {
     List<ConfigSource> extended = new ArrayList<>(sources);

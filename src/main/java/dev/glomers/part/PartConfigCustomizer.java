@@ -19,7 +19,7 @@ public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomiz
     }
     // A node rejects unknown properties, and it has no mapping for those that describe the test.
     builder.withMappingIgnore(PartConfig.PREFIX + ".**");
-    LegacyProperties.addTo(builder);
+    LegacyProperties.addTo(builder).withInterceptors(new CurrentPartInterceptor());
     // Quarkus discovers customizers only while it builds the application, and then it reads the
     // project's files itself. At run time, generated code calls this class.
     if (!builder.isAddDiscoveredCustomizers()) {

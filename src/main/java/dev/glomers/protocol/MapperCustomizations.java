@@ -26,9 +26,6 @@ final class MapperCustomizations {
   private static final String LIBRARY_PACKAGE = "dev.glomers.";
   private static final String CHALLENGE_PACKAGE = "dev.glomers.challenge.";
 
-  /** Only a separate project, which uses Glomers as a library, has this resource. */
-  private static final String PROJECT_INDEX = "/META-INF/glomers-project.idx";
-
   private MapperCustomizations() {}
 
   /** Returns whether the class is the application's own and the mapper is customized. */
@@ -37,8 +34,7 @@ final class MapperCustomizations {
       return false;
     }
     // In a clone of Glomers, the user's challenges share a package with the built-in ones.
-    return !type.getName().startsWith(CHALLENGE_PACKAGE)
-        || MapperCustomizations.class.getResource(PROJECT_INDEX) == null;
+    return !type.getName().startsWith(CHALLENGE_PACKAGE) || !ClassIndex.hasSeparateProject();
   }
 
   /**

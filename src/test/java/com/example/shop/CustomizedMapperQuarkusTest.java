@@ -15,12 +15,10 @@ import io.quarkus.test.junit.TestProfile;
 import jakarta.inject.Singleton;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests an application that customizes Quarkus's mapper. */
 @QuarkusTest
 @TestProfile(CustomizedMapperQuarkusTest.WithCustomizer.class)
-@Isolated
 class CustomizedMapperQuarkusTest {
   /** Quarkus enables the nested bean only for this profile. */
   public static final class WithCustomizer implements QuarkusTestProfile {

@@ -6,11 +6,9 @@ import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests the commands whose outcome depends on how the main method starts Quarkus. */
 @QuarkusMainTest
-@Isolated("starts Quarkus")
 class ApplicationQuarkusTest {
   @Test
   @Launch({"config", "3d", "-Dglomers.gossip.guard=7ms"})

@@ -46,8 +46,11 @@ class OwnProjectIT {
     assertThat(project.resolve("target/surefire-reports/org.example.RumorTest.txt"))
         .content()
         .contains("Tests run: 2, Failures: 0, Errors: 0");
+    assertThat(project.resolve("target/surefire-reports/org.example.SumQuarkusTest.txt"))
+        .content()
+        .contains("Tests run: 1, Failures: 0, Errors: 0");
     assertThat(shell.output("target/glomers", "simulate", "all"))
-        .contains("7-tickets", "rumor")
+        .contains("7-tickets", "8-sum", "rumor")
         .doesNotContain("not checked");
     for (ManualPage page : pages) {
       reader.runCommands(page);

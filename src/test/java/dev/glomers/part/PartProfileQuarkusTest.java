@@ -14,10 +14,11 @@ import jakarta.inject.Inject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
+import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Starts Quarkus with the profile of a part. The nested beans require properties that are not set,
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @QuarkusTest
 @TestProfile(PartProfileQuarkusTest.Part3d.class)
-@Isolated("starts Quarkus")
 class PartProfileQuarkusTest {
   private static final String PART_FILE = "config/application-3d-broadcast.properties";
 
@@ -88,6 +88,14 @@ class PartProfileQuarkusTest {
             .isEqualTo(config.getConfigValue(property).getValue());
       }
     }
+  }
+
+  @Test
+  void staticLookupInASimulatedNodeSeesThatNodesPart() {
+    Supplier<String> interval =
+        () -> ConfigProvider.getConfig().getValue("glomers.gossip.interval", String.class);
+    assertThat(CurrentPart.callWith(Parts.find().get("3e"), interval)).isEqualTo("1640ms");
+    assertThat(interval.get()).isEqualTo("335ms");
   }
 
   @Test

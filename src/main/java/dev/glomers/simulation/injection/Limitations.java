@@ -33,7 +33,6 @@ final class Limitations {
   private static final String USE_INSTANCE = "inject the bean, or an Instance of it";
 
   private static final String INSTANCE = "jakarta.enterprise.inject.Instance";
-  private static final String CONFIG_PROVIDER = "org.eclipse.microprofile.config.ConfigProvider";
 
   /** A method that beans must not call. The class file of a caller names its class and itself. */
   private record ForbiddenCall(String className, String method, String advice) {
@@ -54,11 +53,10 @@ final class Limitations {
 
   private static final List<ForbiddenCall> FORBIDDEN_CALLS =
       List.of(
-          // These methods return the command's own container or configuration, not the node's.
+          // These methods return the command's own container, not the node's.
           new ForbiddenCall("io.quarkus.arc.Arc", "container", USE_INSTANCE),
           new ForbiddenCall("io.quarkus.arc.Arc", "requireContainer", USE_INSTANCE),
           new ForbiddenCall("jakarta.enterprise.inject.spi.CDI", "current", USE_INSTANCE),
-          new ForbiddenCall(CONFIG_PROVIDER, "getConfig", "inject the Config"),
           // The simulator's implementations of these interfaces lack these methods.
           new ForbiddenCall("jakarta.enterprise.event.Event", "fireAsync", "call fire()"),
           new ForbiddenCall(INSTANCE, "destroy", "just drop the reference to the bean"),

@@ -31,7 +31,10 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.junit.jupiter.api.Test;
 
-/** Tests the behavior that only simulated nodes have. {@code SameAsArcTest} covers CDI's rules. */
+/**
+ * Tests the behavior that only simulated nodes have. {@code SameAsArcQuarkusTest} covers CDI's
+ * rules.
+ */
 @SuppressWarnings("NullAway.Init") // A qualifier implies @Inject.
 class InjectorTest {
   private final Part part = Parts.find().get("1-echo");

@@ -34,7 +34,6 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
-import org.eclipse.microprofile.config.ConfigProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -144,12 +143,6 @@ class RefusalTest {
     }
   }
 
-  static class UsesConfigProvider extends Idle {
-    Object config() {
-      return ConfigProvider.getConfig();
-    }
-  }
-
   @Singleton
   static class SingletonCycle extends Idle {
     @Inject Partner partner;
@@ -189,7 +182,6 @@ class RefusalTest {
         arguments(Prefixed.class, "uses a prefix of its own"),
         arguments(UsesArc.class, "UsesArc uses Arc.container"),
         arguments(UsesCdi.class, "UsesCdi uses CDI.current"),
-        arguments(UsesConfigProvider.class, "uses ConfigProvider.getConfig.*; inject the Config"),
         arguments(SingletonCycle.class, "Partner depend on each other; inject a Provider"),
         arguments(ConstructorCycle.class, "depend on each other through a constructor"));
   }

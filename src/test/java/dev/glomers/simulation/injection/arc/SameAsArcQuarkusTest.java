@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Creates the same beans with Quarkus and with the simulator, and compares what they observe. */
 @QuarkusTest
-class SameAsArcTest {
+class SameAsArcQuarkusTest {
   @Inject Instance<Probe> realProbes;
 
   /** Gives a simulated node the probes. The class has no scope, so Quarkus ignores it. */
