@@ -29,6 +29,10 @@
     <!-- These orders start the slowest test classes first, so that all cores finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
+    <test.orderer>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</test.orderer>
+
+    <!-- The profile selected-tests changes these -->
+    <test.parallel>true</test.parallel>
     <quarkus-test.phase>test</quarkus-test.phase>
 
     <!-- A framework sets the fields with these annotations, so NullAway needs no initializer -->
@@ -302,11 +306,11 @@
                 <exclude>**/*$*</exclude>
               </excludes>
               <systemPropertyVariables>
-                <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
+                <junit.jupiter.execution.parallel.enabled>${test.parallel}</junit.jupiter.execution.parallel.enabled>
                 <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
                 <!-- More threads than cores, because tests of processes wait -->
                 <junit.jupiter.execution.parallel.config.dynamic.factor>1.5</junit.jupiter.execution.parallel.config.dynamic.factor>
-                <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
+                <junit.jupiter.testclass.order.default>${test.orderer}</junit.jupiter.testclass.order.default>
               </systemPropertyVariables>
             </configuration>
           </execution>
@@ -418,7 +422,8 @@
       </build>
     </profile>
 
-    <!-- -Dtest overrides the patterns of both executions of Surefire, so only one of them may run -->
+    <!-- -Dtest overrides the patterns of both executions of Surefire. Only the first one runs
+         then, with the settings that tests which start Quarkus need. -->
     <profile>
       <id>selected-tests</id>
       <activation>
@@ -428,6 +433,8 @@
       </activation>
       <properties>
         <quarkus-test.phase>none</quarkus-test.phase>
+        <test.parallel>false</test.parallel>
+        <test.orderer>io.quarkus.test.config.QuarkusClassOrderer</test.orderer>
       </properties>
     </profile>
 
