@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>This class takes the place of Quarkus's own search for two reasons. Quarkus knows only the
  * working directory, but Maelstrom does not start nodes in the project. And Quarkus's search opens
- * the application's jar as a file system, which adds at least 15 % to the start of a node.
+ * the application's jar as a file system, which adds about 15 % to the start of a node.
  */
 final class ConfigFiles {
   /** The name of the file whose settings apply to all profiles. */

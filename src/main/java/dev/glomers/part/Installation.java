@@ -48,7 +48,7 @@ public record Installation(Path home, Path config) {
         || System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
       return true;
     }
-    return codeLocation().toString().endsWith("quarkus-run.jar");
+    return codeLocation().endsWith("quarkus-run.jar");
   }
 
   private static Path findHome() {
@@ -68,9 +68,13 @@ public record Installation(Path home, Path config) {
     return Files.isDirectory(code) ? codeParent : Path.of("target").toAbsolutePath();
   }
 
+  /** Returns the jar, the executable or the directory from which this class was loaded. */
   private static Path codeLocation() {
     URL location = Installation.class.getProtectionDomain().getCodeSource().getLocation();
-    return Path.of(URI.create(location.toString()));
+    // The class loader of Quarkus's continuous testing records no location.
+    return location == null
+        ? Path.of("target/classes").toAbsolutePath()
+        : Path.of(URI.create(location.toString()));
   }
 
   /** Returns the directory that contains {@link #config}: the root of the project or package. */

@@ -50,8 +50,11 @@ public final class RequiredPropertyExtension implements BuildCompatibleExtension
     String value() default "";
   }
 
-  /** Replaces the qualifiers in one class. */
-  @Enhancement(types = Object.class, withSubtypes = true, withAnnotations = ConfigProperty.class)
+  /**
+   * Replaces the qualifiers in one class. This method visits every class, because the filter {@code
+   * withAnnotations} makes Quarkus warn about annotation classes that are not on the class path.
+   */
+  @Enhancement(types = Object.class, withSubtypes = true)
   public void deferRequiredProperties(ClassConfig bean) {
     for (FieldConfig field : bean.fields()) {
       String defaultName = field.info().declaringClass().name() + "." + field.info().name();
