@@ -20,7 +20,11 @@ profiles() {
   done
 }
 profiles | while IFS= read -r profile; do
-  case $profile in prod | dev | test) ;; *) cp glomers "nodes/$profile" ;; esac
+  # Quarkus's own profiles are parts only if their files describe a test
+  case $profile in
+    prod | dev | test) grep -qs part.workload "../config/application-$profile.properties" || continue ;;
+  esac
+  cp glomers "nodes/$profile"
 done
 if [ -z "$(ls nodes)" ]; then
   echo "There is no part: describe one in config/application-<part>.properties" >&2

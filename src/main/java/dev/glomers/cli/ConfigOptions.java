@@ -1,11 +1,14 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
+import dev.glomers.part.CommandLineProperties;
 import dev.glomers.part.Parts;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -16,7 +19,7 @@ import picocli.CommandLine.ScopeType;
  * exist only so that every command accepts them and shows them in its help.
  */
 final class ConfigOptions {
-  private static final String PROPERTY_OPTION = "-D";
+  static final String PROPERTY_OPTION = "-D";
 
   @Option(
       names = Parts.DIRECTORY_OPTION,
@@ -35,9 +38,15 @@ final class ConfigOptions {
       mapFallbackValue = "",
       scope = ScopeType.INHERIT,
       description =
-          "Set a configuration property, as in -Dglomers.gossip.interval=100ms. The value"
-              + " overrides all files and environment variables.")
+          "Set a configuration property. The value overrides all files and environment variables.")
   @Nullable Map<String, String> properties;
+
+  /** Returns this command's {@code -D} options for a shell, each preceded by a space. */
+  static String propertiesAsCommandLine() {
+    return CommandLineProperties.asOptions().stream()
+        .map(option -> " " + TestText.shellQuote(option))
+        .collect(Collectors.joining());
+  }
 
   /** Removes {@code --parts} from the arguments. Returns its value, or null if it is absent. */
   static @Nullable String removeDirectory(List<String> arguments) {

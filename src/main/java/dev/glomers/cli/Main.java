@@ -1,6 +1,8 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Terminal;
+import dev.glomers.cli.sweep.UserError;
+import dev.glomers.part.CommandLineProperties;
 import dev.glomers.part.Installation;
 import dev.glomers.part.Parts;
 import dev.glomers.part.RequiredProperties;
@@ -13,10 +15,7 @@ import io.quarkus.runtime.annotations.QuarkusMain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.graalvm.nativeimage.VMRuntime;
@@ -43,13 +42,9 @@ public final class Main {
     // The first record is expensive, because it looks up the name of the host.
     Logger.getLogger("").setLevel(Level.INFO);
     Terminal terminal = Terminal.installFilter();
-    Properties originalProperties = (Properties) System.getProperties().clone();
-    Set<String> changedProperties = Set.of();
     try {
       List<String> arguments = new ArrayList<>(List.of(args));
-      Map<String, String> properties = ConfigOptions.removeProperties(arguments);
-      changedProperties = properties.keySet();
-      System.getProperties().putAll(properties);
+      CommandLineProperties.set(ConfigOptions.removeProperties(arguments));
       Parts.setUserDirectory(ConfigOptions.removeDirectory(arguments));
       if (!Installation.isPackaged()) {
         determineLaunchMode();
@@ -60,9 +55,7 @@ public final class Main {
     } finally {
       // Dev mode and tests call this method again in the same JVM.
       terminal.close();
-      for (String name : changedProperties) {
-        System.getProperties().compute(name, (unused, value) -> originalProperties.get(name));
-      }
+      CommandLineProperties.clear();
     }
   }
 
@@ -101,6 +94,13 @@ public final class Main {
     if (usesProfile && parts.hasChallengeWithoutPart()) {
       NodeApplication.startReadingInput();
       return NodeApplication.class;
+    }
+    if (usesProfile) {
+      List<String> profiles = parts.requestedProfiles();
+      UserError.throwUnless(
+          profiles.isEmpty(),
+          "no command is given, and quarkus.profile=%s names no part; see glomers parts"
+              .formatted(String.join(",", profiles)));
     }
     return CommandApplication.class;
   }

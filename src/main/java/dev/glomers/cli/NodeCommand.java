@@ -31,8 +31,7 @@ final class NodeCommand implements Runnable {
       completionCandidates = PartArgument.Completions.class,
       description =
           "The part whose solution to run, such as 3d or 3d-broadcast. Default: the"
-              + " part that the property quarkus.profile or the environment variable"
-              + " QUARKUS_PROFILE names.")
+              + " part that Quarkus's profile names, for example in QUARKUS_PROFILE.")
   String part;
 
   @Override

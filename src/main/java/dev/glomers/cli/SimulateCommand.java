@@ -1,9 +1,12 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.SavedFailure;
+import dev.glomers.part.CommandLineProperties;
 import dev.glomers.simulation.world.StallMonitor;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -51,13 +54,15 @@ final class SimulateCommand implements Callable<Integer> {
       return runUnlessStuck(session).code();
     }
     SavedFailure saved = SavedFailure.read(options.failure.replayFile);
-    saved.properties().forEach(System::setProperty);
+    Map<String, String> properties = new HashMap<>(saved.properties());
+    properties.keySet().removeAll(CommandLineProperties.get().keySet());
+    properties.forEach(System::setProperty);
     try {
       // Parsing again overwrites the fields of the mixins that the session reads.
       spec.root().commandLine().parseArgs(argumentsForReplay(saved));
       return runUnlessStuck(session).code();
     } finally {
-      saved.properties().keySet().forEach(System::clearProperty);
+      properties.keySet().forEach(System::clearProperty);
       saved
           .versionWarning(session.lastAnomalies())
           .ifPresent(warning -> System.err.println("glomers: " + warning));

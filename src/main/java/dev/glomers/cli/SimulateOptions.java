@@ -27,6 +27,6 @@ final class SimulateOptions {
 
   @Option(
       names = "--log-stderr",
-      description = "Print on stderr all that the nodes log or print, with the time and the node.")
+      description = "Print the nodes' log of one seed on stderr, with the time of each line.")
   boolean logStderr;
 }

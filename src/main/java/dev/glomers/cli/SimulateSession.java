@@ -140,7 +140,12 @@ final class SimulateSession {
   private Sweep newSweep(TestCase testCase) {
     String changes = testOptions.asCommandLine() + (options.sweep.swarm ? " --swarm" : "");
     String reconcile = options.checkDeterminism ? " --reconcile" : "";
-    String replayCommand = "glomers simulate " + testCase.part() + changes + reconcile;
+    String replayCommand =
+        "glomers simulate "
+            + testCase.part()
+            + changes
+            + reconcile
+            + ConfigOptions.propertiesAsCommandLine();
     boolean official = changes.isEmpty();
     return new Sweep(testCase, seed -> replayCommand + " --seed " + seed, official);
   }

@@ -91,7 +91,8 @@ final class TargetOptions {
     if (bin != null) {
       command.append(" --bin ").append(TestText.shellQuote(bin.toString()));
     }
-    command.append(testOptions).append(" --seed ").append(seed);
+    command.append(testOptions).append(ConfigOptions.propertiesAsCommandLine());
+    command.append(" --seed ").append(seed);
     if (!programArguments().isEmpty()) {
       command.append(" --");
       for (String argument : programArguments()) {

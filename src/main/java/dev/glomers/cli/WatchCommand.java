@@ -127,7 +127,9 @@ final class WatchCommand implements Callable<Integer> {
     RunAddress address = baseAddress();
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
       String name = withoutDashes(option.longestName());
-      if (!NON_ADDRESS_OPTIONS.contains(name)) {
+      // The properties of -D reach the address through the part.
+      if (!NON_ADDRESS_OPTIONS.contains(name)
+          && !option.longestName().equals(ConfigOptions.PROPERTY_OPTION)) {
         if (!option.isMultiValue()) {
           address.remove(name);
         }

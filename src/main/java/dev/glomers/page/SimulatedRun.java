@@ -67,11 +67,16 @@ public record SimulatedRun(
   private static Map<String, String> properties(RunAddress address, Part part) {
     Map<String, String> properties = new TreeMap<>();
     for (String name : address.names()) {
-      if (name.startsWith(PROPERTY_PREFIX) || (name.contains(".") && part.declares(name))) {
+      if (name.startsWith(PROPERTY_PREFIX) || (!isOptionOrReserved(name) && part.declares(name))) {
         properties.put(name, address.get(name));
       }
     }
     return properties;
+  }
+
+  private static boolean isOptionOrReserved(String name) {
+    return RESERVED_PARAMETERS.contains(name)
+        || TestOption.ALL.stream().anyMatch(option -> option.name().equals(name));
   }
 
   private static Map<String, String> testOptions(RunAddress address) {

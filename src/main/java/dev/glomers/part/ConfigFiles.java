@@ -16,19 +16,21 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the configuration files in Quarkus's standard locations, and gives them Quarkus's
- * priorities. In ascending order, the locations are:
+ * Finds the configuration files in Quarkus's standard locations, in the project and in the working
+ * directory. In ascending order of priority, the locations are:
  *
  * <ol>
  *   <li>{@code META-INF/microprofile-config.properties} on the class path;
  *   <li>{@code application.properties} on the class path;
  *   <li>{@code config/application.properties} in the project, then in the user's directory of
- *       parts, then in the working directory;
+ *       parts;
+ *   <li>{@code config/application.properties} in the working directory;
  *   <li>{@code .env} in the project, then in the working directory.
  * </ol>
  *
  * <p>Beside each <em>shared</em> properties file there may be a file for each profile, such as
- * {@code application-3d-broadcast.properties}, which overrides the shared file.
+ * {@code application-3d-broadcast.properties}. It overrides the shared files of its own entry in
+ * this list, but not those of later entries.
  *
  * <p>This class takes the place of Quarkus's own search for two reasons. Quarkus knows only the
  * working directory, but Maelstrom does not start nodes in the project. And Quarkus's search opens
@@ -38,13 +40,15 @@ final class ConfigFiles {
   /** The name of the file whose settings apply to all profiles. */
   static final String SHARED_FILE = "application.properties";
 
+  /** The name of the file with environment variables. */
+  static final String ENV_FILE = ".env";
+
   /** The lowest ordinal of a file that belongs to the working directory and not to the project. */
   static final int WORKING_DIRECTORY_ORDINAL = 280;
 
   private static final String APPLICATION = "application";
   private static final String MICROPROFILE = "META-INF/microprofile-config";
   private static final String SUFFIX = ".properties";
-  private static final String ENV_FILE = ".env";
 
   private static final int MICROPROFILE_ORDINAL = 100;
   private static final int CLASS_PATH_ORDINAL = 250;
@@ -60,8 +64,8 @@ final class ConfigFiles {
   private final Installation installation;
   private final @Nullable Path userDirectory;
 
-  /** The working directory, or null if it is the project or if its files are to be ignored. */
-  private final @Nullable Path workingDirectory;
+  /** The files that apply from the working directory, if that directory is not the project. */
+  private final List<Path> workingFiles;
 
   private final ClassLoader classLoader;
   private final List<ConfigSource> sharedSources = new ArrayList<>();
@@ -70,11 +74,11 @@ final class ConfigFiles {
   ConfigFiles(
       Installation installation,
       @Nullable Path userDirectory,
-      @Nullable Path workingDirectory,
+      List<Path> workingFiles,
       ClassLoader classLoader) {
     this.installation = installation;
     this.userDirectory = userDirectory;
-    this.workingDirectory = workingDirectory;
+    this.workingFiles = workingFiles;
     this.classLoader = classLoader;
 
     addResources(sharedSources, MICROPROFILE + SUFFIX, MICROPROFILE_ORDINAL);
@@ -83,11 +87,13 @@ final class ConfigFiles {
     if (userDirectory != null) {
       addFile(sharedSources, userDirectory.resolve(SHARED_FILE), PROJECT_ORDINAL + STEP);
     }
-    addEnvFile(installation.project(), ENV_FILE_ORDINAL - STEP);
-    if (workingDirectory != null) {
-      addFile(sharedSources, configIn(workingDirectory, SHARED_FILE), WORKING_DIRECTORY_ORDINAL);
-      addEnvFile(workingDirectory, ENV_FILE_ORDINAL);
+    Path envFile = installation.project().resolve(ENV_FILE);
+    // Python's virtual environments are often directories of this name.
+    if (Files.isRegularFile(envFile)) {
+      addUnlessUnreadable(sharedSources, envFile, ENV_FILE_ORDINAL - STEP);
     }
+    addWorkingFile(sharedSources, SHARED_FILE, WORKING_DIRECTORY_ORDINAL);
+    addWorkingFile(sharedSources, ENV_FILE, ENV_FILE_ORDINAL);
   }
 
   /** Returns the name of a profile's own file, such as {@code application-1-echo.properties}. */
@@ -121,9 +127,7 @@ final class ConfigFiles {
       addResources(sources, MICROPROFILE + "-" + profile + SUFFIX, MICROPROFILE_ORDINAL + offset);
       addResources(sources, name, CLASS_PATH_ORDINAL + offset);
       addFile(sources, projectFileOf(profile), PROJECT_ORDINAL + STEP + offset);
-      if (workingDirectory != null) {
-        addFile(sources, configIn(workingDirectory, name), WORKING_DIRECTORY_ORDINAL + offset);
-      }
+      addWorkingFile(sources, name, WORKING_DIRECTORY_ORDINAL + offset);
     }
     return sources;
   }
@@ -145,9 +149,8 @@ final class ConfigFiles {
     if (userDirectory != null) {
       names.addAll(profilesWithFileIn(userDirectory));
     }
-    if (workingDirectory != null) {
-      names.addAll(profilesWithFileIn(workingDirectory.resolve("config")));
-    }
+    names.addAll(
+        profilesOf(workingFiles.stream().map(file -> file.getFileName().toString()).toList()));
     // The class path cannot be listed. Its files are in the build's output directory, and the
     // build makes a launcher for each of them.
     names.addAll(profilesWithFileIn(installation.classes()));
@@ -164,23 +167,15 @@ final class ConfigFiles {
 
   /** Returns the profiles for which a directory has a file. The directory need not exist. */
   static List<String> profilesWithFileIn(Path directory) {
+    return profilesOf(fileNamesIn(directory));
+  }
+
+  private static List<String> profilesOf(List<String> fileNames) {
     String prefix = APPLICATION + "-";
-    return fileNamesIn(directory).stream()
+    return fileNames.stream()
         .filter(name -> name.startsWith(prefix) && name.endsWith(SUFFIX))
         .map(name -> name.substring(prefix.length(), name.length() - SUFFIX.length()))
         .toList();
-  }
-
-  /** Returns the configuration files that exist in a working directory, for any profile. */
-  static List<Path> filesIn(Path directory) {
-    List<Path> files = new ArrayList<>();
-    files.add(directory.resolve(ENV_FILE));
-    files.add(configIn(directory, SHARED_FILE));
-    for (String profile : profilesWithFileIn(directory.resolve("config"))) {
-      files.add(configIn(directory, fileName(profile)));
-    }
-    files.removeIf(file -> !Files.isRegularFile(file));
-    return files;
   }
 
   private static List<String> fileNamesIn(Path directory) {
@@ -192,10 +187,6 @@ final class ConfigFiles {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static Path configIn(Path directory, String fileName) {
-    return directory.resolve("config").resolve(fileName);
   }
 
   private static void addFile(List<ConfigSource> sources, Path file, int ordinal) {
@@ -214,16 +205,23 @@ final class ConfigFiles {
     }
   }
 
-  private void addEnvFile(Path directory, int ordinal) {
-    Path file = directory.resolve(ENV_FILE);
-    // Python's virtual environments are often directories of this name.
-    if (Files.isRegularFile(file)) {
-      try {
-        sharedSources.add(ConfigFile.readEnv(file, ordinal));
-      } catch (UncheckedIOException | ConfigurationException e) {
-        // Many tools keep a file of this name, each in a syntax of its own.
-        Notices.printOnce("ignored " + file + ", which is unreadable: " + e.getMessage());
+  private void addWorkingFile(List<ConfigSource> sources, String name, int ordinal) {
+    for (Path file : workingFiles) {
+      if (file.endsWith(name)) {
+        addUnlessUnreadable(sources, file, ordinal);
       }
+    }
+  }
+
+  /** Adds a file that may belong to another program, and may have that program's syntax. */
+  private static void addUnlessUnreadable(List<ConfigSource> sources, Path file, int ordinal) {
+    try {
+      sources.add(
+          file.endsWith(ENV_FILE)
+              ? ConfigFile.readEnv(file, ordinal)
+              : ConfigFile.read(file, ordinal));
+    } catch (UncheckedIOException | ConfigurationException e) {
+      Notices.printOnce("ignored an unreadable file: " + e.getMessage());
     }
   }
 }

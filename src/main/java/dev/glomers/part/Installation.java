@@ -30,16 +30,19 @@ public record Installation(Path home, Path config) {
   /** Locates the installation from which the running code was started. */
   public static Installation find() {
     Path home = findHome();
+    // The build puts a copy of config/ here, so that target/ also works outside its project.
+    Path copyOfConfig = home.resolve("quarkus-app/config");
     for (Path directory = home; directory != null; directory = directory.getParent()) {
       Path config = directory.resolve("config");
       boolean isProjectRoot = Files.exists(directory.resolve("pom.xml"));
+      // A project may define all of its parts on the class path, and have no config/.
+      boolean hasNoConfig = directory.equals(home.getParent()) && !Files.isDirectory(copyOfConfig);
       if (Files.isRegularFile(config.resolve(ConfigFiles.SHARED_FILE))
-          || (isProjectRoot && (Files.isDirectory(config) || directory.equals(home.getParent())))) {
+          || (isProjectRoot && (Files.isDirectory(config) || hasNoConfig))) {
         return new Installation(home, config);
       }
     }
-    // The build puts a copy of config/ here, so that target/ also works outside its project.
-    return new Installation(home, home.resolve("quarkus-app/config"));
+    return new Installation(home, copyOfConfig);
   }
 
   /** Returns false if the program runs from compiled classes: in a test, an IDE or dev mode. */

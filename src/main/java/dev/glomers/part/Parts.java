@@ -52,9 +52,7 @@ public final class Parts {
   private final Installation installation;
   private final @Nullable Path userDirectory;
 
-  /** The working directory if it has configuration files of its own, and otherwise null. */
-  private final @Nullable Path workingDirectory;
-
+  private final boolean readsWorkingDirectory;
   private final ConfigFiles files;
   private final Profiles profiles;
 
@@ -65,8 +63,10 @@ public final class Parts {
       ClassLoader classPath) {
     this.installation = installation;
     this.userDirectory = userDirectory;
-    this.workingDirectory = WorkingDirectory.ifConfigured(workingDirectory, installation);
-    files = new ConfigFiles(installation, userDirectory, this.workingDirectory, classPath);
+    List<Path> workingFiles =
+        WorkingDirectory.configFiles(workingDirectory, installation, userDirectory);
+    readsWorkingDirectory = !workingFiles.isEmpty();
+    files = new ConfigFiles(installation, userDirectory, workingFiles, classPath);
     profiles = new Profiles(files);
   }
 
@@ -172,10 +172,10 @@ public final class Parts {
    * the argument is null. Both real and simulated nodes get their sources from this method.
    */
   List<ConfigSource> sourcesOf(@Nullable String part) {
-    List<String> selected = requestedProfiles();
+    List<String> selected = new ArrayList<>(requestedProfiles());
     if (!selected.isEmpty() && !selected.contains(part)) {
       // A part that is named on the command line replaces one that quarkus.profile names.
-      selected.removeIf(profiles::definesTest);
+      selected.removeIf(profiles::isPartByItself);
     }
     if (part != null && !selected.contains(part)) {
       // The part overrides prod, dev or test, and any further profile overrides the part.
@@ -197,8 +197,10 @@ public final class Parts {
     return sources;
   }
 
-  /** Returns a new list of the requested profiles, with each part's number replaced by its name. */
-  private List<String> requestedProfiles() {
+  /**
+   * Returns the profiles in {@code quarkus.profile}, with each part's number replaced by its name.
+   */
+  public List<String> requestedProfiles() {
     List<String> requested = new ArrayList<>();
     for (String profile : profiles.requested()) {
       requested.add(resolveName(profile).orElse(profile));
@@ -218,13 +220,13 @@ public final class Parts {
       arguments.addAll(List.of(DIRECTORY_OPTION, userDirectory.toString()));
     }
     for (String name : new TreeSet<>(System.getProperties().stringPropertyNames())) {
-      if (configuresNode(name)) {
+      if (CommandLineProperties.get().containsKey(name) || configuresNode(name)) {
         arguments.add("-D" + name + "=" + System.getProperty(name));
       }
     }
     // The files in quarkus.config.locations may have relative paths.
     boolean needsWorkingDirectory =
-        workingDirectory != null || get(partName).configuration().isPropertyPresent(LOCATIONS);
+        readsWorkingDirectory || get(partName).configuration().isPropertyPresent(LOCATIONS);
 
     Path prebuilt = installation.launchers().resolve(partName);
     if (arguments.size() == 2 && !needsWorkingDirectory && Files.exists(prebuilt)) {
@@ -234,6 +236,7 @@ public final class Parts {
         needsWorkingDirectory ? Path.of("").toAbsolutePath() : null, arguments);
   }
 
+  /** Selects among the system properties that were given to {@code java}, or that the JVM set. */
   private static boolean configuresNode(String property) {
     return property.matches("(%|glomers\\.|quarkus\\.(profile|config\\.|log\\.)).*")
         || PropertyNames.all().contains(property);

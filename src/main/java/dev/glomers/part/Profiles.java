@@ -3,6 +3,7 @@ package dev.glomers.part;
 import static io.smallrye.config.ProfileConfigSourceInterceptor.activeName;
 
 import io.quarkus.runtime.LaunchMode;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.common.utils.StringUtil;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,18 +43,25 @@ final class Profiles {
    */
   List<String> activatedBy(List<String> selected) {
     Set<String> active = new LinkedHashSet<>();
-    addWithParents(lookUpList(PARENT), active);
-    if (Collections.disjoint(selected, OF_LAUNCH_MODES)) {
-      addWithParents(List.of(LaunchMode.current().getDefaultProfile()), active);
+    addWithParents(lookUpList(PARENT), List.of(), active);
+    String ofLaunchMode = LaunchMode.current().getDefaultProfile();
+    if (Collections.disjoint(selected, OF_LAUNCH_MODES) && !isPartByItself(ofLaunchMode)) {
+      addWithParents(List.of(ofLaunchMode), List.of(), active);
     }
-    addWithParents(selected, active);
+    addWithParents(selected, List.of(), active);
     return List.copyOf(active);
   }
 
-  private void addWithParents(List<String> profiles, Set<String> active) {
+  private void addWithParents(List<String> profiles, List<String> descendants, Set<String> result) {
     for (String profile : profiles) {
-      addWithParents(lookUpList("%" + profile + "." + PARENT), active);
-      active.add(profile);
+      if (descendants.contains(profile)) {
+        throw new ConfigurationException(
+            PARENT + ": the profile " + profile + " is its own ancestor");
+      }
+      List<String> lineage = new ArrayList<>(descendants);
+      lineage.add(profile);
+      addWithParents(lookUpList("%" + profile + "." + PARENT), lineage, result);
+      result.add(profile);
     }
   }
 
@@ -64,34 +72,49 @@ final class Profiles {
   }
 
   /**
-   * Returns whether a profile is a part, which selects a challenge or a workload. Any other profile
-   * only adjusts the settings of a part.
+   * Returns whether a profile is a part, which selects a challenge or a workload. It may inherit
+   * that selection from a parent profile or, if it has a file of its own, from a shared file. Any
+   * other profile only adjusts the settings of a part.
    */
   boolean isPart(String profile) {
+    Set<String> withParents = new LinkedHashSet<>();
+    addWithParents(List.of(profile), List.of(), withParents);
+    if (withParents.stream().anyMatch(this::isPartByItself)) {
+      return true;
+    }
     return !OF_LAUNCH_MODES.contains(profile)
-        && (sets(profile, ConfigFile.CHALLENGE) || definesTest(profile));
+        && !files.readProfiles(List.of(profile)).isEmpty()
+        && (sets(files.sharedSources(), ConfigFile.CHALLENGE)
+            || sets(files.sharedSources(), WORKLOAD));
   }
 
-  /** Returns whether a profile describes a test, which it does by naming a workload. */
-  boolean definesTest(String profile) {
-    return sets(profile, WORKLOAD);
+  /** Returns whether a profile's own file or keys make it a part. */
+  boolean isPartByItself(String profile) {
+    List<ConfigSource> ownFiles = files.readProfiles(List.of(profile));
+    if (OF_LAUNCH_MODES.contains(profile)) {
+      // Earlier releases allowed a part to have one of these names. Such a part has a test.
+      return sets(ownFiles, WORKLOAD);
+    }
+    return sets(ownFiles, ConfigFile.CHALLENGE)
+        || sets(ownFiles, WORKLOAD)
+        || hasKey(profile, ConfigFile.CHALLENGE)
+        || hasKey(profile, WORKLOAD);
   }
 
-  /** Returns whether a property is set by a profile's file, or by a key for that profile. */
-  private boolean sets(String profile, String property) {
-    List<ConfigSource> sources = new ArrayList<>(files.readProfiles(List.of(profile)));
-    // A profile with a file of its own may inherit the property from a shared file.
-    boolean hasFile = !sources.isEmpty();
-    sources.addAll(files.sharedSources());
+  private static boolean sets(List<ConfigSource> sources, String property) {
     for (ConfigSource source : sources) {
-      for (String key : source.getPropertyNames()) {
-        if ((hasFile || key.startsWith("%"))
-            && activeName(key, List.of(profile)).equals(property)) {
-          return true;
-        }
+      if (source.getValue(property) != null) {
+        return true;
       }
     }
     return false;
+  }
+
+  /** Returns whether a shared file sets a property under a prefix such as {@code %a,profile.}. */
+  private boolean hasKey(String profile, String property) {
+    return files.sharedSources().stream()
+        .flatMap(source -> source.getPropertyNames().stream())
+        .anyMatch(key -> key.startsWith("%") && activeName(key, List.of(profile)).equals(property));
   }
 
   private List<String> lookUpList(String property) {

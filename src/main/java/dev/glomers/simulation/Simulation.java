@@ -85,7 +85,8 @@ public final class Simulation {
 
   /** Creates a simulation whose nodes run the challenges that a factory creates. */
   public static Simulation of(OfficialTest test, NodeFactory nodes) {
-    return of(test, new SimulatedPlatform(nodes));
+    return of(test, new SimulatedPlatform(nodes))
+        .modifiedCopy(copy -> copy.part = Wiring.partOf(nodes));
   }
 
   /** Creates a simulation with a platform's nodes and clock, such as processes in real time. */

@@ -1,5 +1,6 @@
 package dev.glomers.simulation;
 
+import dev.glomers.part.CurrentPart;
 import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.injection.Container;
@@ -7,6 +8,7 @@ import dev.glomers.simulation.injection.Injector;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates a challenge for simulated nodes by dependency injection, as CDI does in a real node. Each
@@ -23,10 +25,12 @@ import java.util.function.Function;
  * @param <C> the class of the challenge
  */
 public final class Wiring<C extends Challenge> implements NodeFactory, Function<Collaborators, C> {
+  private final Part part;
   private final Class<C> challengeClass;
   private final Injector injector;
 
-  private Wiring(Class<C> challengeClass, Injector injector) {
+  private Wiring(Part part, Class<C> challengeClass, Injector injector) {
+    this.part = part;
     this.challengeClass = challengeClass;
     this.injector = injector;
   }
@@ -41,7 +45,7 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
    */
   public static <C extends Challenge> Wiring<C> of(
       Part part, Class<C> challenge, Class<?>... testBeans) {
-    return new Wiring<>(challenge, Injector.of(part, challenge, List.of(testBeans)));
+    return new Wiring<>(part, challenge, Injector.of(part, challenge, List.of(testBeans)));
   }
 
   /**
@@ -50,7 +54,7 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
    * @throws NoSuchElementException if there is no such challenge, or if it cannot be simulated
    */
   static NodeFactory nodeFactory(Part part) {
-    return new Wiring<>(Challenge.class, Injector.of(part));
+    return new Wiring<>(part, Challenge.class, Injector.of(part));
   }
 
   @Override
@@ -64,9 +68,18 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
     return create(collaborators);
   }
 
+  /** Returns the part whose configuration a factory's nodes have, or null if it is no wiring. */
+  static @Nullable Part partOf(Object factory) {
+    return factory instanceof Wiring<?> wiring ? wiring.part : null;
+  }
+
   /** Creates the beans of a new incarnation. */
   Container start(Collaborators collaborators) {
-    return injector.start(collaborators.bus(), collaborators.scheduler(), collaborators.storage());
+    return CurrentPart.callWith(
+        part,
+        () ->
+            injector.start(
+                collaborators.bus(), collaborators.scheduler(), collaborators.storage()));
   }
 
   C challengeIn(Container beans) {

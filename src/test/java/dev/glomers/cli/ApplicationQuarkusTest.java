@@ -33,6 +33,21 @@ class ApplicationQuarkusTest {
   }
 
   @Test
+  @Launch(value = "-Dquarkus.test.profile=3z", exitCode = 2)
+  void profileThatIsNoPartIsNamedIfThereIsNoCommand(LaunchResult result) {
+    assertThat(result.getErrorOutput()).contains("3z names no part");
+  }
+
+  @Test
+  @Launch(
+      value = {"simulate", "1", "-Dglomers.challenge=txn", "--shrink", "0s"},
+      exitCode = 1)
+  void commandThatReproducesAFailureRepeatsThePropertyOptions(LaunchResult result) {
+    assertThat(result.getOutputStream())
+        .anyMatch(line -> line.matches(".*to reproduce: .*-Dglomers.challenge=txn.*"));
+  }
+
+  @Test
   @Launch(
       value = {"simulate", "1", "-Dglomers.gossip.intervall=1s"},
       exitCode = 2)

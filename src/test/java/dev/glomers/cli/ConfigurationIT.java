@@ -67,13 +67,14 @@ class ConfigurationIT extends LauncherFixture {
         Files.writeString(workDirectory.resolve("extra.properties"), setting);
         variables.put("QUARKUS_CONFIG_LOCATIONS", "extra.properties");
       }
-      default -> options.add("-D" + setting);
+      default -> options.addAll(List.of("-Dglomers.challenge=${other}", "-Dother=unique-ids"));
     }
     for (String command : List.of("simulate", "test")) {
       String[] arguments =
           Stream.concat(Stream.of(command), options.stream()).toArray(String[]::new);
       Result result = run(variables, "", glomers(arguments));
-      assertThat(result.status()).as("%s: %s", command, result).isEqualTo(1);
+      assertThat(result.out()).as("%s: %s", command, result).contains("unsupported message type");
+      assertThat(result.status()).isEqualTo(1);
     }
   }
 

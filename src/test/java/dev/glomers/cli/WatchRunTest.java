@@ -20,6 +20,15 @@ class WatchRunTest extends WatchServerFixture {
   }
 
   @Test
+  void propertyOptionIsNotAParameterOfTheAddress() {
+    WatchCommand command = new WatchCommand();
+    new CommandLine(command)
+        .addMixin("config", new ConfigOptions())
+        .parseArgs("#part=4", "-Dglomers.gossip.guard=5ms");
+    assertThat(command.address()).hasToString("part=4");
+  }
+
+  @Test
   void commandLineOptionsOverrideTheUrlAndInterventionsAccumulate() {
     WatchCommand command = new WatchCommand();
     new CommandLine(command)

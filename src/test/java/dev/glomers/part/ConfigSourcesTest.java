@@ -148,13 +148,58 @@ class ConfigSourcesTest {
   }
 
   @Test
+  void partOnTheCommandLineReplacesAProfileThatOnlySelectsAChallenge() throws IOException {
+    write("project/config/application-other.properties", "glomers.challenge=echo");
+    write("project/.env", "QUARKUS_PROFILE=other");
+    assertThat(parts().get("7").challenge()).isEqualTo("broadcast");
+  }
+
+  @Test
+  void additionalProfileAppliesAlthoughASharedFileNamesTheWorkload() throws IOException {
+    write("project/config/application.properties", "glomers.part.workload=echo");
+    write("project/config/application-fast.properties", GUARD + "=1ms");
+    write("project/.env", "QUARKUS_PROFILE=fast");
+    assertThat(valueOf(GUARD)).isEqualTo("1ms");
+  }
+
+  @Test
+  void partNamedProdDoesNotChangeOtherParts() throws IOException {
+    write(
+        "project/config/application-prod.properties",
+        "glomers.part.workload=echo\n" + GUARD + "=1ms");
+    assertThat(parts().names()).containsExactly("7-mine", "prod");
+    assertThat(valueOf(GUARD)).isEqualTo("20ms");
+  }
+
+  @Test
+  void childOfAPartIsAPart() throws IOException {
+    write("project/config/application.properties", "%kid.quarkus.config.profile.parent=7-mine");
+    assertThat(parts().get("kid").challenge()).isEqualTo("broadcast");
+  }
+
+  @Test
+  void cycleOfParentProfilesIsRejected() throws IOException {
+    write("project/config/application.properties", "%x.quarkus.config.profile.parent=x");
+    assertThatThrownBy(() -> parts().names()).hasMessageContaining("x is its own ancestor");
+  }
+
+  @Test
+  void directoryOfPartsIsNotReadAgainAsTheWorkingDirectorysConfig() throws IOException {
+    write("project/config/application-7-mine.properties", GUARD + "=1ms");
+    write("work/config/application.properties", GUARD + "=2ms");
+    Part part = parts(root.resolve("work/config")).get("7");
+    assertThat(part.configuration().getValue(GUARD, String.class)).isEqualTo("1ms");
+  }
+
+  @Test
   void envFileFromWindowsIsRead() throws IOException {
     Files.writeString(root.resolve("project/.env"), "\ufeffGLOMERS_GOSSIP_GUARD=1ms\r\n");
     assertThat(valueOf(GUARD)).isEqualTo("1ms");
   }
 
   @Test
-  void envFileOfAnotherToolDoesNotStopTheProgram() throws IOException {
+  void filesOfAnotherToolDoNotStopTheProgram() throws IOException {
+    write("work/config/application.properties", "home=C:\\users");
     write("work/.env", "HOME=C:\\users\\me");
     Files.createDirectory(root.resolve("project/.env"));
     assertThat(valueOf(GUARD)).isEqualTo("20ms");
@@ -176,9 +221,13 @@ class ConfigSourcesTest {
 
   /** Reads the parts of the test's project, from the test's working directory and class path. */
   private Parts parts() throws IOException {
+    return parts(null);
+  }
+
+  private Parts parts(@Nullable Path userDirectory) throws IOException {
     Installation project = new Installation(root, root.resolve("project/config"));
     ClassLoader loader = classPath(getClass().getClassLoader());
-    return new Parts(project, null, root.resolve("work"), loader);
+    return new Parts(project, userDirectory, root.resolve("work"), loader);
   }
 
   private URLClassLoader classPath(@Nullable ClassLoader parent) throws IOException {

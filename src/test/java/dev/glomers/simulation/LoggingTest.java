@@ -9,6 +9,8 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Handlers;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
 import io.quarkus.logging.Log;
@@ -104,6 +106,22 @@ class LoggingTest {
   void unknownLevelIsRefusedWithItsProperty() {
     assertThatThrownBy(() -> logOf(Map.of(LEVEL, "LOUD"), () -> {}))
         .hasMessageContaining("quarkus.log.level: LOUD is not a log level");
+  }
+
+  static final class LogsAtEachLevel implements Challenge {
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      logAtEachLevel("started");
+    }
+  }
+
+  @Test
+  void clusterWithAWiringHasTheLevelsOfTheWiringsPart() {
+    Part part = Parts.find().get("1-echo").with(Map.of(FORMAT, "%s", LEVEL, "DEBUG"));
+    var cluster = new TestCluster<>(1, Wiring.of(part, LogsAtEachLevel.class));
+    cluster.node(0).kill();
+    cluster.node(0).start();
+    assertThat(cluster.logged()).filteredOn(line -> line.endsWith("started debug")).hasSize(2);
   }
 
   @Test

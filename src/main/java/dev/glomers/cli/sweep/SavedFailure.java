@@ -3,6 +3,7 @@ package dev.glomers.cli.sweep;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.part.BuildVersion;
+import dev.glomers.part.CommandLineProperties;
 import dev.glomers.part.Part;
 import dev.glomers.part.TextFiles;
 import dev.glomers.simulation.network.LatencyDistribution;
@@ -17,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The JSON file that describes a failed run, so that {@code --replay} can reproduce the run. The
@@ -52,11 +54,17 @@ public record SavedFailure(
   }
 
   public static SavedFailure of(Part part, Shrinker.Failure failure) {
+    // A challenge can also read a property that it does not declare, through Config.
+    Map<String, String> properties = new TreeMap<>(CommandLineProperties.get());
+    properties
+        .keySet()
+        .removeIf(name -> name.startsWith("quarkus.") || name.startsWith("glomers."));
+    properties.putAll(part.overridden());
     return new SavedFailure(
         part.name(),
         failure.run().seed(),
         failure.test().options(),
-        part.overridden(),
+        properties,
         failure.run().anomalies().get(0).toString(),
         BuildVersion.text(),
         FORMAT);

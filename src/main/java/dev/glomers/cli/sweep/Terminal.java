@@ -19,7 +19,7 @@ import picocli.CommandLine.Help.Ansi;
  * Lines of JSON therefore keep their meaning. Our own colors and the progress bar must bypass the
  * filter through {@link #unfiltered}.
  *
- * <p>Text that a simulated node prints does not reach the terminal at all, but that node's log.
+ * <p>Text that a simulated node prints goes to that node's log instead of the terminal.
  */
 public final class Terminal implements AutoCloseable {
   /** Matches the UTF-8 bytes of a control character: C0, DEL, or the two bytes of C1. */

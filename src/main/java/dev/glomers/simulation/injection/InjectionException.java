@@ -1,8 +1,7 @@
 package dev.glomers.simulation.injection;
 
-import java.util.List;
+import dev.glomers.runtime.NodeStack;
 import java.util.NoSuchElementException;
-import java.util.stream.Stream;
 
 /**
  * Reports that the simulator cannot create a challenge. The message begins with the name of a
@@ -10,18 +9,6 @@ import java.util.stream.Stream;
  */
 final class InjectionException extends NoSuchElementException {
   private static final long serialVersionUID = 1;
-
-  /** The packages whose stack frames do not show where a challenge went wrong. */
-  private static final List<String> LIBRARY_PACKAGES =
-      List.of(
-          "java.",
-          "jdk.",
-          "com.fasterxml.",
-          "io.quarkus.",
-          "io.smallrye.",
-          "dev.glomers.protocol.",
-          "dev.glomers.runtime.",
-          "dev.glomers.simulation.world.");
 
   InjectionException(String problem) {
     super("glomers.challenge: " + problem);
@@ -43,12 +30,7 @@ final class InjectionException extends NoSuchElementException {
         failure instanceof ExceptionInInitializerError && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    String line =
-        Stream.of(cause.getStackTrace())
-            .filter(frame -> LIBRARY_PACKAGES.stream().noneMatch(frame.getClassName()::startsWith))
-            .findFirst()
-            .map(frame -> " at " + describe(frame))
-            .orElse("");
+    String line = NodeStack.of(cause).atUserLine();
     return causedBy(cause, "a node cannot start: " + cause + line);
   }
 
@@ -57,14 +39,5 @@ final class InjectionException extends NoSuchElementException {
     String message = String.valueOf(cause.getMessage());
     return new InjectionException(
         message.startsWith("glomers.") ? message : "glomers.challenge: " + problem, cause);
-  }
-
-  private static String describe(StackTraceElement frame) {
-    return "%s.%s(%s:%d)"
-        .formatted(
-            frame.getClassName(),
-            frame.getMethodName(),
-            frame.getFileName(),
-            frame.getLineNumber());
   }
 }
