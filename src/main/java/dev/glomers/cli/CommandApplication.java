@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.cli.sweep.Terminal;
 import dev.glomers.part.ClassIndex;
+import dev.glomers.part.RequiredProperties;
 import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.context.Dependent;
 import java.io.FileDescriptor;
@@ -13,8 +14,11 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ScopeType;
 
 /** Runs the commands that picocli dispatches, which are all commands except a valid node. */
 @Dependent
@@ -33,12 +37,7 @@ class CommandApplication implements QuarkusApplication {
     HelpPage.install(commands);
     commands.addMixin("config", new ConfigOptions());
     addUserCommands();
-    int status =
-        commands
-            .setExecutionStrategy(CommandApplication::execute)
-            .setParameterExceptionHandler(CommandApplication::handleUsageError)
-            .setExecutionExceptionHandler(CommandApplication::handleException)
-            .execute(args);
+    int status = parseAndExecute(args);
     return System.out.checkError() ? handleStdoutError(status) : status;
   }
 
@@ -52,9 +51,38 @@ class CommandApplication implements QuarkusApplication {
     for (Class<?> type : userCommands) {
       String name = type.getAnnotation(Command.class).name();
       if (!name.equals(UNNAMED) && !commands.getSubcommands().containsKey(name)) {
-        commands.addSubcommand(type);
+        CommandLine command = new CommandLine(type, commands.getFactory());
+        removeInheritedOptions(command);
+        commands.addSubcommand(command);
       }
     }
+  }
+
+  /** Removes options such as {@code --help}, which picocli does not let a subcommand redefine. */
+  private void removeInheritedOptions(CommandLine command) {
+    for (OptionSpec shared : commands.getCommandSpec().options()) {
+      for (String name : shared.names()) {
+        OptionSpec own = command.getCommandSpec().findOption(name);
+        if (own != null && shared.scopeType() == ScopeType.INHERIT) {
+          command.getCommandSpec().remove(own);
+        }
+      }
+    }
+    command.getSubcommands().values().forEach(this::removeInheritedOptions);
+  }
+
+  private int parseAndExecute(String... args) {
+    try {
+      return execute(commands.parseArgs(args));
+    } catch (CommandLine.ParameterException e) {
+      System.err.println("glomers: " + ErrorReport.describeUsageError(e));
+    } catch (CommandLine.ExecutionException e) {
+      ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
+    } catch (CommandLine.InitializationException e) {
+      // A user's command could not be created, for example because it lacks a property.
+      ErrorReport.print(RequiredProperties.explain(e));
+    }
+    return ExitStatus.ERROR.code();
   }
 
   private static int execute(CommandLine.ParseResult args) {
@@ -79,17 +107,6 @@ class CommandApplication implements QuarkusApplication {
       }
       System.err.println("glomers: cannot write to stdout: " + e.getMessage());
     }
-    return ExitStatus.ERROR.code();
-  }
-
-  private static int handleUsageError(CommandLine.ParameterException e, String... args) {
-    System.err.println("glomers: " + ErrorReport.describeUsageError(e));
-    return ExitStatus.ERROR.code();
-  }
-
-  private static int handleException(
-      Exception e, CommandLine command, CommandLine.ParseResult args) {
-    ErrorReport.print(e);
     return ExitStatus.ERROR.code();
   }
 }

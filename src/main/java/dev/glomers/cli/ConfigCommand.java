@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -61,7 +62,11 @@ final class ConfigCommand implements Runnable {
         previousHeading = heading;
       }
       String profile = setting.getProfile() == null ? "" : "%" + setting.getProfile() + ".";
-      out.println(profile + setting.getName() + "=" + setting.getValue());
+      out.println(
+          profile
+              + setting.getName()
+              + "="
+              + Objects.requireNonNullElse(setting.getValue(), setting.getRawValue()));
     }
     out.flush();
   }

@@ -85,7 +85,9 @@ public final class StdioNode {
   public void run() {
     Instance<Challenge> selected = challenges.select(NamedLiteral.of(config.challenge()));
     if (!selected.isResolvable()) {
-      throw new NoSuchElementException("glomers.challenge: no challenge " + config.challenge());
+      throw new NoSuchElementException(
+          "glomers.challenge: no challenge %s; a challenge needs @Singleton and @Named"
+              .formatted(config.challenge()));
     }
     // The node logs to stderr, which Maelstrom saves in one file per node.
     Node node = new Node(selected.get(), messenger, System.err::println);

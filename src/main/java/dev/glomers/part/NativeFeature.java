@@ -1,6 +1,7 @@
 package dev.glomers.part;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +27,9 @@ import org.graalvm.nativeimage.hosted.RuntimeReflection;
 public final class NativeFeature implements Feature {
   /** The name of the interface {@code Trace}, whose package this package must not depend on. */
   private static final String TRACE = "dev.glomers.simulation.network.Trace";
+
+  /** Name the implementation of a {@code @ConfigMapping}, and the client proxy of a bean. */
+  private static final List<String> GENERATED_CLASS_SUFFIXES = List.of("$$CMImpl", "_ClientProxy");
 
   /** The collections that Jackson may instantiate by reflection for a component of a message. */
   private static final List<Class<?>> COLLECTIONS =
@@ -67,10 +71,20 @@ public final class NativeFeature implements Feature {
           RuntimeProxyCreation.register(type);
         }
       }
-      // SmallRye Config generates a class with this suffix for each @ConfigMapping interface.
-      Class<?> mappingImplementation = access.findClassByName(name + "$$CMImpl");
-      if (mappingImplementation != null) {
-        registerForReflection(mappingImplementation);
+      for (String suffix : GENERATED_CLASS_SUFFIXES) {
+        Class<?> generated = access.findClassByName(name + suffix);
+        if (generated != null) {
+          registerForReflection(generated);
+        }
+      }
+    }
+    // SmallRye Config converts a property by reflection, with a method such as LocalDate.parse.
+    for (String name : PropertyNames.injectedTypeNames()) {
+      Class<?> type = access.findClassByName(name);
+      if (type != null) {
+        RuntimeReflection.register(type);
+        RuntimeReflection.register(type.getConstructors());
+        RuntimeReflection.register(type.getMethods());
       }
     }
     registerJacksonDependencies();
@@ -81,6 +95,7 @@ public final class NativeFeature implements Feature {
     List<Class<?>> types = new ArrayList<>(COLLECTIONS);
     // Quarkus looks up quarkus.jackson.property-naming-strategy among these classes.
     types.addAll(List.of(PropertyNamingStrategies.class.getClasses()));
+    types.addAll(List.of(StdJdkSerializers.class.getClasses()));
     for (Class<?> type : types) {
       RuntimeReflection.register(type);
       RuntimeReflection.register(type.getConstructors());

@@ -204,22 +204,34 @@ public final class Part {
   }
 
   /**
-   * Returns each declared property that has a value, and each of Quarkus's properties that the user
-   * has set, with the source of its value.
+   * Returns each declared property that has a value, and each other property that the user has set
+   * for this application, with the source of its value.
    */
   public List<ConfigValue> settings() {
-    List<ConfigValue> settings = new ArrayList<>(declaredSettings());
+    Map<String, ConfigValue> settings = new TreeMap<>();
+    declaredSettings().forEach(value -> settings.put(value.getName(), value));
     for (String property : configuration().getPropertyNames()) {
-      if (property.startsWith("quarkus.")) {
-        ConfigValue value = configuration().getConfigValue(property);
-        // Higher ordinals belong to the list of profiles, and to values fixed by the build.
-        int ordinal = value.getConfigSourceOrdinal();
-        if (ordinal > LegacyProperties.DEFAULTS_ORDINAL && ordinal <= SysPropConfigSource.ORDINAL) {
-          settings.add(value);
-        }
+      // A key for an inactive profile still has its prefix here.
+      if (!property.startsWith("%") && isSetByUser(property)) {
+        settings.putIfAbsent(property, configuration().getConfigValue(property));
       }
     }
-    return settings;
+    return List.copyOf(settings.values());
+  }
+
+  private boolean isSetByUser(String property) {
+    ConfigValue value = configuration().getConfigValue(property);
+    int ordinal = value.getConfigSourceOrdinal();
+    // Higher ordinals belong to the list of profiles, and to values fixed by the build.
+    if (ordinal <= LegacyProperties.DEFAULTS_ORDINAL || ordinal > SysPropConfigSource.ORDINAL) {
+      return false;
+    }
+    // The environment and the JVM's properties are full of entries for other purposes.
+    boolean isSharedWithOtherPrograms =
+        value.getConfigSourceName().matches("SysPropConfigSource|EnvConfigSource.*|.*\\.env");
+    return !isSharedWithOtherPrograms
+        || property.startsWith("quarkus.")
+        || CommandLineProperties.get().containsKey(property);
   }
 
   private List<ConfigValue> declaredSettings() {

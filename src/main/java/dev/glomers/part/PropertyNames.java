@@ -11,6 +11,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.jandex.AnnotationInstance;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.AnnotationValue;
+import org.jboss.jandex.Type;
 
 /** Lists the properties that the application declares, except the deprecated ones. */
 final class PropertyNames {
@@ -52,6 +53,32 @@ final class PropertyNames {
         .map(PropertyNames::nameIn)
         .distinct()
         .toList();
+  }
+
+  /** Returns the classes as which properties are injected, including their type arguments. */
+  static Set<String> injectedTypeNames() {
+    Set<String> names = new TreeSet<>();
+    for (AnnotationInstance usage : ClassIndex.index().getAnnotations(ConfigProperty.class)) {
+      AnnotationTarget target = usage.target();
+      if (target.kind() == AnnotationTarget.Kind.FIELD) {
+        addClassNames(target.asField().type(), names);
+      } else if (target.kind() == AnnotationTarget.Kind.METHOD_PARAMETER) {
+        addClassNames(target.asMethodParameter().type(), names);
+      }
+    }
+    return names;
+  }
+
+  private static void addClassNames(Type type, Set<String> names) {
+    switch (type.kind()) {
+      case CLASS -> names.add(type.name().toString());
+      case ARRAY -> addClassNames(type.asArrayType().elementType(), names);
+      case PARAMETERIZED_TYPE ->
+          type.asParameterizedType().arguments().forEach(each -> addClassNames(each, names));
+      default -> {
+        // A primitive type needs no reflection.
+      }
+    }
   }
 
   /** Returns the annotation's name, or else the default: the names of the class and the member. */

@@ -277,8 +277,8 @@ public final class Node {
     sendReply(request, new ErrorBody(error.code(), text));
     Throwable bug = error.getCause();
     if (bug != null) {
-      // The message of a NodeBug already names the line.
-      String location = bug instanceof NodeBug ? "" : NodeStack.of(bug).atUserLine();
+      // The text of a NodeBug consists of whole sentences, which already name the line.
+      String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLine();
       log("handler failed: " + text + location + ": " + quote(request.message()));
     } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
       log(text + ": " + quote(request.message()));

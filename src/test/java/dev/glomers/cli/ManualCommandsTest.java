@@ -31,6 +31,8 @@ class ManualCommandsTest {
         .map(block -> block.text().replace("\\\n", ""))
         .flatMap(script -> CALL.matcher(script).results())
         .map(call -> call.group(1).strip())
+        // The manual defines this command itself, so only OwnProjectIT can run it.
+        .filter(arguments -> !arguments.startsWith("hello "))
         .distinct();
   }
 

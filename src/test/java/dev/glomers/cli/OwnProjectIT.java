@@ -52,6 +52,9 @@ class OwnProjectIT {
     assertThat(shell.output("target/glomers", "simulate", "all"))
         .contains("7-tickets", "8-sum", "rumor")
         .doesNotContain("not checked");
+    Shell.Result withoutProperty = shell.run("", "target/glomers", "hello");
+    assertThat(withoutProperty.err()).contains("hello.name is not set").hasLineCount(1);
+    assertThat(withoutProperty.status()).isEqualTo(2);
     for (ManualPage page : pages) {
       reader.runCommands(page);
     }

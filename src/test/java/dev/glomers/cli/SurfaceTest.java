@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -79,6 +80,7 @@ class SurfaceTest {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
+  @Tag("slow") // Continuous testing skips this tag. Its JVM lacks the usual class path.
   void programWrittenForAReleaseStillCompilesAndRuns(String release, @TempDir Path classes)
       throws Exception {
     String source = RELEASED.resolve(release + "/UserProgram.java").toString();

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -334,6 +335,7 @@ class FileStorageTest {
   }
 
   @Test
+  @Tag("slow") // Continuous testing skips this tag. Its JVM lacks the usual class path.
   void openFailsWhileAnotherProcessHoldsTheLockAndSucceedsAfterItIsKilled() throws Exception {
     Process holder =
         new ProcessBuilder(

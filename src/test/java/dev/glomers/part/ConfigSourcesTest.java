@@ -3,6 +3,7 @@ package dev.glomers.part;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,15 +25,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which files and profiles configure a part, in a project that each test writes. */
-@Isolated("changes the system property user.dir")
+@Isolated("changes the launch mode and the system property user.dir")
 class ConfigSourcesTest {
   private static final String GUARD = "glomers.gossip.guard";
+
+  private final LaunchMode originalLaunchMode = LaunchMode.current();
 
   @TempDir Path root;
 
   @ConfigMapping(prefix = "tickets")
   interface TicketsConfig {
     String prefix();
+  }
+
+  /** Continuous testing runs even plain tests in the test mode, which has other profiles. */
+  @BeforeEach
+  void useNormalLaunchMode() {
+    LaunchMode.set(LaunchMode.NORMAL);
+  }
+
+  @AfterEach
+  void restoreLaunchMode() {
+    LaunchMode.set(originalLaunchMode);
   }
 
   @BeforeEach

@@ -1,7 +1,6 @@
 package dev.glomers.simulation.injection;
 
 import dev.glomers.part.ClassIndex;
-import dev.glomers.runtime.Challenge;
 import io.quarkus.runtime.Startup;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.decorator.Decorator;
@@ -15,7 +14,6 @@ import jakarta.enterprise.inject.Model;
 import jakarta.enterprise.inject.Produces;
 import jakarta.enterprise.inject.Stereotype;
 import jakarta.enterprise.inject.Vetoed;
-import jakarta.inject.Named;
 import jakarta.inject.Scope;
 import jakarta.inject.Singleton;
 import jakarta.interceptor.Interceptor;
@@ -38,7 +36,7 @@ import java.util.stream.Stream;
 final class BeanCatalog {
   /** The packages whose beans run the process. The simulator has {@link BuiltIn} beans instead. */
   private static final List<String> PROCESS_PACKAGES =
-      List.of("dev.glomers.cli.", "dev.glomers.node.");
+      List.of("dev.glomers.cli.", "dev.glomers.node.", "dev.glomers.protocol.");
 
   /** The packages whose classes become beans only through a producer. */
   private static final List<String> LIBRARY_PACKAGES =
@@ -68,7 +66,6 @@ final class BeanCatalog {
                 RequestScoped.class,
                 SessionScoped.class,
                 Model.class,
-                Named.class,
                 Identifier.class,
                 Produces.class,
                 Observes.class,
@@ -85,7 +82,6 @@ final class BeanCatalog {
   private static boolean isDiscovered(Class<?> type) {
     return Stream.of(type.getDeclaredAnnotations())
             .anyMatch(each -> Annotations.isScope(each) || Annotations.isStereotype(each))
-        || (Challenge.class.isAssignableFrom(type) && type.isAnnotationPresent(Named.class))
         || !Members.producers(type).isEmpty()
         || !Observer.of(Bean.ofClass(type)).isEmpty();
   }

@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 public final class Container {
   private final BeanGraph graph;
   private final BuiltInBeans builtIns;
+  private final Map<Bean, ClientProxyFactory> proxyFactories;
+
+  /** The client proxies that have been injected. All injection points of a bean share one. */
+  private final Map<Bean, Object> proxies = new HashMap<>();
 
   /** The instances of the singleton and application-scoped beans that have been created. */
   private final Map<Bean, @Nullable Object> shared = new HashMap<>();
@@ -24,7 +28,8 @@ public final class Container {
   private final Challenge challenge;
 
   /** Fires the startup events and then creates the challenge, as a real node does. */
-  Container(BeanGraph graph, BuiltInBeans builtIns) {
+  Container(BeanGraph graph, BuiltInBeans builtIns, Map<Bean, ClientProxyFactory> proxyFactories) {
+    this.proxyFactories = proxyFactories;
     this.graph = graph;
     this.builtIns = builtIns;
     try {
@@ -59,6 +64,16 @@ public final class Container {
               .formatted(matching.size(), type.getName()));
     }
     return type.cast(Objects.requireNonNull(instance(matching.get(0), null)));
+  }
+
+  /** Returns the object to inject for a bean: its client proxy if it has one, or its instance. */
+  private @Nullable Object reference(Bean bean, Site site) {
+    ClientProxyFactory factory = proxyFactories.get(bean);
+    if (factory == null) {
+      return instance(bean, site);
+    }
+    return proxies.computeIfAbsent(
+        bean, unused -> factory.create(() -> Objects.requireNonNull(instance(bean, null))));
   }
 
   /** Returns an instance of a bean, for an injection point if there is one. */
@@ -106,11 +121,11 @@ public final class Container {
   private @Nullable Object value(Dependency dependency, @Nullable Object trigger) {
     Site site = dependency.site();
     if (dependency instanceof Dependency.Single single) {
-      return instance(single.bean(), site);
+      return reference(single.bean(), site);
     } else if (dependency instanceof Dependency.Every every) {
-      return every.beans().stream().map(bean -> instance(bean, site)).toList();
+      return every.beans().stream().map(bean -> reference(bean, site)).toList();
     } else if (dependency instanceof Dependency.Lazy lazy) {
-      return new Lookup<>(site, lazy.candidates(), bean -> instance(bean, site));
+      return new Lookup<>(site, lazy.candidates(), bean -> reference(bean, site));
     } else if (dependency instanceof Dependency.Events) {
       return events(site.type(), site.requiredQualifiers());
     }

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * Refuses circular dependencies that cannot be created. A real node breaks a cycle with the client
- * proxy of an {@link ApplicationScoped} bean. The simulator injects the bean itself before its
- * fields are set, which requires that the bean's constructor has returned.
+ * proxy of an {@link ApplicationScoped} bean. Without Quarkus, the simulator injects the bean
+ * itself before its fields are set, which requires that the bean's constructor has returned.
  */
 record Cycles(Map<Bean, Recipe> recipes) {
   void check() {

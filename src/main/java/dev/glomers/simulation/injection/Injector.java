@@ -7,7 +7,9 @@ import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 
@@ -18,11 +20,15 @@ import java.util.Set;
 public final class Injector {
   private final BeanGraph graph;
   private final Settings settings;
+  private final Map<Bean, ClientProxyFactory> proxyFactories = new HashMap<>();
 
   private Injector(Resolver resolver, Bean challenge) {
     graph = new BeanGraph(resolver, challenge);
     settings = resolver.settings();
     graph.builtInUses().forEach(this::checkConfiguration);
+    for (Bean bean : graph.beans()) {
+      ClientProxyFactory.of(bean).ifPresent(factory -> proxyFactories.put(bean, factory));
+    }
   }
 
   /**
@@ -60,7 +66,7 @@ public final class Injector {
         resolver.enabled(catalog.matching(Challenge.class, Set.of(Qualifier.named(name))));
     if (named.isEmpty()) {
       throw new InjectionException(
-          "no challenge %s; the challenges are %s"
+          "no challenge %s; a challenge needs @Singleton and @Named, and the challenges are %s"
               .formatted(name, String.join(", ", challengeNames(catalog))));
     }
     return Resolver.unambiguous("the part needs the challenge " + name, named);
@@ -96,6 +102,7 @@ public final class Injector {
    *     start. The message has the exception and the line that threw it.
    */
   public Container start(MessageBus bus, Scheduler scheduler, Provider<Storage> storage) {
-    return new Container(graph, new BuiltInBeans(bus, scheduler, storage, settings));
+    return new Container(
+        graph, new BuiltInBeans(bus, scheduler, storage, settings), proxyFactories);
   }
 }

@@ -25,6 +25,8 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.inject.ConfigProperties;
 
 /** Refuses the features of CDI that would behave differently in the simulator. */
@@ -65,6 +67,13 @@ final class Limitations {
           new ForbiddenCall(INSTANCE, "handlesStream", "call stream()"),
           new ForbiddenCall(
               "jakarta.enterprise.inject.spi.InjectionPoint", "getBean", "call getMember()"));
+
+  /** The methods of a stage that involve another thread or the real clock. */
+  private static final Pattern LEAVES_EVENT_LOOP =
+      Pattern.compile(
+          "\1\0.((?:supply|run|complete|handle|exceptionally\\w*|then[A-Z]\\w*|whenComplete)Async"
+              + "|orTimeout|completeOnTimeout|delayedExecutor)(?!\\w)",
+          Pattern.DOTALL);
 
   private Limitations() {}
 
@@ -167,6 +176,13 @@ final class Limitations {
         if (call.occursIn(bytes)) {
           throw unsupported(type.getName(), call.toString(), call.advice());
         }
+      }
+      Matcher asynchronous = LEAVES_EVENT_LOOP.matcher(bytes);
+      if (bytes.contains("java/util/concurrent/Complet") && asynchronous.find()) {
+        throw unsupported(
+            type.getName(),
+            asynchronous.group(1) + "()",
+            "stay on the event loop, and use Scheduler.after for a timeout");
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -14,7 +14,8 @@
  * </ol>
  *
  * <p>The rules are those of ArC, the CDI implementation of Quarkus, and a test compares the two.
- * There are no client proxies, so an {@code @ApplicationScoped} bean is created when it is
- * injected, and not at the first call of one of its methods.
+ * While Quarkus is running, an {@code @ApplicationScoped} class is injected as a client proxy, as
+ * in a real node. Without Quarkus there are no proxies, so such a bean is created when it is
+ * injected.
  */
 package dev.glomers.simulation.injection;

@@ -32,6 +32,7 @@ import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -143,6 +144,12 @@ class RefusalTest {
     }
   }
 
+  static class UsesAnotherThread extends Idle {
+    CompletableFuture<Integer> later() {
+      return CompletableFuture.completedFuture(1).thenApplyAsync(one -> one);
+    }
+  }
+
   @Singleton
   static class SingletonCycle extends Idle {
     @Inject Partner partner;
@@ -182,6 +189,7 @@ class RefusalTest {
         arguments(Prefixed.class, "uses a prefix of its own"),
         arguments(UsesArc.class, "UsesArc uses Arc.container"),
         arguments(UsesCdi.class, "UsesCdi uses CDI.current"),
+        arguments(UsesAnotherThread.class, "uses thenApplyAsync.*; stay on the event loop"),
         arguments(SingletonCycle.class, "Partner depend on each other; inject a Provider"),
         arguments(ConstructorCycle.class, "depend on each other through a constructor"));
   }

@@ -72,6 +72,35 @@ final class Features {
     return names;
   }
 
+  // Client proxies
+
+  @Singleton
+  static class ClientProxies implements Probe {
+    @Inject Snapshot snapshot;
+    String state = "before the first call";
+
+    @Override
+    public List<?> observe() {
+      state = "at the first call";
+      return List.of(snapshot.takenState(), "the proxy's own field is " + snapshot.taken);
+    }
+  }
+
+  @ApplicationScoped
+  static class Snapshot {
+    @Inject ClientProxies source;
+    String taken = "unset";
+
+    @PostConstruct
+    void take() {
+      taken = source.state;
+    }
+
+    String takenState() {
+      return taken;
+    }
+  }
+
   // The order of initialization
 
   abstract static class Base<T> {

@@ -31,6 +31,7 @@ class SameAsArcQuarkusTest {
       strings = {
         "Initialization",
         "Scopes",
+        "ClientProxies",
         "Resolution",
         "Lookups",
         "Producers",
