@@ -11,6 +11,7 @@ import jakarta.inject.Singleton;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -106,8 +107,28 @@ public final class StdioNode {
     }
   }
 
+  /**
+   * Returns a stream that writes to the node's output. The output may be chosen later, because a
+   * native build creates the beans that observe the container's initialization, and their
+   * dependencies, before the program runs.
+   */
   static OutputStream output() {
-    return output;
+    return new OutputStream() {
+      @Override
+      public void write(int oneByte) throws IOException {
+        output.write(oneByte);
+      }
+
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        output.write(bytes, offset, length);
+      }
+
+      @Override
+      public void flush() throws IOException {
+        output.flush();
+      }
+    };
   }
 
   static Inbox inbox() {

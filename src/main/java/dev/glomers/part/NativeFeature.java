@@ -14,10 +14,18 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import org.graalvm.nativeimage.hosted.Feature;
 import org.graalvm.nativeimage.hosted.RuntimeClassInitialization;
 import org.graalvm.nativeimage.hosted.RuntimeProxyCreation;
 import org.graalvm.nativeimage.hosted.RuntimeReflection;
+import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
 
 /**
  * Configures GraalVM's build of the native executable with the facts that its static analysis
@@ -36,6 +44,13 @@ public final class NativeFeature implements Feature {
       List.of(
           ArrayDeque.class,
           ArrayList.class,
+          ConcurrentHashMap.class,
+          ConcurrentLinkedDeque.class,
+          ConcurrentLinkedQueue.class,
+          ConcurrentSkipListMap.class,
+          ConcurrentSkipListSet.class,
+          CopyOnWriteArrayList.class,
+          CopyOnWriteArraySet.class,
           HashMap.class,
           HashSet.class,
           LinkedHashMap.class,
@@ -67,6 +82,10 @@ public final class NativeFeature implements Feature {
         registerForReflection(type);
         // Jackson creates arrays by reflection.
         RuntimeReflection.register(type.arrayType());
+        if (!name.startsWith("dev.glomers.") || name.startsWith("dev.glomers.challenge.")) {
+          // The simulator reads the class files of beans, to refuse calls that it cannot simulate.
+          RuntimeResourceAccess.addResource(type.getModule(), name.replace('.', '/') + ".class");
+        }
         if (type.isInterface() && trace.isAssignableFrom(type)) {
           RuntimeProxyCreation.register(type);
         }

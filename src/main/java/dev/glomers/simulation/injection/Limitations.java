@@ -169,7 +169,7 @@ final class Limitations {
 
   private static void checkCalls(Class<?> type) {
     String file = "/" + type.getName().replace('.', '/') + ".class";
-    // A native executable has no class files, so it cannot make this check.
+    // A native executable has the class files of the user's classes and the challenges only.
     try (InputStream in = type.getResourceAsStream(file)) {
       String bytes = in == null ? "" : new String(in.readAllBytes(), ISO_8859_1);
       for (ForbiddenCall call : FORBIDDEN_CALLS) {
