@@ -31,6 +31,10 @@
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <test.orderer>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</test.orderer>
 
+    <!-- Continuous testing traces every method call, which makes a long simulation take minutes. It
+         therefore skips the tests that run many seeds, as well as the integration tests. -->
+    <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
+
     <!-- The profile selected-tests changes these -->
     <test.parallel>true</test.parallel>
     <quarkus-test.phase>test</quarkus-test.phase>

@@ -73,7 +73,10 @@ class MergeCommandTest {
   /** Merges a file with this content, and returns the exit status. */
   private int merge(String lines) throws IOException {
     MergeCommand command = new MergeCommand();
-    new CommandLine(command).setOut(new PrintWriter(output)).setErr(new PrintWriter(output));
+    new CommandLine(command)
+        .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+        .setOut(new PrintWriter(output))
+        .setErr(new PrintWriter(output));
     command.files = List.of(Files.writeString(directory.resolve("file"), lines).toString());
     return command.call();
   }
