@@ -17,8 +17,8 @@ final class ApplicationClasses {
   static ClassLoader loader() {
     ClassLoader context = Thread.currentThread().getContextClassLoader();
     if (context != null
-        && context != latest
-        && context != LIBRARY_LOADER
+        && !context.equals(latest)
+        && !context.equals(LIBRARY_LOADER)
         && sharesLibrary(context)) {
       latest = context;
     }

@@ -93,7 +93,7 @@ public final class ClassIndex {
   /** Returns the index of all classes of the application. */
   static synchronized IndexView index() {
     ClassLoader loader = ApplicationClasses.loader();
-    if (loaded == null || loaded.loader() != loader) {
+    if (loaded == null || !loaded.loader().equals(loader)) {
       try {
         loaded = new Loaded(loader, readIndexes(loader));
       } catch (IOException e) {

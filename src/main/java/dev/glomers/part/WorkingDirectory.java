@@ -38,7 +38,7 @@ final class WorkingDirectory {
     }
     files.removeIf(file -> !Files.isRegularFile(file));
     if (files.isEmpty()) {
-      return files;
+      return List.of();
     }
     if (isSame(directory, Path.of(System.getProperty("java.io.tmpdir")))) {
       Notices.printOnce(
@@ -49,7 +49,7 @@ final class WorkingDirectory {
     Notices.printOnce(
         "also reading %s from the working directory; glomers config <part> shows the effect"
             .formatted(describe(files)));
-    return files;
+    return List.copyOf(files);
   }
 
   /** Names the files, with one entry for a directory that has several. */

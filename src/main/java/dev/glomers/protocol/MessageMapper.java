@@ -52,7 +52,7 @@ final class MessageMapper {
   static MessageMapper current() {
     ObjectMapper applicationMapper = ApplicationMapper.get();
     MessageMapper result = latest;
-    if (result == null || result.applicationMapper != applicationMapper) {
+    if (result == null || !result.applicationMapper.equals(applicationMapper)) {
       result = new MessageMapper(applicationMapper);
       latest = result;
     }

@@ -38,7 +38,7 @@ final class OutputRules extends BeanSerializerModifier {
     for (BeanPropertyWriter property : properties) {
       if (!implicitGetters.contains(property.getName())) {
         boolean isOptional = property.getType().hasRawClass(Optional.class);
-        boolean isLast = property == properties.get(properties.size() - 1);
+        boolean isLast = property.equals(properties.get(properties.size() - 1));
         result.add(isRecord && isOptional && isLast ? new LastOptional(property) : property);
       } else if (!isRecord) {
         // In a record, a method such as isEmpty() is a helper and not a field of the message.

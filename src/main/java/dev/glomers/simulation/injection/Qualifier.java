@@ -60,7 +60,7 @@ record Qualifier(Class<? extends Annotation> type, List<Object> values) {
         }
       }
     }
-    return values;
+    return List.copyOf(values);
   }
 
   @Override

@@ -186,6 +186,7 @@ final class Features {
   @Stereotype
   @Singleton
   @Retention(RUNTIME)
+  @SuppressWarnings("InjectScopeAnnotationOnInterfaceOrAbstractClass") // It is a stereotype.
   @interface Service {}
 
   @Service
