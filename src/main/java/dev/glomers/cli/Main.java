@@ -7,6 +7,7 @@ import dev.glomers.part.Installation;
 import dev.glomers.part.Parts;
 import dev.glomers.part.RequiredProperties;
 import dev.glomers.runtime.StorageException;
+import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Application;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.Quarkus;
@@ -51,6 +52,11 @@ public final class Main {
       }
       Quarkus.run(selectApplication(Parts.find(), arguments), Main::exit, args);
     } catch (ExceptionInInitializerError | RuntimeException failure) {
+      if (!Installation.isPackaged()) {
+        // Determining the launch mode has created the bean container. Quarkus never started, so it
+        // does not discard that container, and the next start in this JVM would reuse it.
+        Arc.shutdown();
+      }
       exit(ExitStatus.ERROR.code(), failure);
     } finally {
       // Dev mode and tests call this method again in the same JVM.
