@@ -103,7 +103,9 @@ public final class VisualizerHtml {
             .map(option -> List.of(option.name(), option.placeholder(), option.description()))
             .toList());
     String script =
-        SCRIPTS.stream().map(name -> readResource(name + ".js")).collect(Collectors.joining());
+        ModuleBundler.bundle(
+            SCRIPTS.stream().map(name -> readResource(name + ".js")).collect(Collectors.joining()),
+            name -> readResource("modules/" + name));
     return readResource("page.html")
         .replace("{policy}", "'sha256-" + sha256Base64(script) + "'" + policyAddition)
         .replace("{title}", title.replace("&", "&amp;").replace("<", "&lt;"))
