@@ -60,7 +60,7 @@ class PageIT {
 
   @Test
   void visualizerFileIsAtMostOneMegabyte() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_000_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_200_000);
   }
 
   @Test

@@ -109,7 +109,7 @@ public final class VisualizerHtml {
     return readResource("page.html")
         .replace("{policy}", "'sha256-" + sha256Base64(script) + "'" + policyAddition)
         .replace("{title}", title.replace("&", "&amp;").replace("<", "&lt;"))
-        .replace("{style}", readResource("page.css"))
+        .replace("{style}", readResource("page.css") + readResource("pictures.css"))
         .replace("{script}", script)
         .replace("{given}", Json.of(scriptData).toString().replace("<", "\\u003c"));
   }

@@ -1,5 +1,7 @@
 // Loads runs, moves through them, and listens to the user.
 
+import { drawPictures } from "./modules/pictures.js";
+
 const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, Infinity];
 const ACT_KEYS = { k: "kill", p: "pause", c: "cut", l: "lose", L: "loseBack" };
 
@@ -218,6 +220,7 @@ function frame(millis) {
   const operation = run.numbered.get(view.address.get("follow")), known = run.result ?? Math.floor(run.end / SECOND);
   if (operation && canFollow(operation) && view.followed?.known !== known) view.followed = { ...wayOf(run, operation), known };
   // All words first: a canvas asks for its size, and so for a layout.
+  drawPictures(ui.pictures, run, view.index);
   for (const draw of [drawHeader, placeCards, drawCards, drawChosen, drawFollowed, drawLists, labelCharts]) draw(run);
   for (const draw of [drawCluster, drawOverview, drawDiagram, drawResults]) draw(run);
   // Browsers refuse to change an address often.

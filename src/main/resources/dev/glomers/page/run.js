@@ -43,7 +43,8 @@ class Run {
     this.here = { at: this.events.length, time };
     this.end = Math.max(this.end, time);
     if (name !== "found" && name !== "end") this.events.push(event);
-    EVENTS[name].apply(this, rest);
+    // Some events matter only to the pictures, which read them from the list.
+    EVENTS[name]?.apply(this, rest);
   }
 
   step(tell, message) {
