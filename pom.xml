@@ -250,7 +250,7 @@
                 <delete file="target/${project.build.finalName}.tar.gz"/>
                 <!-- Without the class archive, which fits only this JDK and this path -->
                 <tar destfile="target/${project.build.finalName}.tar.gz" compression="gzip" longfile="posix">
-                  <tarfileset prefix="${project.build.finalName}" dir="target" filemode="755" includes="glomers nodes/* quarkus-app/quarkus-run"/>
+                  <tarfileset prefix="${project.build.finalName}" dir="target" filemode="755" includes="glomers nodes/* textbook/* quarkus-app/quarkus-run"/>
                   <tarfileset prefix="${project.build.finalName}" dir="target" includes="glomers.html quarkus-app/quarkus-run.jar quarkus-app/launcher/**"/>
                   <!-- The manual, and the files to which it links -->
                   <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/java/** src/main/resources/application.properties docker/sweep.yaml"/>

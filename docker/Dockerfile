@@ -19,6 +19,7 @@ ENV MAELSTROM=/opt/maelstrom
 COPY --from=build /opt/glomers/config /opt/glomers/config
 COPY --from=build /opt/glomers/target/glomers /opt/glomers/target/glomers
 COPY --from=build /opt/glomers/target/nodes /opt/glomers/target/nodes
+COPY --from=build /opt/glomers/target/textbook /opt/glomers/target/textbook
 COPY --from=build /opt/glomers/target/quarkus-app /opt/glomers/target/quarkus-app
 # Any user may write here: docker run --user chooses one
 RUN useradd --no-create-home --home-dir /results glomers \

@@ -114,6 +114,7 @@
               <target>
                 <delete dir="target/quarkus-app"/>
                 <delete dir="target/nodes"/>
+                <delete dir="target/textbook"/>
               </target>
             </configuration>
           </execution>

@@ -25,6 +25,11 @@ profiles | while IFS= read -r profile; do
     prod | dev | test) grep -qs part.workload "../config/application-$profile.properties" || continue ;;
   esac
   cp glomers "nodes/$profile"
+  if grep -qs '^glomers\.part\.textbook[ =:]' "../config/application-$profile.properties"; then
+    mkdir -p textbook
+    sed 's/set -- node "[$]name"/& --solution textbook/' glomers >"textbook/$profile"
+    chmod +x "textbook/$profile"
+  fi
 done
 if [ -z "$(ls nodes)" ]; then
   echo "There is no part: describe one in config/application-<part>.properties" >&2

@@ -89,6 +89,7 @@ class ArchitectureTest {
       processes: simulation.evidence protocol simulation.fault simulation.network simulation.workload simulation.world
       node: protocol runtime
       challenge.kafka: gossip protocol runtime
+      challenge.textbook: protocol runtime
       challenge.txn: challenge gossip protocol runtime
       challenge: consensus gossip protocol runtime
       consensus: protocol runtime
@@ -226,14 +227,15 @@ class ArchitectureTest {
    */
   private static String challengeOf(JavaClass type) {
     String name = type.getPackageName();
-    if (!name.equals("dev.glomers.challenge")) {
+    // Each textbook solution is self-contained, so it counts as a challenge of its own.
+    if (!name.equals("dev.glomers.challenge") && !name.equals("dev.glomers.challenge.textbook")) {
       return name.startsWith("dev.glomers.challenge.") ? name.split("\\.", -1)[3] : "";
     }
     JavaClass topLevel = type;
     while (topLevel.getEnclosingClass().isPresent()) {
       topLevel = topLevel.getEnclosingClass().get();
     }
-    return topLevel.isAssignableTo(Challenge.class) ? topLevel.getSimpleName() : "";
+    return topLevel.isAssignableTo(Challenge.class) ? topLevel.getName() : "";
   }
 
   @ArchTest

@@ -1,6 +1,7 @@
 package dev.glomers.browser;
 
 import dev.glomers.page.VisualizerHtml;
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
 import java.io.File;
@@ -37,7 +38,8 @@ public final class BuildPage {
               + " needs Jackson's mapper, so glomers.html will refuse the runs that use it");
     }
     Map<String, Map<String, String>> parts = new TreeMap<>();
-    Parts.find().matching("all").forEach(part -> parts.put(part.name(), part.rawProperties()));
+    List<Part> allParts = Parts.find().matching("all");
+    allParts.forEach(part -> parts.put(part.name(), part.rawProperties()));
     String partTableJson = Json.of(new PartTable(parts)).toString();
     try (InputStream in =
         Objects.requireNonNull(TeaVMTool.class.getResourceAsStream(LOADER_SCRIPT))) {
@@ -45,9 +47,7 @@ public final class BuildPage {
       Files.writeString(
           Path.of("target/glomers.html"),
           VisualizerHtml.withSimulator(
-              List.copyOf(parts.keySet()),
-              compileSimulator(),
-              loader + "\nvar config = " + Json.of(partTableJson)));
+              allParts, compileSimulator(), loader + "\nvar config = " + Json.of(partTableJson)));
     }
   }
 

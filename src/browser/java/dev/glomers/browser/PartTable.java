@@ -2,6 +2,7 @@ package dev.glomers.browser;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
 import io.smallrye.config.ConfigMapping;
@@ -78,7 +79,20 @@ public record PartTable(Map<String, Map<String, String>> parts) {
 
   @Patch(Part.class)
   public static String challenge(Part self) {
-    return property(self, "glomers.challenge");
+    return solution(self)
+        .select(property(self, "glomers.challenge"), textbookChallenge(self))
+        .orElse(Solution.TEXTBOOK.name());
+  }
+
+  @Patch(Part.class)
+  public static Solution solution(Part self) {
+    String name = property(self, Solution.PROPERTY);
+    return name.isEmpty() ? Solution.TUNED : new Solution(name);
+  }
+
+  @Patch(Part.class)
+  public static Optional<String> textbookChallenge(Part self) {
+    return Optional.of(property(self, Solution.TEXTBOOK_PROPERTY)).filter(name -> !name.isEmpty());
   }
 
   @Patch(Part.class)

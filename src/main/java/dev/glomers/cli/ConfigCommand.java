@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Spec;
     footer = {"glomers config 3d", "glomers config 3d -Dglomers.gossip.interval=100ms"})
 final class ConfigCommand implements Runnable {
   @Spec CommandSpec spec;
+
+  @Mixin SolutionOption solution;
 
   @Parameters(
       paramLabel = "<part>",

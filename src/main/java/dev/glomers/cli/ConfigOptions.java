@@ -4,11 +4,11 @@ import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.part.CommandLineProperties;
 import dev.glomers.part.Parts;
+import dev.glomers.part.Solution;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
@@ -41,20 +41,30 @@ final class ConfigOptions {
           "Set a configuration property. The value overrides all files and environment variables.")
   @Nullable Map<String, String> properties;
 
-  /** Returns this command's {@code -D} options for a shell, each preceded by a space. */
+  /** Returns the options that set this command's properties, each preceded by a space. */
   static String propertiesAsCommandLine() {
-    return CommandLineProperties.asOptions().stream()
-        .map(option -> " " + TestText.shellQuote(option))
-        .collect(Collectors.joining());
+    StringBuilder options = new StringBuilder();
+    CommandLineProperties.get()
+        .forEach(
+            (name, value) ->
+                options.append(
+                    name.equals(Solution.PROPERTY)
+                        ? " " + SolutionOption.NAME + " " + TestText.shellQuote(value)
+                        : " " + TestText.shellQuote(PROPERTY_OPTION + name + "=" + value)));
+    return options.toString();
   }
 
   /** Removes {@code --parts} from the arguments. Returns its value, or null if it is absent. */
   static @Nullable String removeDirectory(List<String> arguments) {
+    return removeOption(Parts.DIRECTORY_OPTION, arguments);
+  }
+
+  private static @Nullable String removeOption(String name, List<String> arguments) {
     for (int i = 0; i < arguments.size() && !arguments.get(i).equals("--"); i++) {
-      if (arguments.get(i).startsWith(Parts.DIRECTORY_OPTION + "=")) {
-        return arguments.remove(i).substring(Parts.DIRECTORY_OPTION.length() + 1);
+      if (arguments.get(i).startsWith(name + "=")) {
+        return arguments.remove(i).substring(name.length() + 1);
       }
-      if (arguments.get(i).equals(Parts.DIRECTORY_OPTION) && i + 1 < arguments.size()) {
+      if (arguments.get(i).equals(name) && i + 1 < arguments.size()) {
         arguments.remove(i);
         return arguments.remove(i);
       }
@@ -62,7 +72,10 @@ final class ConfigOptions {
     return null;
   }
 
-  /** Removes each {@code -D} from the arguments, and returns the properties that they set. */
+  /**
+   * Removes each {@code -D} and {@code --solution} from the arguments, and returns the properties
+   * that they set.
+   */
   static Map<String, String> removeProperties(List<String> arguments) {
     Map<String, String> properties = new HashMap<>();
     int separator = arguments.indexOf("--");
@@ -83,6 +96,10 @@ final class ConfigOptions {
         }
         properties.put(nameAndValue[0], nameAndValue.length == 2 ? nameAndValue[1] : "");
       }
+    }
+    String solution = removeOption(SolutionOption.NAME, arguments);
+    if (solution != null) {
+      properties.put(Solution.PROPERTY, solution);
     }
     return properties;
   }

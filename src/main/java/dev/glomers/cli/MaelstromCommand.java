@@ -83,6 +83,8 @@ final class MaelstromCommand implements Callable<Integer> {
 
   @Mixin PartArgument part;
 
+  @Mixin SolutionOption solution;
+
   @Parameters(
       index = "1..*",
       paramLabel = "<flag>",

@@ -2,6 +2,7 @@ package dev.glomers.cli;
 
 import dev.glomers.part.Parts;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
@@ -25,6 +26,8 @@ import picocli.CommandLine.Spec;
     })
 final class NodeCommand implements Runnable {
   @Spec CommandSpec spec;
+
+  @Mixin SolutionOption solution;
 
   @Parameters(
       paramLabel = "<part>",

@@ -31,6 +31,8 @@ record OptionGroup(String heading, String note, List<String> names) {
 
   private static final OptionGroup GENERAL = group("General options", "--parts -D --help");
 
+  private static final OptionGroup SOLUTION = group("Solution options", "--solution");
+
   private static final String ONE_FILE_PER_TEST =
       " If several tests run, each test's name is added to the file names.";
 
@@ -40,6 +42,7 @@ record OptionGroup(String heading, String note, List<String> names) {
       case "glomers" -> List.of(group("General options", "--parts -D --help --version"));
       case "simulate" ->
           List.of(
+              SOLUTION,
               TEST,
               FAULTS,
               group(
@@ -53,7 +56,7 @@ record OptionGroup(String heading, String note, List<String> names) {
               GENERAL);
       case "test" ->
           List.of(
-              group("Program options", "--bin --workload"),
+              group("Program options", "--bin --solution --workload"),
               TEST,
               FAULTS.withNote(
                   "Only the simulator can inject the faults clock, damaged-record, failing-sync,"
@@ -68,14 +71,15 @@ record OptionGroup(String heading, String note, List<String> names) {
               GENERAL);
       case "watch" ->
           List.of(
-              group("Run options", "--seed --do --replay"),
+              group("Run options", "--solution --seed --do --replay"),
               TEST,
               FAULTS,
               group("Visualizer options", "--at --port --host"),
               GENERAL);
       case "maelstrom" ->
-          List.of(group("Maelstrom options", "--maelstrom --goals --attempts"), GENERAL);
+          List.of(SOLUTION, group("Maelstrom options", "--maelstrom --goals --attempts"), GENERAL);
       case "serve" -> List.of(group("Server options", "--port --host --maelstrom"), GENERAL);
+      case "config", "node" -> List.of(SOLUTION, GENERAL);
       default -> List.of(GENERAL);
     };
   }

@@ -28,11 +28,22 @@ final class PartArgument {
   @Nullable String name;
 
   /**
-   * Returns the parts that an argument selects.
+   * Returns the parts that an argument selects. With {@code --solution textbook}, {@code all} means
+   * the parts that have a textbook solution.
    *
-   * @throws UserError if the argument is missing or names no part
+   * @throws UserError if the argument is missing or names no part, or if the solution does not
+   *     exist
    */
   static List<Part> resolve(@Nullable String argument) {
+    List<Part> selected = lookUp(argument);
+    if (ALL.equals(argument) && !selected.stream().allMatch(Part::lacksSelectedSolution)) {
+      selected = selected.stream().filter(part -> !part.lacksSelectedSolution()).toList();
+    }
+    selected.forEach(SolutionOption::requireExists);
+    return selected;
+  }
+
+  private static List<Part> lookUp(@Nullable String argument) {
     Parts parts = Parts.find();
     List<String> names = parts.names();
     if (argument == null) {
@@ -52,7 +63,7 @@ final class PartArgument {
 
   /** Returns the part that an argument selects for the visualizer, which shows only one part. */
   static Part resolveSingle(@Nullable String argument) {
-    List<Part> parts = resolve(argument);
+    List<Part> parts = lookUp(argument);
     UserError.throwUnless(parts.size() == 1, "only one part can be watched at a time");
     return parts.get(0);
   }

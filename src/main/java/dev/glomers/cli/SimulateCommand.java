@@ -47,6 +47,8 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Mixin TestOptions testOptions;
 
+  @Mixin SolutionOption solution;
+
   @Override
   public Integer call() throws Exception {
     SimulateSession session = new SimulateSession(options, testOptions, spec.commandLine());

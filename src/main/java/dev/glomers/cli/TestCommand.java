@@ -61,6 +61,8 @@ final class TestCommand implements Callable<Integer> {
 
   @Mixin TestOptions testOptions;
 
+  @Mixin SolutionOption solution;
+
   @Mixin ProcessOptions processOptions;
 
   @Mixin ListenOptions listenOptions;
@@ -101,6 +103,9 @@ final class TestCommand implements Callable<Integer> {
         processOptions.watch || !listenOptions.isGiven(), "--host and --port require --watch");
     UserError.throwUnless(processOptions.runsPerTest > 0, "--test-count must be positive");
     target.validate();
+    UserError.throwUnless(
+        target.bin == null || solution.name == null,
+        "--solution and --bin both select the program to test; give only one of them");
   }
 
   private ExitStatus testAndReport(LiveRun liveRun)
@@ -113,6 +118,7 @@ final class TestCommand implements Callable<Integer> {
             .partArgument()
             .map(name -> ChallengeGuide.partsOf(name, Parts.find()))
             .orElse(List.of());
+    challengeParts.forEach(SolutionOption::requireExists);
     boolean isChallenge = !challengeParts.isEmpty();
     List<Sweep> sweeps =
         runTests(isChallenge ? challengeParts : selectParts(), isChallenge, runner);

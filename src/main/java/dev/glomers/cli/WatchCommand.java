@@ -6,6 +6,7 @@ import dev.glomers.page.RunAddress;
 import dev.glomers.page.SimulatedRun;
 import dev.glomers.page.VisualizerHtml;
 import dev.glomers.page.VisualizerServer;
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import io.quarkus.runtime.Quarkus;
 import java.io.PrintWriter;
@@ -66,6 +67,8 @@ final class WatchCommand implements Callable<Integer> {
       description = "The seed that determines the run. Default: ${DEFAULT-VALUE}.")
   long seed;
 
+  @Mixin SolutionOption solution;
+
   @Mixin TestOptions testOptions;
 
   @Option(
@@ -102,7 +105,7 @@ final class WatchCommand implements Callable<Integer> {
     // Build the run now, so that an invalid option is reported in the terminal, not in the browser.
     SimulatedRun run = toRun(address);
     // Copy overridden properties into the URL, so that it shows the same run in any environment.
-    run.part().overridden().forEach((name, value) -> address.remove(name).add(name, value));
+    run.part().overridden().forEach(address::setProperty);
     try (VisualizerServer server = serve(listenOptions)) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(server.url() + "#" + address);
@@ -114,8 +117,10 @@ final class WatchCommand implements Callable<Integer> {
 
   /** Starts a server that simulates whichever run the visualizer requests. */
   static VisualizerServer serve(ListenOptions options) {
+    // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return options.listen(
-        VisualizerHtml.forServer(Parts.find().names()), address -> toRun(address)::streamTo);
+        VisualizerHtml.forServer(Parts.find().matching(PartArgument.ALL)),
+        address -> toRun(address.withTunedAsDefault())::streamTo);
   }
 
   private static SimulatedRun toRun(RunAddress address) {
@@ -146,7 +151,9 @@ final class WatchCommand implements Callable<Integer> {
     if (partOrUrl != null && partOrUrl.contains("#")) {
       return addressInUrl(partOrUrl);
     }
-    return RunAddress.of(PartArgument.resolveSingle(partOrUrl).name());
+    Part part = PartArgument.resolveSingle(partOrUrl);
+    SolutionOption.requireExists(part);
+    return RunAddress.of(part.name());
   }
 
   private static RunAddress addressOfFailure(SavedFailure saved) {
@@ -156,7 +163,7 @@ final class WatchCommand implements Callable<Integer> {
         .options()
         .forEach(
             (name, value) -> address.add(withoutDashes(name), value.isEmpty() ? "true" : value));
-    saved.properties().forEach(address::add);
+    saved.properties().forEach(address::setProperty);
     address.add("at", "failure");
     return address;
   }

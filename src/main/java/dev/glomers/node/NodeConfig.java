@@ -17,6 +17,14 @@ public interface NodeConfig {
   String challenge();
 
   /**
+   * Which solution of a part to run: {@code tuned} for the part's own {@code glomers.challenge},
+   * {@code textbook} for its {@code glomers.part.textbook}, or the name of any challenge. The
+   * option {@code --solution} sets this property.
+   */
+  @WithDefault("tuned")
+  String solution();
+
+  /**
    * Where a node persists its state. Solutions that use neither gossip nor Raft ignore this
    * property.
    */

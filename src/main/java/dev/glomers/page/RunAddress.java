@@ -2,6 +2,7 @@ package dev.glomers.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.glomers.part.Solution;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
  *
  * <ul>
  *   <li>{@code part} and {@code seed};
+ *   <li>{@code solution}, which is short for the property {@code glomers.solution};
  *   <li>{@code v}, the version of the address format;
  *   <li>any test option, such as {@code rate}, and any property, such as {@code
  *       glomers.durability};
@@ -30,6 +32,8 @@ import java.util.stream.Collectors;
 public final class RunAddress {
   /** The format version of newly created addresses. An address without {@code v} has version 1. */
   private static final String FORMAT_VERSION = "2";
+
+  static final String SOLUTION = "solution";
 
   private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
 
@@ -65,6 +69,18 @@ public final class RunAddress {
   public RunAddress remove(String name) {
     parameters.removeIf(parameter -> parameter.getKey().equals(name));
     return this;
+  }
+
+  /** Sets the value of a property, under the short name {@code solution} where that applies. */
+  public RunAddress setProperty(String name, String value) {
+    String parameter = name.equals(Solution.PROPERTY) ? SOLUTION : name;
+    return remove(name).remove(parameter).add(parameter, value);
+  }
+
+  /** Selects the tuned solution unless a solution is selected, and returns this address. */
+  public RunAddress withTunedAsDefault() {
+    boolean hasSolution = !get(SOLUTION).isEmpty() || !get(Solution.PROPERTY).isEmpty();
+    return hasSolution ? this : setProperty(Solution.PROPERTY, Solution.TUNED.name());
   }
 
   /** Returns the distinct parameter names, in the order of their first occurrence. */

@@ -3,6 +3,7 @@ package dev.glomers.page;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
@@ -27,7 +28,7 @@ public record SimulatedRun(
     Part part, Simulation simulation, long seed, boolean official, long fromNanos) {
   /** The parameters of an address that are neither test options nor properties. */
   private static final List<String> RESERVED_PARAMETERS =
-      List.of("part", "v", "seed", "do", "at", "follow", "from");
+      List.of("part", RunAddress.SOLUTION, "v", "seed", "do", "at", "follow", "from");
 
   private static final String PROPERTY_PREFIX = "glomers.";
 
@@ -43,6 +44,10 @@ public record SimulatedRun(
     Map<String, String> options = testOptions(address);
     options.keySet().removeAll(properties.keySet());
     Part part = unchanged.with(properties);
+    if (part.lacksSelectedSolution()) {
+      throw new IllegalArgumentException(
+          "--solution: " + part.name() + " has no textbook solution");
+    }
     List<OfficialTest> officialTests = part.tests();
     OfficialTest.Builder test = officialTests.get(0).but();
     options.forEach((name, text) -> test.read(TestOption.named(name), text));
@@ -70,6 +75,9 @@ public record SimulatedRun(
       if (name.startsWith(PROPERTY_PREFIX) || (!isOptionOrReserved(name) && part.declares(name))) {
         properties.put(name, address.get(name));
       }
+    }
+    if (!address.get(RunAddress.SOLUTION).isEmpty()) {
+      properties.put(Solution.PROPERTY, address.get(RunAddress.SOLUTION));
     }
     return properties;
   }

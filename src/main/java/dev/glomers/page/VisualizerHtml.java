@@ -3,6 +3,7 @@ package dev.glomers.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.part.BuildVersion;
+import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.fault.Faults;
@@ -48,8 +49,11 @@ public final class VisualizerHtml {
   private VisualizerHtml() {}
 
   /** Returns a visualizer that offers these parts and requests simulated runs from its server. */
-  public static String forServer(List<String> partNames) {
-    return render(DEFAULT_TITLE, ALLOW_OWN_SERVER, Map.of("source", "server", "parts", partNames));
+  public static String forServer(List<Part> parts) {
+    return render(
+        DEFAULT_TITLE,
+        ALLOW_OWN_SERVER,
+        Map.of("source", "server", "parts", namesOf(parts), "textbook", namesWithTextbook(parts)));
   }
 
   /** Returns a visualizer that follows a {@link LiveRun} of real processes through its server. */
@@ -68,8 +72,7 @@ public final class VisualizerHtml {
    * @param simulatorWasm the simulator as a WebAssembly module
    * @param loaderScript the JavaScript that instantiates the module
    */
-  public static String withSimulator(
-      List<String> partNames, byte[] simulatorWasm, String loaderScript) {
+  public static String withSimulator(List<Part> parts, byte[] simulatorWasm, String loaderScript) {
     return render(
         DEFAULT_TITLE,
         ALLOW_SIMULATOR,
@@ -77,11 +80,21 @@ public final class VisualizerHtml {
             "source",
             "simulator",
             "parts",
-            partNames,
+            namesOf(parts),
+            "textbook",
+            namesWithTextbook(parts),
             "packed",
             gzipBase64(simulatorWasm),
             "loader",
             gzipBase64(loaderScript.getBytes(UTF_8))));
+  }
+
+  private static List<String> namesOf(List<Part> parts) {
+    return parts.stream().map(Part::name).toList();
+  }
+
+  private static List<String> namesWithTextbook(List<Part> parts) {
+    return namesOf(parts.stream().filter(part -> part.textbookChallenge().isPresent()).toList());
   }
 
   /**

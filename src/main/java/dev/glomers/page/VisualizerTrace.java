@@ -2,6 +2,7 @@ package dev.glomers.page;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.Solution;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.diagnosis.Transcript;
@@ -105,7 +106,10 @@ final class VisualizerTrace implements Trace {
     // The seed is a string because a JavaScript number cannot represent every long.
     setting.put("seed", Long.toString(seed));
     setting.put("options", test.options());
-    setting.put("properties", part.overridden());
+    setting.put("solution", part.solution().name());
+    Map<String, String> properties = new TreeMap<>(part.overridden());
+    properties.remove(Solution.PROPERTY);
+    setting.put("properties", properties);
     setting.put("again", replayCommand);
     sendEvent("setting", fromNanos, setting);
   }

@@ -1,8 +1,6 @@
 package dev.glomers.part;
 
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
@@ -41,12 +39,5 @@ public final class CommandLineProperties {
   /** Returns the properties, sorted by name. */
   public static Map<String, String> get() {
     return current;
-  }
-
-  /** Returns the properties as options, such as {@code -Dglomers.durability=disk}. */
-  public static List<String> asOptions() {
-    List<String> options = new ArrayList<>();
-    current.forEach((name, value) -> options.add("-D" + name + "=" + value));
-    return options;
   }
 }

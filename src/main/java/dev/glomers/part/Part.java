@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,7 @@ public final class Part {
   private final String name;
   private final List<ConfigSource> sources;
   private @Nullable Validated validated;
+  private @Nullable SmallRyeConfig unvalidated;
 
   /** A configuration, with the problem of each mapping that the configuration had to omit. */
   private record Validated(
@@ -64,12 +66,32 @@ public final class Part {
     return sources;
   }
 
-  /** Returns the name of the solution that the part's nodes run, such as {@code broadcast}. */
+  /** Returns the name of the challenge that the part's nodes run, such as {@code broadcast}. */
   public String challenge() {
-    // An invalid property elsewhere in the part must not keep the part from being listed.
-    return QuarkusConfigBuilder.buildUnvalidated(sources)
-        .getOptionalValue(ConfigFile.CHALLENGE, String.class)
-        .orElse(ConfigFile.NO_CHALLENGE);
+    return readUnvalidated(ConfigFile.CHALLENGE).orElse(ConfigFile.NO_CHALLENGE);
+  }
+
+  /** Returns the user's choice of a solution, which determines the {@link #challenge}. */
+  public Solution solution() {
+    return readUnvalidated(Solution.PROPERTY).map(Solution::new).orElse(Solution.TUNED);
+  }
+
+  /** Returns the name of the challenge that is the part's textbook solution, if it has one. */
+  public Optional<String> textbookChallenge() {
+    return readUnvalidated(Solution.TEXTBOOK_PROPERTY);
+  }
+
+  /** Returns whether the textbook solution is selected, although this part has none. */
+  public boolean lacksSelectedSolution() {
+    return solution().equals(Solution.TEXTBOOK) && textbookChallenge().isEmpty();
+  }
+
+  /** An invalid property elsewhere in the part must not keep the part from being listed. */
+  private synchronized Optional<String> readUnvalidated(String property) {
+    if (unvalidated == null) {
+      unvalidated = QuarkusConfigBuilder.buildUnvalidated(sources);
+    }
+    return unvalidated.getOptionalValue(property, String.class);
   }
 
   /**
@@ -108,8 +130,14 @@ public final class Part {
     return config(PartConfig.class).withstands().stream().map(String::strip).toList();
   }
 
-  /** Returns the consistency models that the solution guarantees beyond the official test's. */
+  /**
+   * Returns the consistency models that the tuned solution guarantees beyond the official test's.
+   * The list is empty if another {@link #solution} is selected.
+   */
   public List<String> extraConsistencyModels() {
+    if (!solution().equals(Solution.TUNED)) {
+      return List.of();
+    }
     return config(PartConfig.class).keeps().orElse(List.of()).stream().map(String::strip).toList();
   }
 
@@ -118,9 +146,14 @@ public final class Part {
     return toFigures(config(PartConfig.class).limit());
   }
 
-  /** Returns the performance goals that this project sets for its own solution of the part. */
+  /**
+   * Returns the performance goals that this project sets for its tuned solution of the part. There
+   * are none if another {@link #solution} is selected.
+   */
   public Figures goal() {
-    return toFigures(config(PartConfig.class).goal());
+    return solution().equals(Solution.TUNED)
+        ? toFigures(config(PartConfig.class).goal())
+        : Figures.NONE;
   }
 
   private static Figures toFigures(PartConfig.Bounds bounds) {

@@ -21,6 +21,9 @@ interface PartConfig {
   /** The name of the Maelstrom workload that tests the part, such as {@code broadcast}. */
   String workload();
 
+  /** The name of the challenge that {@code --solution textbook} selects for this part. */
+  Optional<String> textbook();
+
   /**
    * The faults that the part's solution tolerates. {@code glomers simulate --swarm} injects a
    * random subset of these faults in each run.
@@ -31,7 +34,8 @@ interface PartConfig {
 
   /**
    * The consistency models that the solution guarantees although the official test requires only a
-   * weaker model. The simulator checks these models in addition to the official one.
+   * weaker model. The simulator checks these models in addition to the official one, unless {@code
+   * --solution} selects another solution.
    */
   Optional<List<String>> keeps();
 
@@ -40,6 +44,7 @@ interface PartConfig {
 
   /**
    * The performance goals that this project sets for its own solution, beyond the official limits.
+   * They do not apply if {@code --solution} selects another solution.
    */
   Bounds goal();
 

@@ -12,6 +12,12 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * as a service.
  */
 public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomizer {
+  /**
+   * The prefix of the textbook solutions' properties, which no mapping declares. They are always
+   * set, so looking them up in the class index would slow down the start of every node.
+   */
+  private static final String TEXTBOOK_PREFIX = "glomers.textbook";
+
   @Override
   public void configBuilder(SmallRyeConfigBuilder builder) {
     if (builder instanceof QuarkusConfigBuilder) {
@@ -19,7 +25,9 @@ public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomiz
     }
     // A node rejects unknown properties, and it has no mapping for those that describe the test.
     builder.withMappingIgnore(PartConfig.PREFIX + ".**");
-    LegacyProperties.addTo(builder).withInterceptors(new CurrentPartInterceptor());
+    builder.withMappingIgnore(TEXTBOOK_PREFIX + ".**");
+    LegacyProperties.addTo(builder)
+        .withInterceptors(new SolutionInterceptor(), new CurrentPartInterceptor());
     // Quarkus discovers customizers only while it builds the application, and then it reads the
     // project's files itself. At run time, generated code calls this class.
     if (!builder.isAddDiscoveredCustomizers()) {
@@ -44,6 +52,7 @@ public final class PartConfigCustomizer implements SmallRyeConfigBuilderCustomiz
       String withoutProfile = name.startsWith("%") ? name.substring(name.indexOf('.') + 1) : name;
       if (withoutProfile.startsWith("glomers.")
           && !withoutProfile.startsWith(PartConfig.PREFIX)
+          && !withoutProfile.startsWith(TEXTBOOK_PREFIX)
           && !builder.getDefaultValues().containsKey(withoutProfile)) {
         return true;
       }

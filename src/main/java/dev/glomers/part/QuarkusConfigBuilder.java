@@ -36,6 +36,7 @@ final class QuarkusConfigBuilder extends SmallRyeConfigBuilder {
             builder.getMappingsBuilder().getMappings().clear();
             mappings.forEach(builder::withMapping);
             LegacyProperties.addTo(builder).withSources(sources);
+            builder.withInterceptors(new SolutionInterceptor());
           }
 
           @Override

@@ -57,6 +57,11 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
     return new Wiring<>(part, Challenge.class, Injector.of(part));
   }
 
+  /** Returns the names of the application's challenges, in alphabetical order. */
+  public static List<String> challengeNames() {
+    return Injector.challengeNames();
+  }
+
   @Override
   public C create(Collaborators collaborators) {
     return challengeIn(start(collaborators));

@@ -72,6 +72,11 @@ public final class Injector {
     return Resolver.unambiguous("the part needs the challenge " + name, named);
   }
 
+  /** Returns the names of the application's challenges, in alphabetical order. */
+  public static List<String> challengeNames() {
+    return challengeNames(new BeanCatalog(List.of()));
+  }
+
   static List<String> challengeNames(BeanCatalog catalog) {
     return catalog.matching(Challenge.class, Set.of()).stream()
         .filter(Bean::isEnabled)
