@@ -39,6 +39,11 @@ jobs:
           echo "MAELSTROM=$RUNNER_TEMP/maelstrom" >> "$GITHUB_ENV"
       - run: ./mvnw -q package -Dquickly
       - run: target/glomers maelstrom ${{ matrix.part }} --goals
+      - name: Test the textbook solution, if the part has one
+        run: |
+          if ls target/textbook/${{ matrix.part }}-* >/dev/null 2>&1; then
+            target/glomers maelstrom ${{ matrix.part }} --solution textbook
+          fi
       - if: matrix.test-count
         run: target/glomers maelstrom ${{ matrix.part }} -- --test-count ${{ matrix.test-count }}
       - if: failure()

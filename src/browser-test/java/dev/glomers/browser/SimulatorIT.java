@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import com.microsoft.playwright.impl.driver.Driver;
 import dev.glomers.page.RunAddress;
 import dev.glomers.page.SimulatedRun;
+import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.JsonLinesTrace;
@@ -57,6 +58,12 @@ class SimulatorIT {
       addresses.add(
           SHORT_RUN + part + faults + "&latency-dist=uniform&node-count=3&glomers.durability=disk");
     }
+    for (Part part : Parts.find().matching("all")) {
+      if (part.textbookChallenge().isPresent()) {
+        addresses.add(SHORT_RUN + part.name() + faults + "&solution=textbook");
+      }
+    }
+    addresses.add(SHORT_RUN + "4&solution=textbook-read-write-counter");
     // This run is long enough for Raft to take snapshots.
     addresses.add(
         "part=lin-kv&rate=200&concurrency=10n&time-limit=15&nemesis=kill,partition&nemesis-interval=3");
@@ -90,6 +97,8 @@ class SimulatorIT {
   @ParameterizedTest
   @CsvSource({
     "part=3x, unknown part: 3x",
+    "part=lin-kv&solution=textbook, lin-kv has no textbook solution",
+    "part=3c&solution=flooding, flooding is no challenge",
     "part=3c&rate=many, rate: not a number",
     "part=3b&node-count=100000, is 1500",
     "part=3c&glomers.colour=red, glomers.colour: no such property",

@@ -1,0 +1,157 @@
+package dev.glomers.manual;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.page.RunAddress;
+import dev.glomers.page.SimulatedRun;
+import dev.glomers.part.Parts;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Wiring;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Checks the walkthroughs in {@code src/docs/course}. Every step but the first of a walkthrough has
+ * three shell blocks: a command that fails with the previous step's solution, a link to the same
+ * run, and the same command with the step's own solution. {@code ManualIT} runs the two commands,
+ * and compares their exit statuses and their output with the page.
+ */
+class CourseTest {
+  private static final Path COURSE = Path.of("src/docs/course");
+
+  /** Matches {@code --name value} and {@code -Dname=value}. */
+  private static final Pattern OPTION = Pattern.compile(" (?:--|-D)([\\w.-]+)[ =](\\S+)");
+
+  /** One section of a walkthrough whose heading begins with "Step". */
+  record Step(String title, ManualPage section) {
+    List<CodeBlock> shellBlocks() {
+      return section.codeBlocks().stream().filter(CodeBlock::isShell).toList();
+    }
+
+    @Override
+    public String toString() {
+      return title;
+    }
+  }
+
+  static List<Step> steps() throws IOException {
+    List<Step> steps = new ArrayList<>();
+    for (ManualPage page : ManualPage.all()) {
+      if (page.file().startsWith(COURSE)) {
+        for (String section : Files.readString(page.file()).split("(?m)^## ", -1)) {
+          if (section.startsWith("Step ")) {
+            String title = section.lines().findFirst().orElseThrow();
+            steps.add(new Step(title, new ManualPage(page.file(), section)));
+          }
+        }
+      }
+    }
+    return steps;
+  }
+
+  static List<Step> laterSteps() throws IOException {
+    return steps().stream().filter(step -> !step.title().startsWith("Step 1:")).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("laterSteps")
+  void stepBeginsWithAFailingCommandAndEndsWithAPassingOne(Step step) {
+    assertThat(step.shellBlocks())
+        .extracting(block -> String.join(" ", block.tags()))
+        .containsExactly("sh status=1", "sh not-run", "sh");
+  }
+
+  @ParameterizedTest
+  @MethodSource("laterSteps")
+  void linkNamesTheSameRunAsTheFailingCommand(Step step) {
+    Map<String, String> inLink = new TreeMap<>();
+    for (String parameter : link(step).split("&", -1)) {
+      String[] nameAndValue = parameter.split("=", 2);
+      inLink.put(nameAndValue[0], nameAndValue[1]);
+    }
+    inLink.keySet().removeAll(List.of("v", "at"));
+
+    assertThat(inLink).isEqualTo(parametersOf(step.shellBlocks().get(0)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("laterSteps")
+  void linkShowsAFailure(Step step) {
+    SimulatedRun linked = SimulatedRun.of(RunAddress.parse(link(step)), Parts.find()::get);
+    Run run = linked.simulation().run(linked.seed());
+
+    boolean exceedsLimit =
+        linked.official() && !run.measured().overLimit(linked.part().limit()).isEmpty();
+    assertThat(!run.valid() || exceedsLimit).isTrue();
+  }
+
+  @ParameterizedTest
+  @MethodSource("laterSteps")
+  void passingCommandChangesOnlyTheSolutionAndItsTuning(Step step) {
+    Map<String, String> failing = parametersOf(step.shellBlocks().get(0));
+    Map<String, String> passing = parametersOf(step.shellBlocks().get(2));
+    for (Map<String, String> parameters : List.of(failing, passing)) {
+      parameters.keySet().removeIf(name -> name.matches("solution|glomers\\.textbook\\..*"));
+    }
+
+    assertThat(passing).isEqualTo(failing);
+  }
+
+  @ParameterizedTest
+  @MethodSource("steps")
+  void javaExcerptsAreInTheTextbookSolutions(Step step) throws IOException {
+    StringBuilder sources = new StringBuilder();
+    try (var files = Files.list(Path.of("src/main/java/dev/glomers/challenge/textbook"))) {
+      for (Path file : files.toList()) {
+        sources.append(withoutIndentation(Files.readString(file)));
+      }
+    }
+
+    // An excerpt may leave out code wherever it has a blank line.
+    assertThat(step.section().codeBlocks())
+        .filteredOn(block -> block.tags().contains("java"))
+        .flatMap(block -> List.of(withoutIndentation(block.text()).split("\n\n", -1)))
+        .isNotEmpty()
+        .allMatch(excerpt -> sources.indexOf(excerpt) >= 0);
+  }
+
+  @Test
+  void overviewListsEveryStepByItsName() {
+    assertThat(new ManualPage(Path.of("src/docs/course.md")).inlineCode())
+        .filteredOn(code -> code.startsWith("textbook-"))
+        .containsExactlyInAnyOrderElementsOf(
+            Wiring.challengeNames().stream().filter(name -> name.startsWith("textbook-")).toList());
+  }
+
+  /** Returns the address in the step's command {@code glomers watch '#<address>'}. */
+  private static String link(Step step) {
+    String command = step.shellBlocks().get(1).text();
+    return command.substring(command.indexOf('#') + 1, command.lastIndexOf('\''));
+  }
+
+  /** Returns the part and the options of {@code glomers simulate} that determine its run. */
+  private static Map<String, String> parametersOf(CodeBlock command) {
+    Map<String, String> parameters = new TreeMap<>();
+    parameters.put("part", command.text().split("\\s+", -1)[2]);
+    OPTION
+        .matcher(command.text())
+        .results()
+        .forEach(option -> parameters.put(option.group(1), option.group(2)));
+    parameters.remove("shrink");
+    return parameters;
+  }
+
+  private static String withoutIndentation(String code) {
+    return code.lines().map(String::strip).collect(joining("\n"));
+  }
+}
