@@ -80,6 +80,20 @@ jobs:
           path: failure.json
           retention-days: 7
 
+  # The textbook solutions promise to pass only their official tests.
+  textbook:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: ./mvnw -q package -Dquickly
+      - run: target/glomers simulate all --solution textbook --seeds 1000 --seed random
+
   # Here part 4 acknowledges adds before they are stored, so a kill loses some. If a sweep missed this bug, it would miss all.
   canary:
     runs-on: ubuntu-latest
