@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * the sum is still the one that the node has read, and a node retries only a cas that was refused.
  *
  * <p>A sequentially consistent store may answer a read from an old state, but never from a state
- * before the reader's own last write. Maelstrom's store applies a write that changes something to
+ * before the reader's own last write. If a write changes a value, Maelstrom's store executes it on
  * its newest state. A read after such a write therefore includes every add that had been
  * acknowledged before.
  */
@@ -67,8 +67,8 @@ public final class FreshReadCounter implements Challenge {
   }
 
   private CompletionStage<Long> readFreshSum() {
-    // Nobody reads the barrier. Its value must be new, because the store may apply a write that
-    // changes nothing to an old state.
+    // Nobody reads the barrier. Its value must be new: if a write changes nothing, the store may
+    // execute it on an older state.
     long newValue = scheduler.random().nextLong();
     return kv.write(BARRIER_KEY, newValue).thenCompose(unused -> readSum());
   }
