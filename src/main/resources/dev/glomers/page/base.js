@@ -1,6 +1,8 @@
 "use strict";
 // What all scripts of the page share. Text from a run only ever becomes a text node.
 
+import { colourOfType } from "./modules/colours.js";
+
 const SECOND = 1e9;
 const ui = Object.fromEntries([...document.querySelectorAll("[id]")].map(each => [each.id, each]));
 const given = JSON.parse(ui.given.textContent);

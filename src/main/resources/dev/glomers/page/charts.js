@@ -23,8 +23,8 @@ function timeAxis(pen, from, span) {
 }
 
 /** Buttons that hide and show what has their colour. */
-function chips(element, names, hidden, redraw) {
-  fill(element, [...names], () => names.map((name, i) => make("button.chip", sign("●", hue(i)), name, {
+function chips(element, names, colourOf, hidden, redraw) {
+  fill(element, [...names], () => names.map((name, i) => make("button.chip", sign("●", colourOf(name, i)), name, {
     ariaPressed: !hidden.has(name),
     onclick() {
       if (!hidden.delete(name)) hidden.add(name);
@@ -92,7 +92,7 @@ function drawDiagram(run) {
 }
 
 function labelCharts(run) {
-  chips(ui.types, run.types, charts.hiddenTypes, changed);
+  chips(ui.types, run.types, colourOfType, charts.hiddenTypes, changed);
   legend(ui.marks, [["▪", ink.good, "operation ok"], ["▪", ink.bad, "failed"], ["▪", ink.warn, "unknown"], ["┅", ink.bad, "killed"],
     ["┅", ink.warn, "paused"], ["█", ink.bad + "30", "fault"], ["▂▅", ink.dim, "messages"], ["▼", ink.accent, "by hand"], ["▼", ink.bad, "anomaly"]]);
 }
@@ -112,7 +112,7 @@ function drawLatencies(run) {
     else pen.use(outcomeInk(operation.outcome)).cross(at, 3);
     return { from: at, to: at, operation };
   });
-  chips(ui.kinds, kinds, charts.hiddenKinds, () => drawLatencies(view.run));
+  chips(ui.kinds, kinds, (kind, i) => hue(i), charts.hiddenKinds, () => drawLatencies(view.run));
   legend(ui.outcomes, [["✕", ink.bad, "failed"], ["✕", ink.warn, "outcome unknown"], ["█", ink.bad + "30", "fault"]]);
 }
 

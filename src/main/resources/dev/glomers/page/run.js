@@ -98,7 +98,7 @@ function merged(old, news) {
 const EVENTS = {
   sent(number, src, dest, type, body, reason) {
     if (!this.types.includes(type)) this.types.push(type);
-    const message = { ...this.here, src, dest, type, body, reason, colour: hue(this.types.indexOf(type)), end: Infinity, endAt: Infinity };
+    const message = { ...this.here, src, dest, type, body, reason, colour: colourOfType(type), end: Infinity, endAt: Infinity };
     const link = [src, dest].sort().join();
     if (!this.links.has(link)) {
       this.links.set(link, message);
