@@ -460,7 +460,7 @@
     </profile>
 
     <!-- -Dpage also builds target/glomers.html, the visualizer with the simulator inside. verify then tests
-         it, in Chromium or Chrome, and in firefox-esr if that is there. -->
+         it, in Chromium or Chrome, and in firefox-esr if that is there, and checks its ES modules. -->
     <profile>
       <id>page</id>
       <activation>
@@ -470,6 +470,10 @@
       </activation>
       <properties>
         <teavm.version>0.16.0</teavm.version>
+        <playwright.version>1.64.0</playwright.version>
+        <!-- The Node.js inside that version of Playwright. Any other version would be downloaded. -->
+        <node.version>v24.22.1</node.version>
+        <npm.version>11.19.1</npm.version>
         <!-- Its sources are compiled with the tests, so that TeaVM stays out of the application -->
         <maven.test.skip>false</maven.test.skip>
       </properties>
@@ -489,7 +493,7 @@
         <dependency>
           <groupId>com.microsoft.playwright</groupId>
           <artifactId>playwright</artifactId>
-          <version>1.64.0</version>
+          <version>${playwright.version}</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
@@ -531,6 +535,81 @@
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.glomers.browser.BuildPage</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Prepares target/lint, with src/lint's files and the Node.js that Playwright brings -->
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>prepare-lint</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipITs}</skip>
+                  <target>
+                    <copy todir="target/lint">
+                      <fileset dir="src/lint"/>
+                    </copy>
+                    <condition property="node.os" value="mac" else="linux">
+                      <os family="mac"/>
+                    </condition>
+                    <condition property="node.arch" value="-arm64" else="">
+                      <os arch="aarch64"/>
+                    </condition>
+                    <unzip src="${com.microsoft.playwright:driver-bundle:jar}" dest="target/lint/node" overwrite="false">
+                      <patternset includes="driver/${node.os}${node.arch}/node"/>
+                      <flattenmapper/>
+                    </unzip>
+                    <chmod file="target/lint/node/node" perm="+x"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Runs ESLint and the TypeScript compiler on the visualizer's ES modules -->
+            <groupId>com.github.eirslett</groupId>
+            <artifactId>frontend-maven-plugin</artifactId>
+            <version>2.0.2</version>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <workingDirectory>target/lint</workingDirectory>
+            </configuration>
+            <executions>
+              <execution>
+                <id>install-npm</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>install-node-and-npm</goal>
+                </goals>
+                <configuration>
+                  <nodeVersion>${node.version}</nodeVersion>
+                  <npmVersion>${npm.version}</npmVersion>
+                </configuration>
+              </execution>
+              <execution>
+                <id>install-linters</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>npm</goal>
+                </goals>
+                <configuration>
+                  <arguments>ci --prefer-offline --ignore-scripts --no-audit --no-fund</arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>lint</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>npm</goal>
+                </goals>
+                <configuration>
+                  <arguments>run check</arguments>
                 </configuration>
               </execution>
             </executions>
