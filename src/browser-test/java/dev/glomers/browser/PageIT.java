@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** End-to-end tests that operate the visualizer in a real browser, with mouse and keyboard. */
 class PageIT {
@@ -89,16 +90,16 @@ class PageIT {
    */
   private static Object takeTour(Tab tab) {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
-    tab.page.getByText("Broadcast through a cut").click();
+    tab.page.getByText("Fault-tolerant broadcast").click();
     tab.assertShows("#verdict.ok", "valid");
     tab.press("Home", "Shift+ArrowRight", "ArrowRight");
-    tab.assertShows("#happenings", "the clients begin");
+    tab.assertShows("#happenings", "The clients begin.");
     tab.node("n1").click();
     tab.page.click("#kill");
     assertThat(tab.node("n1")).containsText("killed");
     tab.node("n3").click();
     tab.page.click("#cut");
-    tab.assertShows("#cut", "Mend");
+    tab.assertShows("#cut", "Heal");
     tab.node("n0").click();
     tab.page.fill("#request", "{\"type\":\"broadcast\",\"message\":\"<b>pear\"}");
     tab.press("Enter");
@@ -107,13 +108,13 @@ class PageIT {
     tab.assertShows(
         "#way",
         "n0 has it first",
-        "n2, n4 get it from n0",
+        "n2, n4 receive it from n0",
         "from n0 to n3 is lost with it (cut n3)");
     tab.press("Shift+ArrowRight", "Shift+ArrowRight");
-    tab.assertShows("#whereabouts", "Still without it: n1, n3.");
+    tab.assertShows("#whereabouts", "It is still missing at n1, n3.");
     Object run = tab.runSnapshot();
     tab.open(tab.clickAndReadClipboard("#link"));
-    tab.assertShows("#whereabouts", "Still without it: n1, n3.");
+    tab.assertShows("#whereabouts", "It is still missing at n1, n3.");
     assertThat(tab.runSnapshot()).isEqualTo(run);
     return run;
   }
@@ -129,7 +130,7 @@ class PageIT {
     tab.assertShows("#slip", "not JSON");
     assertThat(tab.runSnapshot()).isEqualTo(before);
     tab.page.keyboard().type("}\n");
-    tab.assertShows("#happenings", "by hand: ask n0");
+    tab.assertShows("#happenings", "You send n0 a request.");
     assertThat(tab.page.locator("#request")).isFocused();
   }
 
@@ -138,7 +139,7 @@ class PageIT {
     tab.open("part=3c" + NO_FAULTS + "&at=3");
     tab.page.focus("#help");
     tab.press("Tab", "Tab", "Enter", "Tab", "Shift+Enter", "l");
-    tab.assertShows("#happenings", "by hand: lose n0 n1");
+    tab.assertShows("#happenings", "You drop the next message from n0 to n1.");
   }
 
   @Test
@@ -168,7 +169,7 @@ class PageIT {
     tab.assertShows("#way", "has it first", "is lost with it (cut n1)", "gets it from");
     tab.assertShows("#held", reason);
     tab.press("End");
-    tab.assertShows("#whereabouts", "All nodes have it.");
+    tab.assertShows("#whereabouts", "All nodes hold it.");
   }
 
   @Test
@@ -199,6 +200,135 @@ class PageIT {
   }
 
   @Test
+  void noTextIsCutOffOnAPhoneScreen() {
+    tab.page.setViewportSize(390, 844);
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#solution=textbook");
+    tab.assertShows("#parts", "Echo");
+    assertThat(tab.clippedElements()).isEmpty();
+
+    tab.open("part=5c&solution=textbook-local-log" + NO_FAULTS + "&do=4 cut n0 n1&at=5");
+    tab.press("j", "ArrowRight");
+    tab.node("n1").click();
+    tab.assertShows("#banner", "Failure");
+    assertThat(tab.clippedElements()).isEmpty();
+
+    tab.page.click("#change");
+    tab.page.click("#settings summary");
+    assertThat(tab.clippedElements()).isEmpty();
+  }
+
+  @Test
+  void startPageListsThePartsInOrderAndOpensTheChosenSolution() {
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    tab.assertShows("#preference [aria-current=true]", "Tuned");
+    assertThat(tab.page.locator("#parts small"))
+        .containsText(new String[] {"1-echo", "2-unique-ids", "3a", "3e", "4-g", "6c", "lin-kv"});
+    tab.page.click("#preference :text('Textbook')");
+    tab.page.click(".card:has-text('3b-broadcast') .suggestion a");
+    tab.assertShows("#solutions [aria-current=true]", "Textbook");
+    tab.assertShows("#verdict", "invalid");
+    tab.assertShows("#banner", "Flooding", "This run", "It never receives the values");
+
+    // The tuned solution survives the same partition, so the promise is no longer shown.
+    tab.page.click("#solutions :text('Tuned')");
+    tab.assertShows("#verdict.ok", "valid");
+    tab.assertShows("#tables", "You partition n3");
+    assertThat(tab.page.locator("#banner")).not().containsText("It never receives");
+  }
+
+  @Test
+  void namedSolutionIsDescribedAndSurvivesSettingsAndTheOfficialTest() {
+    tab.open("part=3c&glomers.solution=textbook-flooding" + NO_FAULTS + "&at=4");
+    tab.assertShows("#banner", "Flooding: a node forwards");
+    assertThat(tab.page.locator("#banner")).not().containsText("Try");
+    tab.page.click("#change");
+    tab.page.fill("[name=node-count]", "4");
+    tab.page.click("#apply");
+    tab.assertShows("#about", "4 nodes");
+    tab.assertShows("#solutions [aria-current=true]", "textbook-flooding");
+    tab.page.click("#change");
+    tab.page.click("#official");
+    tab.assertShows("#about", "5 nodes", "partition");
+    tab.assertShows("#solutions [aria-current=true]", "textbook-flooding");
+    assertThat(tab.clickAndReadClipboard("#command")).contains("solution=textbook-flooding");
+  }
+
+  @Test
+  void savedFailureOpensWithItsSolution() throws Exception {
+    Path failure = directory.resolve("failure.json");
+    startGlomers("simulate", "3b", "--solution=textbook-local-broadcast", "--save=" + failure)
+        .waitFor();
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    tab.page.setInputFiles("#saved", failure);
+    tab.assertShows("#verdict", "invalid");
+    tab.assertShows("#solutions [aria-current=true]", "textbook-local-broadcast");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"textbook", "tuned"})
+  void everyIntroductoryRunStartsPromptlyWithSentencesAndDistinctColours(String solution) {
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#solution=" + solution);
+    List<String> links =
+        tab.page.locator("#parts h2 a").all().stream().map(a -> a.getAttribute("href")).toList();
+    assertThat(links).hasSizeGreaterThanOrEqualTo(14);
+    String findProblems =
+        """
+        () => {
+          const { run, speed } = view, start = run.phases[0].time;
+          const first = (run.messages.length ? run.messages : run.operations).find(each => each.time >= start);
+          // Raw data, or the general description of a message that has no phrase of its own
+          const isPoor = text => /[{}[\\]=]|undefined|NaN|the (message|reply) \u201c|replies\\.|[^.]$/.test(text);
+          return [
+            ...run.steps.map(step => step.tell()).filter(isPoor).slice(0, 3),
+            (first.time - start) / speed > 2e9 && "the first message comes late",
+            new Set(run.types.map(colourOfType)).size < run.types.length && "two types share a colour",
+          ].filter(Boolean);
+        }
+        """;
+    for (String link : links) {
+      tab.switchTo(link.replace("time-limit=20", "time-limit=7"));
+      assertThat((List<?>) tab.page.evaluate(findProblems)).as("%s", link).isEmpty();
+    }
+  }
+
+  @Test
+  void officialTestWithAThousandOperationsASecondStartsSlowly() {
+    tab.open("part=5b&v=2&time-limit=1");
+    tab.assertShows("#about", "1000 ops/s");
+    tab.assertShows("#pace", "0.002");
+  }
+
+  @Test
+  void captionDescribesARefusedCasAndShowsItsJsonOnDemand() {
+    tab.open("part=4&solution=textbook" + NO_FAULTS + "&at=3");
+    tab.page.evaluate(
+        "goTo(view.run.steps.find(step => step.message?.body.includes('\"code\":22')))");
+    tab.assertShows("#moment", "seq-kv refuses", "because the value has changed.");
+    assertThat(tab.page.locator("#raw")).isHidden();
+    tab.page.click("#json");
+    tab.assertShows("#raw", "\"code\":22");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          cas         | {"key":"sum","from":12,"to":17} | n1 asks n2 to change sum from 12 to 17.
+          push        | {"round":3,"ids":[1,2]} | n1 sends n2 the message 'push' with round set to 3 and 2 items in ids.
+          batch       | {"size":4}              | n1 sends n2 the message 'batch' with size set to 4.
+          constructor | {malformed              | n1 sends n2 the message 'constructor'.
+          """)
+  void anyMessageOfAUsersNodeGetsASentence(String type, String body, String sentence) {
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    Object caption =
+        tab.page.evaluate(
+            "([type, body]) => describeSending({ src: 'n1', dest: 'n2', type, body })",
+            List.of(type, body));
+    assertThat(String.valueOf(caption).replaceAll("[\u201c\u201d]", "'")).isEqualTo(sentence);
+  }
+
+  @Test
   void linkWithTooManyNodesIsRejectedWithTheLimit() {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#part=3b&node-count=100000");
     tab.assertShows("#failure", "--node-count", "1500");
@@ -209,7 +339,7 @@ class PageIT {
     tab.open(
         Files.readString(RELEASED.resolve("watch-address.txt")).strip().replaceFirst(".*#", ""));
     tab.assertShows("#time", "3.400 s");
-    tab.assertShows("#tables", "kill n0", "cut n1 n2", "ask n1");
+    tab.assertShows("#tables", "You kill n0", "You partition n1 from n2", "You send n1");
   }
 
   @Test
@@ -219,7 +349,7 @@ class PageIT {
     tab.page.setInputFiles(
         "#saved", Files.writeString(directory.resolve("failure.json"), text, UTF_16));
     tab.assertShows("#time", "5.907 s");
-    tab.assertShows("#followed", "message=9", "No node has it", "is killed, and forgets it");
+    tab.assertShows("#followed", "broadcast 9", "No node holds it", "is killed, and forgets it");
   }
 
   @Test
@@ -265,7 +395,7 @@ class PageIT {
     tab.open(address);
     tab.press("End");
     tab.node("n1").click();
-    tab.assertShows("#held", "last answer", "_ok");
+    tab.assertShows("#held", "last answer", "n1 replies that it");
     assertThat(tab.node("n1")).containsText("lacks 0");
   }
 

@@ -80,6 +80,33 @@ final class Tab implements AutoCloseable {
     awaitVerdict();
   }
 
+  /** Opens another run of the loaded visualizer, which is faster than {@link #open}. */
+  void switchTo(String fragment) {
+    page.navigate(VISUALIZER_FILE.toUri() + fragment);
+    page.waitForFunction(
+        "part => view.run?.isWhole && view.run.setting.part === part",
+        fragment.replaceFirst(".*part=([^&]+).*", "$1"));
+  }
+
+  /**
+   * Returns the beginning of each visible element that extends beyond the side of the screen, or
+   * hides a part of its content to the side. The cards of the nodes are not examined.
+   */
+  List<?> clippedElements() {
+    String script =
+        """
+        elements => elements.filter(element => {
+          const box = element.getBoundingClientRect();
+          const hides = getComputedStyle(element).overflowX !== "visible" && element.scrollWidth > element.clientWidth + 1;
+          return box.width > 0 && (box.left < 0 || box.right > innerWidth || hides);
+        }).map(element => element.outerHTML.slice(0, 100))
+        """;
+    // The shade over the diagram's future is clipped on purpose, and an input scrolls its text.
+    return (List<?>)
+        Objects.requireNonNull(
+            page.locator("body *:not(.node *, #spacetime, #future, input)").evaluateAll(script));
+  }
+
   /** Waits until the run has finished, which a downward arrow beside the verdict indicates. */
   private void awaitVerdict() {
     assertShows("#verdict", "\u2193");

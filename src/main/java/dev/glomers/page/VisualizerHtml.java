@@ -109,6 +109,7 @@ public final class VisualizerHtml {
       String title, String policyAddition, Map<String, Object> sourceData) {
     Map<String, Object> scriptData = new TreeMap<>(sourceData);
     scriptData.put("version", BuildVersion.text());
+    scriptData.put("guides", Json.ofTrustedText(readResource("guides.json")));
     scriptData.put("faults", Faults.names());
     scriptData.put(
         "options",

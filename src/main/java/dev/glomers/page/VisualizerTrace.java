@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,6 +45,9 @@ final class VisualizerTrace implements Trace {
    */
   private static final long MAX_STREAM_LENGTH = 100_000_000;
 
+  /** The size in bytes up to which a reply to a client is sent along with its operation. */
+  private static final int MAX_REPLY_SIZE = 2000;
+
   /** The beginning of a message body whose first field is the message type. */
   private static final String TYPE_FIELD_PREFIX = "{\"type\":\"";
 
@@ -67,6 +71,9 @@ final class VisualizerTrace implements Trace {
 
   /** The ID of the operation for which each client sent its latest request, by client ID. */
   private final Map<String, String> operationIdByClient = new HashMap<>();
+
+  /** The latest reply to each unfinished operation, or "" if it was long, by operation ID. */
+  private final Map<String, String> replyByOperationId = new HashMap<>();
 
   /**
    * The ID of the operation that was just invoked and has not sent its request yet, or null. The
@@ -187,6 +194,9 @@ final class VisualizerTrace implements Trace {
     }
     String senderOperationId = operationIdByClient.get(packet.src());
     String receiverOperationId = operationIdByClient.get(packet.dest());
+    if (receiverOperationId != null) {
+      rememberReply(receiverOperationId, packet);
+    }
     if (!packet.involvesClient()) {
       sendEvent("delivered", timeNanos, packet.id());
     } else if (senderOperationId != null) {
@@ -216,7 +226,19 @@ final class VisualizerTrace implements Trace {
     // Some operations complete without sending any request.
     operationAwaitingRequest = null;
     String outcome = operation.outcome().name().toLowerCase(Locale.ROOT);
-    sendEvent("completed", timeNanos, operationId(operation), outcome, truncate(operation.end()));
+    String id = operationId(operation);
+    String reply = Objects.requireNonNullElse(replyByOperationId.remove(id), "");
+    sendEvent("completed", timeNanos, id, outcome, truncate(operation.end()), reply);
+  }
+
+  private void rememberReply(String operationId, Packet reply) {
+    String body = reply.line().length <= MAX_REPLY_SIZE ? reply.body() : "";
+    if (body.contains("commit_offsets_ok")) {
+      // A poll operation ends with a commit, but its result is the reply to the poll.
+      replyByOperationId.putIfAbsent(operationId, body);
+    } else {
+      replyByOperationId.put(operationId, body);
+    }
   }
 
   /**

@@ -1,6 +1,6 @@
 // What has time as its axis: the overview, the space-time diagram and the latencies.
 
-const LEFT = 50, RIGHT = 14, MOST_LINES = 4000;
+const LEFT = 58, RIGHT = 14, MOST_LINES = 4000;
 const charts = { diagram: [], latencies: [], hiddenTypes: new Set(), hiddenKinds: new Set() };
 const outcomeInk = outcome => ({ ok: ink.good, fail: ink.bad, info: ink.warn })[outcome];
 
@@ -17,7 +17,8 @@ function timeAxis(pen, from, span) {
   const tick = power * [1, 2, 5, 10].find(times => times * power >= rough);
   for (let time = Math.ceil(from / tick) * tick; time <= from + span; time += tick) {
     pen.use(ink.rule, 0.6).box(x(time), 0, 1, pen.height - 16);
-    pen.use(ink.dim).text(Number((time / SECOND).toFixed(6)) + " s", x(time), pen.height - 7);
+    const label = Number((time / SECOND).toFixed(6)) + " s";
+    if (x(time) + pen.context.measureText(label).width / 2 <= pen.width) pen.use(ink.dim).text(label, x(time), pen.height - 7);
   }
   return x;
 }
@@ -44,7 +45,7 @@ function drawOverview(run) {
   const counts = Array.from({ length: pen.width / 4 }, (_, i) => before(4 * i + 4) - before(4 * i)), most = Math.max(1, ...counts);
   pen.use(ink.dim, 0.6);
   counts.forEach((each, i) => pen.box(4 * i, pen.height, 3, -Math.sqrt(each / most) * (pen.height - 8)));
-  run.finds.forEach(find => pen.use(ink.bad).text("▼", x(find.time), 5));
+  run.finds.forEach(find => pen.use(ink.bad).text("▼", Math.min(x(find.time), pen.width - 7), 5));
   acts().forEach(act => pen.use(ink.accent).text("▼", x(timeOf(act)), 5));
   pen.use(ink.accent).box(x(view.now), 0, 2, pen.height);
   Object.assign(ui.overview, { ariaValueMax: run.end / SECOND, ariaValueNow: view.now / SECOND });
@@ -121,9 +122,11 @@ function showTip(lines, event) {
   const { message, operation } = pointedAt(lines, event) ?? {}, thing = message ?? operation;
   ui.tip.hidden = !thing;
   if (!thing) return;
-  const took = thing.lost ? `lost (${thing.lost})` : thing.end < Infinity ? `${((thing.end - thing.time) / 1e6).toFixed(1)} ms` : "never ends";
-  ui.tip.replaceChildren(make("p", `${seconds(thing.time)}: ${message ? sending(message) : `${operation.words} at ${operation.node}`}; ${took}`),
-    make("code", brief(message?.body ?? operation.result ?? "", 400)));
+  const ended = thing.end < Infinity, json = message ? message.body : [JSON.stringify(operation.request), operation.reply].join("\n").trim();
+  const fate = thing.lost ? `It is lost, because ${describeLoss(thing.lost)}.`
+    : ended ? `It takes ${((thing.end - thing.time) / 1e6).toFixed(1)} ms.` : "Its end is not recorded.";
+  const sentences = message ? describeSending(message) : describeInvocation(operation) + (ended ? " " + describeCompletion(operation) : "");
+  ui.tip.replaceChildren(make("p", `${seconds(thing.time)}: ${sentences} ${fate}`), view.showsJson ? make("code", brief(json, 400)) : "");
   ui.tip.style.left = clamp(event.clientX + 12, 0, innerWidth - ui.tip.offsetWidth - 16) + "px";
   ui.tip.style.top = Math.max(0, event.clientY - ui.tip.offsetHeight - 12) + "px";
 }

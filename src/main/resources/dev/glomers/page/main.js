@@ -1,8 +1,8 @@
 // Loads runs, moves through them, and listens to the user.
 
+import { SPEEDS, startingSpeed } from "./modules/pace.js";
 import { drawPictures } from "./modules/pictures.js";
 
-const SPEEDS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, Infinity];
 const ACT_KEYS = { k: "kill", p: "pause", c: "cut", l: "lose", L: "loseBack" };
 
 const acts = () => view.address.getAll("do");
@@ -41,6 +41,7 @@ async function load(address, complaint, from = 0) {
     loading = mine;
     run = new Run(event[2]);
     unchanged.forEach(each => run.take(each));
+    if (!from && given.source !== "live") startPace(run);
     show(run, address, from ? exact(from) : address.get("at"));
   };
   const fail = words => {
@@ -106,7 +107,7 @@ function openAddress() {
   write(ui.failure, "");
   ui.run.hidden = true;
   ui.start.hidden = !isSimulated || address.has("part");
-  if (isSimulated) drawStart();
+  if (isSimulated) drawStart(address);
   if (ui.start.hidden) load(address, ui.failure);
 }
 
@@ -177,6 +178,12 @@ function pace(level) {
   changed();
 }
 
+/** The diagram spans ten seconds of watching, so that single messages stay apart at any rate. */
+function startPace({ setting }) {
+  pace(SPEEDS.indexOf(startingSpeed(setting.options)));
+  view.span = view.speed * 10 * SECOND;
+}
+
 function zoom(factor) {
   view.span = Math.max(1e5, Math.min(view.span, view.run.end) * factor);
   changed();
@@ -233,13 +240,14 @@ const CLICKS = {
   back: event => step(-1, event.shiftKey), step: event => step(1, event.shiftKey),
   in: () => zoom(0.5), out: () => zoom(2), all: () => zoom(Infinity),
   link: () => copy(ui.link, () => location.href), command: () => copy(ui.command, command),
+  json: () => changed(view.showsJson = !view.showsJson),
   verdict: () => ui.results.scrollIntoView(),
-  official: () => load(new URLSearchParams({ part: view.run.setting.part, v: 2 }), ui.refusal),
+  official: () => load(withSolution(new URLSearchParams({ part: view.run.setting.part, v: 2 }), solutionOf(view.run.setting)), ui.refusal),
   links: event => choose(pointedAt(cluster.lines, event)?.link ?? []),
 };
 const KEYS = {
   " ": play, ArrowLeft: CLICKS.back, ArrowRight: CLICKS.step, Home: CLICKS.first, End: CLICKS.last,
-  "]": CLICKS.in, "[": CLICKS.out, 0: CLICKS.all, "?": CLICKS.help, o: () => ui.request.focus(),
+  "]": CLICKS.in, "[": CLICKS.out, 0: CLICKS.all, "?": CLICKS.help, j: CLICKS.json, o: () => ui.request.focus(),
   "+": () => pace(ui.speed.valueAsNumber + 1), "=": () => KEYS["+"](), "-": () => pace(ui.speed.valueAsNumber - 1),
   f: () => follow(recent(view.run.operations, 1000).find(canFollow)?.number),
   Escape: () => view.chosen.length ? choose([]) : follow(),

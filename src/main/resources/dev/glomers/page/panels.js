@@ -7,8 +7,8 @@ function possibleActs() {
   const { run, chosen } = view, [one, other] = chosen;
   if (!one) return {};
   const all = chosen.toSorted().join(" "), { status } = run.state(one);
-  const cut = "cut " + all in latest(run.cuts).unheard ? ["Mend", "mend " + all] : [other ? "Cut" : "Cut off", "cut " + all];
-  const losing = (from, to) => [`Lose next ${from} → ${to}`, `lose ${from} ${to}`];
+  const cut = "cut " + all in latest(run.cuts).unheard ? ["Heal", "mend " + all] : ["Partition", "cut " + all];
+  const losing = (from, to) => [`Drop next ${from} → ${to}`, `lose ${from} ${to}`];
   if (other) return { cut, lose: losing(one, other), loseBack: losing(other, one) };
   if (status === "killed") return { cut, kill: ["Start", "start " + one] };
   return { cut, kill: ["Kill", "kill " + one], pause: status === "paused" ? ["Resume", "resume " + one] : ["Pause", "pause " + one] };
@@ -19,8 +19,8 @@ function drawChosen(run) {
   const [one, other] = view.chosen, possible = possibleActs(), recorded = given.source === "recording";
   write(ui.name, other ? `Link ${one} – ${other}` : one ?? "Click a node or a link");
   write(ui.advice, recorded ? "This is a recording: it cannot be changed."
-    : !mayAct() ? "The time for faults is over." + (isSimulated ? " Go back to do something." : "")
-    : one ? "" : "Then kill it, pause it, cut it, or ask it for something.");
+    : !mayAct() ? "The time for faults is over." + (isSimulated ? " Go back in time to inject one." : "")
+    : one ? "" : "You can kill, pause or partition a node, or send it a request.");
   ui.acts.hidden = !one || recorded;
   for (const name of Object.values(ACT_KEYS)) {
     Object.assign(ui[name], { hidden: !possible[name], disabled: !mayAct() });
@@ -42,14 +42,14 @@ function facts(run, id) {
       for (const [key, number] of Object.entries(run.state(other).holds[name] ?? {})) most[key] = Math.max(most[key] ?? 0, number);
     }
     const less = Object.keys(most).filter(key => (own[key] ?? 0) < most[key]).map(key => `${most[key] - (own[key] ?? 0)} from ${key.split(".")[0]}`);
-    return less.length ? "all but " + some(less, 4) : "all that any node has";
+    return less.length ? "all updates but " + some(less, 4) : "all updates that any node holds";
   };
   const told = (name, value) => isMap(value) ? behind(name, value) : Array.isArray(value) ? some(value) || "none" : String(value);
   return [
-    ...Object.entries(shownBy(id)).map(([name, value]) => [name, told(name, value)]),
+    ...Object.entries(shownBy(id)).map(([name, value]) => [name === "has" ? "holds" : name, told(name, value)]),
     ["*", whyAhead(run, id)],
-    ["last sent", message && `${message.type} to ${message.dest}${message.reason && ", because " + message.reason}`],
-    ["last answer", operation && brief(operation.answer ?? `${operation.words}: ${operation.result}`, 110)],
+    ["last sent", message && describeSending(message)],
+    ["last answer", operation && describeCompletion(operation)],
   ].filter(([, value]) => value);
 }
 
@@ -64,20 +64,24 @@ function drawFollowed(run) {
   ui.chosen.hidden = Boolean(followed) && !view.chosen.length;
   if (!followed) return;
   const lacking = run.ids.filter(id => !hasFollowed(id)), carried = past([...followed.carriers]);
-  const who = lacking.length === run.ids.length ? "No node has it." : lacking.length ? `Still without it: ${some(lacking)}.` : "All nodes have it.";
-  write(ui.value, followed.operation.words);
+  const who = lacking.length === run.ids.length ? "No node holds it." : lacking.length ? `It is still missing at ${some(lacking)}.` : "All nodes hold it.";
+  write(ui.value, "Following: " + describeTask(followed.operation));
   write(ui.whereabouts, `${who} ${plural(carried, "message")} carried it so far${followed.byText ? ", judging by their text" : ""}.`);
   // What one node sent to many at once is one line.
   const lines = [...Map.groupBy(followed.steps, step => step.has && step.by ? [step.by.src, step.by.type, step.time].join() : step).values()];
   fill(ui.way, [followed], () => lines.map(([step, ...more]) => !more.length ? row(step)
-    : row(more.at(-1), `${some([step, ...more].map(each => each.id), 4)} get it from ${step.by.src}, in ${step.by.type}`)));
+    : row(more.at(-1), `${some([step, ...more].map(each => each.id), 4)} receive it from ${step.by.src}, in ${step.by.type} messages.`)));
   lines.forEach(([step], i) => ui.way.children[i].classList.toggle("later", step.at >= view.index));
 }
 
 function operationRow(operation) {
-  const { node, words, number, outcome, result } = operation, ended = operation.endAt < view.index, followable = Boolean(canFollow(operation));
-  return (operation.rows ??= {})[[ended, followable]] ??= row(operation, make("b", node), " ",
-    followable ? make("button.value", words, { onclick: () => follow(number) }) : words, " ", ended ? make("span." + outcome, brief(result, 70)) : "…");
+  const { number, outcome, request } = operation, ended = operation.endAt < view.index, followable = Boolean(canFollow(operation));
+  const invocation = () => {
+    const sentence = describeInvocation(operation), task = describeTask(operation), start = sentence.indexOf(task);
+    return followable ? [sentence.slice(0, start), make("button.value", sentence.slice(start), { onclick: () => follow(number) })] : [sentence];
+  };
+  return (operation.rows ??= {})[[ended, followable, Boolean(request)]] ??= row(operation, ...invocation(), " ",
+    ended ? make("span.reply." + outcome, describeCompletion(operation)) : make("span.reply.hint", "The client waits …"));
 }
 
 function drawLists(run) {
@@ -89,21 +93,48 @@ function drawLists(run) {
   const notes = [...run.finds.filter(find => find.time <= view.now), ...[...recent(run.notes, 20), ...recent(run.logs, 3)].sort((a, b) => b.at - a.at)];
   fill(ui.happenings, notes, () => notes.map(step => row(step)));
   const step = latest(run.steps);
-  write(ui.moment, view.playing || !step ? "" : `${seconds(step.time)}: ${step.tell()}`);
+  const stopped = !view.playing && step;
+  fill(ui.moment, [stopped], () => stopped ? [make("small", seconds(step.time)), " ", step.tell()]
+    : [make("span.hint", "Step with ◂ and ▸ to read what each event means.")]);
+  fill(ui.raw, [stopped, view.showsJson], () => stopped && view.showsJson ? [brief(step.json() ?? "", 5000)] : []);
+  ui.json.ariaPressed = view.showsJson;
   write(ui.time, seconds(view.now));
   write(ui.play, view.playing ? "Stop" : "Play");
   write(ui.pace, view.speed === Infinity ? "top" : view.speed + " ×");
 }
 
-function drawHeader({ setting: { part, seed, options, properties }, ids, result }) {
+/** The solution of a run: "tuned", "textbook" or the name of a challenge. */
+const solutionOf = ({ solution, properties }) => solution === "tuned" ? properties["glomers.challenge"] ?? solution : solution;
+
+function drawSolutions(run) {
+  const { part } = run.setting, solution = solutionOf(run.setting);
+  // A recording or a live run cannot be switched, and may be of the user's own program.
+  fill(ui.solutions, [run], () => !isSimulated ? [solution !== "tuned" && make("a", solution, { ariaCurrent: true })]
+    : solutionLinks(view.address, [...new Set([...guides.hasTextbook(part) ? ["textbook"] : [], "tuned", solution])], solution));
+  ui.home.hash = solution === "textbook" ? "solution=textbook" : "";
+}
+
+function bannerRows(run) {
+  const { part } = run.setting, solution = solutionOf(run.setting), cause = run.result?.causes[0];
+  const { task, summary, suggestion } = isSimulated ? guides.describe(part, solution) : {};
+  const isSuggested = suggestion && isSameRun(view.address, guides.addressOf(part, solution, suggestion));
+  return [
+    ["Note", view.notice], ["Task", task], ["Solution", summary],
+    ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
+    ["Try", suggestion && !isSuggested && !cause && suggestionLink(part, solution, suggestion)],
+    ["Failure", cause && [make("b.bad", cause.what), " ", cause.remedy]],
+  ].filter(([, content]) => content).map(([label, content]) => make("p", make("b.label", label), " ", make("span", content)));
+}
+
+function drawHeader(run) {
+  const { setting: { part, seed, options, properties }, ids, result } = run;
   write(ui.part, part);
+  drawSolutions(run);
   write(ui.about, [given.source === "live" && "live", plural(ids.length, "node"), options["--rate"] + " ops/s", `latency ${options["--latency"]} ms`,
     options["--nemesis"] !== "none" && options["--nemesis"].replaceAll(",", ", "), "seed " + seed,
     ...Object.entries(properties).map(pair => pair.join("="))].filter(Boolean).join(" · "));
   const unjudged = result?.verdict === "valid" && result.history_skipped;
   write(ui.verdict, !result ? "running …" : (unjudged ? "not checked" : result.verdict) + " ↓");
   ui.verdict.className = "badge " + (!result || unjudged ? "hint" : result.verdict === "valid" ? "ok" : "bad");
-  const cause = result?.causes[0], guide = isSimulated && GUIDES[part];
-  fill(ui.banner, [cause, guide, view.notice], () => view.notice ? [view.notice]
-    : cause ? [make("b.bad", cause.what), " ", cause.remedy] : guide ? [guide[1], " ", trial(part)] : []);
+  fill(ui.banner, [run, result], () => bannerRows(run));
 }

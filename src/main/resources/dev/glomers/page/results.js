@@ -31,9 +31,9 @@ function tablesOf({ result, steps, notes, faults, logs }) {
   const list = all => make("ol.events", all.slice(0, 500).map(step => row(step)));
   return [
     section("The story", list(steps.length <= LONGEST_STORY ? steps : notes)),
-    section("Messages by type", table(["type", "with", "messages", "per op", "bytes"], traffic)),
+    section("Messages by type", { className: "traffic" }, table(["type", "with", "messages", "per op", "bytes"], traffic)),
     faults.length > 0 && section("Faults", make("p", result.effects), table(["from", "to", "what"],
-      faults.map(({ time, end, name, what }) => [seconds(time), end < Infinity && seconds(end), `${name}: ${what}`]))),
+      faults.map(({ time, end, name, what }) => [...[time, end].map(each => each < Infinity && seconds(each).replace(" ", "\u00a0")), describeFaultStart(name, what)]))),
     logs.length > 0 && section("What the nodes logged", list(logs)),
   ];
 }

@@ -1,6 +1,9 @@
 // A run's events, sorted into lists in which any moment is found by bisection: a step back costs no more than one on.
 
-const PHASES = { faults: "the clients begin", recovery: "all faults end", "last operations": "the last operations begin" };
+import { describeArrival, describeCompletion, describeInvocation, describeSending, describeTask } from "./modules/captions.js";
+import { describeFaultEnd, describeFaultStart, describeIntervention, describeLoss } from "./modules/faults.js";
+
+const PHASES = { faults: "The clients begin.", recovery: "The clients stop, and the cluster has time to recover.", "last operations": "The final operations begin." };
 const UNBORN = { at: -1, status: "not started", holds: {} };
 
 class Run {
@@ -22,6 +25,8 @@ class Run {
   examples = new Map();
   numbered = new Map();
   underway = new Map();
+  /** The messages that can get a reply, by sender and msg_id. */
+  requests = new Map();
   longestWay = 0;
   end = 1;
   result = null;
@@ -47,8 +52,8 @@ class Run {
     EVENTS[name]?.apply(this, rest);
   }
 
-  step(tell, message) {
-    this.steps.push({ ...this.here, tell, message });
+  step(tell, message, json = () => message?.body) {
+    this.steps.push({ ...this.here, tell, message, json });
   }
 
   note(words) {
@@ -78,12 +83,13 @@ class Run {
     if (!this.underway.delete(number)) return;
     Object.assign(message, { end: this.here.time, endAt: this.here.at, lost });
     this.longestWay = Math.max(this.longestWay, message.end - message.time);
-    const { src, dest, type, body } = message;
-    this.step(() => lost ? `${type} from ${src} to ${dest} is lost (${lost})` : `${dest} gets from ${src}: ${brief(body)}`, message);
+    const { src, dest, type } = message;
+    this.step(() => lost ? `The ${type} message from ${src} to ${dest} is lost, because ${describeLoss(lost)}.` : describeArrival(message), message);
   }
 }
 
-const sending = ({ src, dest, type, reason }) => `${src} sends ${type} to ${dest}${reason && ", because " + reason}`;
+/** Parsing every body would slow down the loading of a long run. */
+const inReplyTo = body => body?.match(/"in_reply_to"\s*:\s*(\d+)/)?.[1];
 
 function merged(old, news) {
   const all = { ...old };
@@ -107,19 +113,23 @@ const EVENTS = {
     this.messages.push(message);
     this.underway.set(number, message);
     this.nodes.get(src)?.sent.push(message);
-    this.step(() => `${sending(message)}: ${brief(body)}`, message);
+    const id = body.match(/"msg_id"\s*:\s*(\d+)/)?.[1], repliedId = inReplyTo(body);
+    if (id) this.requests.set(`${src} ${id}`, message);
+    if (repliedId) message.request = this.requests.get(`${dest} ${repliedId}`);
+    this.step(() => describeSending(message), message);
   },
   delivered(number) { this.arrive(number); },
-  dropped(number, why) { this.arrive(number, why === "dead" ? "its receiver is dead" : why); },
+  dropped(number, why) { this.arrive(number, why); },
   invoked(number, node, words) {
     const kind = words.match(/^\w*/)[0] || "by hand";
     this.operations.push({ ...this.here, number, node, words, kind, outcome: "info", end: Infinity, endAt: Infinity });
-    this.numbered.set(number, this.operations.at(-1));
-    this.step(() => `a client asks ${node}: ${words}`);
+    const operation = this.operations.at(-1);
+    this.numbered.set(number, operation);
+    this.step(() => describeInvocation(operation), undefined, () => JSON.stringify(operation.request));
   },
   request(number, body) {
     const { msg_id, ...request } = parsed(body);
-    Object.assign(this.numbered.get(number), { request, written: writtenBy(request) });
+    Object.assign(this.numbered.get(number), { request, requestId: String(msg_id), written: writtenBy(request) });
     if (!this.examples.has(request.type)) this.examples.set(request.type, JSON.stringify(request));
   },
   reached(number) {
@@ -128,16 +138,18 @@ const EVENTS = {
     if (operation.written) this.nodes.get(operation.node).waiting.add(operation);
   },
   answer(number, body) { this.numbered.get(number).answer = body; },
-  completed(number, outcome, result) {
+  completed(number, outcome, result, reply) {
     const operation = this.numbered.get(number), node = this.nodes.get(operation.node);
     result = result.replace(/^ok, \w+\[(.*)]$/, "ok, $1").replace(/, $/, "");
-    Object.assign(operation, { outcome, result, end: this.here.time, endAt: this.here.at });
+    // A client may also receive a late reply to an earlier operation.
+    reply = [reply, operation.answer].find(body => inReplyTo(body) === operation.requestId);
+    Object.assign(operation, { outcome, result, reply, end: this.here.time, endAt: this.here.at });
     if (outcome !== "info") {
       node.waiting.delete(operation);
       node.answered.push({ ...this.here, operation });
     }
     if (outcome === "ok" && operation.answer && operation.words === "read") node.reads.push({ ...this.here, operation });
-    this.step(() => `${operation.words} at ${operation.node} ends: ${result}`);
+    this.step(() => describeCompletion(operation), undefined, () => reply);
   },
   holds(id, news) {
     const { states, waiting } = this.nodes.get(id);
@@ -147,25 +159,25 @@ const EVENTS = {
       waiting.clear();
     }
   },
-  started(id) { this.become(id, "running", " starts again"); },
-  paused(id) { this.become(id, "paused", " is paused"); },
-  resumed(id) { this.become(id, "running", " goes on"); },
+  started(id) { this.become(id, "running", " restarts."); },
+  paused(id) { this.become(id, "paused", " is paused."); },
+  resumed(id) { this.become(id, "running", " resumes."); },
   killed(id) {
-    for (const [number, message] of this.underway) if (message.dest === id) this.arrive(number, "its receiver is killed");
+    for (const [number, message] of this.underway) if (message.dest === id) this.arrive(number, "killed");
     this.nodes.get(id).waiting.clear();
-    this.become(id, "killed", " is killed", { holds: {} });
+    this.become(id, "killed", " is killed, and loses its memory.", { holds: {} });
   },
   cut(name, unheard) { this.cuts.push({ ...this.here, unheard: { ...this.cuts.at(-1).unheard, [name]: unheard } }); },
   fault(name, what) {
     this.faults.push({ ...this.here, name, what, end: Infinity });
-    if (what !== "by hand") this.note(`${name} begins: ${what}`);
+    if (what !== "by hand") this.note(describeFaultStart(name, what));
   },
   ended(name) {
     this.cuts.push({ ...this.here, unheard: merged(this.cuts.at(-1).unheard, { [name]: null }) });
     this.close(this.faults, name);
-    this.note(name + " ends");
+    this.note(describeFaultEnd(name));
   },
-  hand(what) { this.note("by hand: " + what); },
+  hand(what) { this.note(describeIntervention(what)); },
   phase(name) {
     this.phases.push({ ...this.here, name });
     this.note(PHASES[name]);
@@ -174,6 +186,6 @@ const EVENTS = {
     this.step(() => `${id} logs: ${line.replace(id + ": ", "")}`);
     this.logs.push(this.steps.at(-1));
   },
-  found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `the checker finds ${kind}: ${words}` }); },
+  found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `The checker finds the anomaly “${kind}”: ${words}` }); },
   end(valid, unchecked, result) { this.result = { ...result, unchecked }; },
 };

@@ -1,61 +1,35 @@
 // How a run is chosen: from the parts, by settings, by a link, or by a saved failure.
 
-/** Slow enough to watch: most official tests have no latency, and up to 1,000 operations a second. */
-const CALM = "rate=10&latency=60&nemesis=none&time-limit=20";
+import { Guides, isSameRun, withSolution } from "./modules/guides.js";
 
-/** Of each part: its title, what to watch for, a fault to try and its address, and the setting if it is not calm. */
-const GUIDES = {
-  "3c-broadcast": ["Broadcast through a cut", "A node that is cut off falls behind. When it is back, one exchange brings it all that it lacks.",
-    "cut n3 off", "do=3.3 cut n3&do=6 mend n3"],
-  "3d-broadcast": ["25 nodes, few messages", "The leaves send just before the hub does, and each batch acknowledges the one before.",
-    "cut off the hub", "do=4 cut n0&do=9 mend n0", "seed=1"],
-  "lin-kv": ["Raft", "One leader puts all commands in order. A command runs once a majority has it.",
-    "kill the leader", "do=4 kill n0&do=9 start n0"],
-  "3b-broadcast": ["Broadcast", "Each value goes straight to all others. It is acknowledged at once, and kept in memory only.",
-    "lose a value for good", "do=3.2 cut n1&do=6 kill n1"],
-  "1-echo": ["Echo", "One node says back what it hears. Click it, and ask it something.",
-    "pause it", "do=3.5 pause n0&do=4.5 resume n0"],
-  "2-unique-ids": ["Unique ids", "No node ever talks to another, and still no id comes twice.",
-    "let the clocks jump", "nemesis=clock&nemesis-interval=1"],
-  "3a-broadcast": ["One node's memory", "A single node collects values, and nobody else has a copy.",
-    "kill it", "do=4 kill n0&do=4.5 start n0"],
-  "3e-broadcast": ["25 nodes, fewer messages", "A longer interval: values wait longer, and share far fewer messages.",
-    "lose messages", "nemesis=loss&nemesis-interval=2", "seed=1"],
-  "4-g-counter": ["Counter", "Each node writes its own total to seq-kv, and tells it to the others.",
-    "kill a node: its total returns", "do=5 kill n1&do=6 start n1"],
-  "5a-kafka": ["Log", "One node gives each entry of a key the next offset.",
-    "kill it, with a disk", "glomers.durability=disk&do=4 kill n0&do=4.5 start n0"],
-  "5b-kafka": ["Log on a store", "A send is acknowledged only when lin-kv has it.",
-    "lose the store's messages", "nemesis=service-loss&nemesis-interval=2"],
-  "5c-kafka": ["Log without waiting", "Nodes number their own sends. Polls show an entry once all nodes have it.",
-    "cut the link: entries wait", "do=4 cut n0 n1&do=7 mend n0 n1"],
-  "6a-txn": ["Transactions", "One node runs each transaction whole, one after the other.",
-    "kill it, with a disk", "glomers.durability=disk&do=4 kill n0&do=4.5 start n0"],
-  "6b-txn": ["Always available", "A transaction runs where it arrives. Its writes follow in the next batch.",
-    "cut the link: both go on", "do=4 cut n0 n1&do=7 mend n0 n1"],
-  "6c-txn": ["Read committed", "A transaction's writes appear together, so nobody reads half of one.",
-    "cut one way only", "nemesis=one-way&nemesis-interval=1"],
-  "g-set": ["Growing set", "Elements only join, so the order in which they arrive does not matter.",
-    "duplicate and reorder", "nemesis=duplication,reordering&nemesis-interval=2"],
-  "pn-counter": ["Counter, up and down", "The sums differ for a while, and meet when the adds stop.",
-    "partition the network", "nemesis=partition&nemesis-interval=2"],
-  "txn-list-append": ["Serializable lists", "Whole transactions go through Raft: a minority must refuse them.",
-    "cut off the leader", "do=4 cut n0&do=9 mend n0"],
-};
+const guides = new Guides(given.guides, given.parts ?? [], given.textbook ?? []);
+const SOLUTION_LABELS = new Map([["textbook", "Textbook"], ["tuned", "Tuned"]]);
 
 const textOf = address => String(address).replaceAll("+", "%20");
 
-function linkTo(part, fault = "") {
-  const address = new URLSearchParams(`part=${part}&v=2&${GUIDES[part] ? GUIDES[part][4] ?? CALM : ""}`);
-  new URLSearchParams(fault).forEach((value, name) => name === "do" ? address.append(name, value) : address.set(name, value));
-  return "#" + textOf(address);
-}
-const trial = part => make("a", `Try: ${GUIDES[part][2]}\u00a0→`, { href: linkTo(part, GUIDES[part][3]) });
+/** Links that open an address with each of the solutions. */
+const solutionLinks = (address, solutions, current) => solutions.map(solution => make("a", SOLUTION_LABELS.get(solution) ?? solution,
+  { href: "#" + textOf(withSolution(address, solution)), ariaCurrent: solution === current }));
 
-function drawStart() {
-  const parts = new Set([...Object.keys(GUIDES).filter(part => given.parts.includes(part)), ...given.parts]);
-  fill(ui.parts, [], () => [...parts].map((part, i) => make(i ? "div.card" : "div.card.first", make("small", part, !i && " · begin here"),
-    make("h2", make("a", GUIDES[part]?.[0] ?? part, { href: linkTo(part) })), GUIDES[part] && [make("p", GUIDES[part][1]), trial(part)])));
+/** A link to the suggested run, followed by what will happen in that run. */
+const suggestionLink = (part, solution, suggestion) =>
+  [make("a", suggestion.action, { href: "#" + textOf(guides.addressOf(part, solution, suggestion)) }), " ", suggestion.outcome];
+
+function partCard(part, preferredSolution) {
+  const solution = guides.hasTextbook(part) ? preferredSolution : "tuned", isFirst = part === guides.parts[0];
+  const { title, task, summary, suggestion } = guides.describe(part, solution);
+  return make(isFirst ? "div.card.first" : "div.card",
+    make("small", part, isFirst && " · begin here", solution !== preferredSolution && " · tuned solution only"),
+    make("h2", make("a", title ?? part, { href: "#" + textOf(guides.addressOf(part, solution)) })),
+    task && make("p", task), summary && make("p.hint", summary),
+    suggestion && make("p.suggestion", make("b", "Try: "), suggestionLink(part, solution, suggestion)));
+}
+
+function drawStart(address) {
+  const solution = address.get("solution") === "textbook" ? "textbook" : "tuned";
+  ui.choosing.hidden = !guides.textbookParts.length;
+  fill(ui.preference, [solution], () => solutionLinks(new URLSearchParams(), [...SOLUTION_LABELS.keys()], solution));
+  fill(ui.parts, [solution], () => guides.parts.map(part => partCard(part, solution)));
 }
 
 /** The file may have been saved on Windows, have remarks below, and a seed beyond JavaScript's numbers. */
@@ -65,8 +39,9 @@ async function openFailure(file) {
   const saved = [...text.slice(0, 1e5).matchAll(/}/g)].map(end => parsed(text.slice(0, end.index + 1))).find(each => each.part && each.options);
   if (!saved) return write(ui.failure, file.name + " is no saved failure: glomers simulate --save writes one.");
   const options = Object.entries(saved.options).map(([name, value]) => [name.slice(2), value || "true"]);
+  const properties = Object.entries(saved.properties ?? {}).map(([name, value]) => [name === "glomers.solution" ? "solution" : name, value]);
   location.hash = textOf(new URLSearchParams([["part", saved.part], ["v", saved.format ?? 1], ["seed", text.match(/"seed"\s*:\s*(-?\d+)/)?.[1]],
-    ...options, ...Object.entries(saved.properties ?? {}), ["at", "failure"]]));
+    ...options, ...properties, ["at", "failure"]]));
 }
 
 const USUAL = ["seed", "node-count", "rate", "time-limit", "latency", "latency-dist", "concurrency", "nemesis-interval"];
@@ -98,6 +73,8 @@ function addressOfSettings() {
     else next.delete(name);
   }
   next.set("v", 2);
+  // An address may select its solution with a property, but the dialog does not list that property.
+  if (view.run.setting.solution !== "tuned") next.set("solution", view.run.setting.solution);
   next.set("nemesis", [...ui.faults.querySelectorAll(":checked")].map(each => each.value).join() || "none");
   lines(ui.form.properties).map(line => line.split(/\s*=\s*/)).forEach(([name, value = ""]) => next.set(name, value));
   lines(ui.form.done).forEach(act => next.append("do", act));

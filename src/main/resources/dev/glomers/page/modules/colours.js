@@ -4,33 +4,44 @@
 // These colours have a medium lightness, and are visible on both a light and a dark background.
 // Purple is missing because it marks the followed value.
 const BLUE = "#2f6fed";
-const SKY = "#2ba3d4";
-const TEAL = "#0f9484";
+const CYAN = "#12a9bd";
 const GREEN = "#3aa635";
-const OLIVE = "#7f7f1c";
-const GOLD = "#c29200";
-const ORANGE = "#e8701a";
-const PINK = "#e560a8";
-const BROWN = "#9c6644";
+const GOLD = "#c29a00";
+const ORANGE = "#ee6c1a";
+const PINK = "#e560b8";
+const BROWN = "#96603c";
 const GREY = "#7d8590";
-const RED = "#e0313f";
+const RED = "#d92b45";
 
-/** The types that the built-in solutions send. Types that can occur in one run never share. */
+/** The types that the built-in solutions send. Types that occur together differ in colour. */
 const COLOUR_BY_TYPE = new Map([
   // The key-value services
-  ["read", SKY],
-  ["read_ok", TEAL],
-  ["write", BROWN],
-  ["write_ok", OLIVE],
-  ["cas", ORANGE],
+  ["read", GREY],
+  ["read_ok", CYAN],
+  ["write", BLUE],
+  ["write_ok", PINK],
+  ["cas", GOLD],
   ["cas_ok", GREEN],
   ["error", RED],
+  // The textbook solutions
+  ["gossip", BLUE],
+  ["gossip_ok", GOLD],
+  ["replicate", BLUE],
+  ["replicate_ok", GOLD],
+  ["send", BLUE],
+  ["send_ok", GOLD],
+  ["poll", ORANGE],
+  ["poll_ok", CYAN],
+  ["commit_offsets", PINK],
+  ["commit_offsets_ok", GREEN],
+  ["list_committed_offsets", BROWN],
+  ["list_committed_offsets_ok", GREY],
   // The gossip engine
   ["batch", BLUE],
   ["sync", PINK],
   // Raft
   ["append_entries", BLUE],
-  ["appended", TEAL],
+  ["appended", GREEN],
   ["request_vote", GOLD],
   ["vote", PINK],
 ]);
@@ -38,10 +49,9 @@ const COLOUR_BY_TYPE = new Map([
 /** The colours of any other request and of its reply. */
 const OTHER_PAIRS = [
   [BLUE, GOLD],
-  [PINK, GREY],
-  [ORANGE, TEAL],
-  [SKY, BROWN],
-  [OLIVE, GREEN],
+  [PINK, GREEN],
+  [ORANGE, CYAN],
+  [BROWN, GREY],
 ];
 
 /**
