@@ -1,5 +1,6 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Node;
 import dev.glomers.simulation.workload.Operation;
 import java.lang.reflect.InvocationHandler;
@@ -7,7 +8,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A listener that receives every event of a run as it happens. All methods do nothing by default,
@@ -109,6 +112,23 @@ public interface Trace {
    *     display}
    */
   default void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {}
+
+  /**
+   * Reports that a new incarnation of a simulated node implements {@link
+   * dev.glomers.runtime.Inspectable}.
+   *
+   * @param registers returns the incarnation's current version of a key, or null if it has none.
+   *     The trace may call this function during any later event.
+   */
+  default void exposedRegisters(
+      long timeNanos, String node, Function<Json, @Nullable RegisterVersion> registers) {}
+
+  /**
+   * Reports that a key-value service has executed a request, just before it sends the reply.
+   *
+   * @param access describes the request and its outcome; it is valid only during this call
+   */
+  default void accessed(long timeNanos, Supplier<KvAccess> access) {}
 
   /** Reports a manual intervention by the user, such as the command {@code kill n1}. */
   default void intervened(long timeNanos, String command) {}

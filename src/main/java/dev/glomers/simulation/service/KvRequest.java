@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A read, write or compare-and-set of one key in a key-value store. As in Maelstrom, a field that
  * the message omits counts as the JSON value {@code null}.
  */
-sealed interface KvRequest {
+public sealed interface KvRequest {
   Json key();
 
   /**

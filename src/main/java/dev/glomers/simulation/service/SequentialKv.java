@@ -73,6 +73,12 @@ public final class SequentialKv implements Service {
     return request.reply(written);
   }
 
+  @Override
+  public @Nullable Json newestValue(Json key) {
+    NavigableMap<Integer, Json> history = historyByKey.get(key);
+    return history == null ? null : valueAt(newestVersion, history);
+  }
+
   /** Returns the version that the ring buffer yields when the given version is requested. */
   private int versionInRing(int version) {
     int lag = newestVersion - version;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A service that Maelstrom offers to nodes, such as a key-value store. A service handles one
@@ -27,10 +28,28 @@ public interface Service {
    */
   Record handle(Message request);
 
+  /**
+   * Returns the value that was most recently written to a key, which a stale read does not see.
+   * Returns null if the key was never written, or if this service is not a key-value store.
+   */
+  default @Nullable Json newestValue(Json key) {
+    return null;
+  }
+
   /** Creates {@code lin-kv}, a linearizable key-value store with a single copy of its data. */
   static Service linearizableKv() {
     Map<Json, Json> store = new HashMap<>();
-    return request -> KvRequest.parse(request).executeOn(store);
+    return new Service() {
+      @Override
+      public Record handle(Message request) {
+        return KvRequest.parse(request).executeOn(store);
+      }
+
+      @Override
+      public @Nullable Json newestValue(Json key) {
+        return store.get(key);
+      }
+    };
   }
 
   /**
@@ -42,12 +61,27 @@ public interface Service {
    */
   static Service lastWriteWinsKv(RandomGenerator random) {
     List<Map<Json, Json>> replicas = List.of(new HashMap<>(), new HashMap<>());
-    return message -> {
-      KvRequest request = KvRequest.parse(message);
-      if (request instanceof KvRequest.Cas cas) {
-        request = new KvRequest.Cas(cas.key(), cas.from(), cas.to(), false);
+    // The value that was last written to each key, on either replica.
+    Map<Json, Json> newestValues = new HashMap<>();
+    return new Service() {
+      @Override
+      public Record handle(Message message) {
+        KvRequest request = KvRequest.parse(message);
+        if (request instanceof KvRequest.Cas cas) {
+          request = new KvRequest.Cas(cas.key(), cas.from(), cas.to(), false);
+        }
+        Map<Json, Json> replica = replicas.get(random.nextInt(replicas.size()));
+        Record reply = request.executeOn(replica);
+        if (!(request instanceof KvRequest.Read)) {
+          newestValues.put(request.key(), replica.get(request.key()));
+        }
+        return reply;
       }
-      return request.executeOn(replicas.get(random.nextInt(replicas.size())));
+
+      @Override
+      public @Nullable Json newestValue(Json key) {
+        return newestValues.get(key);
+      }
     };
   }
 

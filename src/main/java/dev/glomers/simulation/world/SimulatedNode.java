@@ -1,6 +1,8 @@
 package dev.glomers.simulation.world;
 
+import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Inspectable;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
@@ -11,6 +13,7 @@ import dev.glomers.runtime.Transport;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.RegisterVersion;
 import dev.glomers.simulation.world.InvariantViolation.MessageReceived;
 import dev.glomers.simulation.world.InvariantViolation.NodeEvent;
 import dev.glomers.simulation.world.InvariantViolation.TimerFired;
@@ -88,6 +91,19 @@ public final class SimulatedNode extends ServerNode {
             line -> world.log(id(), line),
             bug -> world.eventRunner().report(id(), bug));
     incarnation = started;
+    if (challenge instanceof Inspectable registers) {
+      world.trace().exposedRegisters(nowNanos(), id(), key -> readRegister(registers, key));
+    }
+  }
+
+  private static @Nullable RegisterVersion readRegister(Inspectable registers, Json key) {
+    try {
+      Inspectable.Version version = registers.version(key);
+      return version == null ? null : new RegisterVersion(version.value(), version.timestamp());
+    } catch (RuntimeException notReady) {
+      // A trace may ask before the challenge has started, and must never change the run's outcome.
+      return null;
+    }
   }
 
   @Override

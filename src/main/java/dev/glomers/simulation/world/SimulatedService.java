@@ -5,7 +5,9 @@ import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.network.ActiveFaults.Delay;
+import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.service.KvRequest;
 import dev.glomers.simulation.service.Service;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -48,13 +50,43 @@ final class SimulatedService {
   }
 
   private void handle(Message request) {
+    Record body;
     try {
-      reply(request, service.handle(request));
+      body = service.handle(request);
     } catch (RpcException failure) {
-      reply(request, new Error(failure.code(), String.valueOf(failure.getMessage())));
+      body = new Error(failure.code(), String.valueOf(failure.getMessage()));
     } catch (IllegalArgumentException unsupported) {
       world.log(id, id + " does not reply: " + unsupported.getMessage());
+      return;
     }
+    traceAccess(request, body);
+    reply(request, body);
+  }
+
+  private void traceAccess(Message request, Record reply) {
+    if (!(reply instanceof Service.TsOk)) {
+      world.trace().accessed(world.nowNanos(), () -> describeAccess(request, reply));
+    }
+  }
+
+  private KvAccess describeAccess(Message message, Record reply) {
+    KvRequest request = KvRequest.parse(message);
+    Json result = null;
+    if (reply instanceof KvRequest.ReadOk read) {
+      result = read.value();
+    } else if (request instanceof KvRequest.Write write) {
+      result = write.value();
+    } else if (request instanceof KvRequest.Cas cas && reply instanceof KvRequest.CasOk) {
+      result = cas.to();
+    }
+    return new KvAccess(
+        id,
+        String.valueOf(message.src()),
+        String.valueOf(message.type()),
+        request.key(),
+        request instanceof KvRequest.Cas cas ? cas.from() : null,
+        result,
+        service.newestValue(request.key()));
   }
 
   private void reply(Message request, Record body) {

@@ -9,6 +9,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,19 @@ class ServicesTest {
       seen.add(readOrMissing(service, "n1"));
     }
     assertThat(seen).containsExactlyInAnyOrder(MISSING, 1);
+  }
+
+  @Test
+  void newestValueIsTheLastWriteWhateverReadsReturn() {
+    Json key = Json.of("x");
+    for (Service store : List.of(linKv, seqKv, Service.lastWriteWinsKv(new SplittableRandom(1)))) {
+      assertThat(store.newestValue(key)).isNull();
+      for (int value = 0; value < 40; value++) {
+        write(store, "n0", value);
+        readOrMissing(store, "s" + value);
+        assertThat(store.newestValue(key)).isEqualTo(Json.of(value));
+      }
+    }
   }
 
   @Test
