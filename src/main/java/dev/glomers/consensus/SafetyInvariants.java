@@ -12,6 +12,9 @@ import java.util.Map;
  * checks across all servers after every event. It also describes the server to the visualizer.
  */
 final class SafetyInvariants implements Observed {
+  /** The number of commands that a leader shows. The visualizer remembers the earlier commands. */
+  private static final int MAX_SHOWN_COMMANDS = 32;
+
   private final Raft raft;
   private final PersistentState state;
 
@@ -98,13 +101,47 @@ final class SafetyInvariants implements Observed {
     loggedSerialNumbers.remove(PersistentState.NO_OP_SESSION);
     summary.put("has", loggedSerialNumbers);
     summary.put("added", List.of(agreement.session(), agreement.lastSubmittedSerialNumber()));
+    // The visualizer draws the log from the remaining entries. Only a leader creates log entries,
+    // so only a leader has to show their commands.
+    summary.put("snapshot", state.snapshot().lastIncludedIndex());
+    summary.put("termStarts", firstIndexByTerm());
+    if (raft.isLeader()) {
+      summary.put("commands", latestCommandsByIndex());
+    }
     return summary;
+  }
+
+  /** Returns the index of the first entry of each term in the log that follows the snapshot. */
+  private Map<String, Long> firstIndexByTerm() {
+    Map<String, Long> firstIndices = new LinkedHashMap<>();
+    long first = state.snapshot().lastIncludedIndex() + 1;
+    for (long index = first; index <= state.lastLogIndex(); index++) {
+      if (index == first || state.termAt(index) != state.termAt(index - 1)) {
+        firstIndices.put(Long.toString(state.termAt(index)), index);
+      }
+    }
+    return firstIndices;
+  }
+
+  /** Returns the JSON text of the commands at the end of the log. A no-op has the text "". */
+  private Map<String, String> latestCommandsByIndex() {
+    Map<String, String> commands = new LinkedHashMap<>();
+    long omitted =
+        Math.max(state.snapshot().lastIncludedIndex(), state.lastLogIndex() - MAX_SHOWN_COMMANDS);
+    for (long index = omitted + 1; index <= state.lastLogIndex(); index++) {
+      LogEntry entry = state.entry(index);
+      commands.put(Long.toString(index), entry.isNoOp() ? "" : entry.command().toString());
+    }
+    return commands;
   }
 
   /** Returns the server's role in the wording that the visualizer's scripts match. */
   private String describeRole() {
     if (raft.isLeader()) {
       return "leader";
+    }
+    if (raft.isCandidate()) {
+      return "candidate";
     }
     String leaderId = raft.followedLeaderId();
     return leaderId == null ? "leaderless" : "follows " + leaderId;

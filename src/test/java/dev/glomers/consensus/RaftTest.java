@@ -15,6 +15,7 @@ import dev.glomers.runtime.TestScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -136,6 +137,22 @@ class RaftTest {
     assertThat(restartAndRequestVote(disks, "n2")).isTrue();
     assertThat(restartAndRequestVote(disks, "n3")).isFalse();
     assertThat(restartAndRequestVote(disks, "n2")).isTrue();
+  }
+
+  @Test
+  void serverShowsItsRoleAndTermsAndOnlyALeaderShowsCommands() {
+    SafetyInvariants view = new SafetyInvariants(raft);
+    assertThat(view.shows().get("termStarts")).isEqualTo(Map.of("1", 1L, "2", 2L));
+    scheduler.advance(ELECTION_TIMEOUT);
+    grantLatestRequest("n2", /* preVote= */ true);
+    grantLatestRequest("n3", /* preVote= */ true);
+    assertThat(view.shows().get("role")).isEqualTo("candidate");
+    assertThat(view.shows()).doesNotContainKey("commands");
+
+    grantLatestRequest("n2", /* preVote= */ false);
+    grantLatestRequest("n3", /* preVote= */ false);
+    assertThat(view.shows().get("termStarts")).isEqualTo(Map.of("1", 1L, "2", 2L, "4", 3L));
+    assertThat(view.shows().get("commands")).isEqualTo(Map.of("1", "1", "2", "2", "3", ""));
   }
 
   private Raft startServer(PersistentState initialState) {
