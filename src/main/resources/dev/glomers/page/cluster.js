@@ -1,6 +1,9 @@
 // The nodes as cards, and links and messages between them.
 
-const CARD_SIZES = [[196, 92], [150, 86], [116, 82], [58, 42], [46, 36], [34, 34]];
+import { fittedLine, fittedNote } from "./modules/card-text.js";
+import { describeNode, describeService } from "./modules/pictures.js";
+
+const CARD_SIZES = [[196, 92], [150, 86], [132, 84], [116, 82], [58, 42], [46, 36], [34, 34]];
 const cluster = { places: new Map(), size: CARD_SIZES[0], lines: [] };
 
 /** Points on an ellipse, as many cards apart from each other as can be. */
@@ -12,6 +15,13 @@ function ring(many, width, height, [wide, high]) {
   return Array.from({ length: many }, (_, i) => points.find(point => point.way >= points.at(-1).way * i / many));
 }
 
+/** Three cards in the corners of a narrow area, where a ring would waste room, and perhaps a store between them. */
+function triangle(hasStore, width, height, [wide, high]) {
+  const rx = (width - wide) / 2 - 6, ry = Math.min((height - high) / 2 - 6, width / 2);
+  const at = (right, down) => ({ x: width / 2 + right * rx, y: height / 2 + down * ry });
+  return [at(0, -1), at(-1, 1), at(1, 1), ...hasStore ? [at(0, 0.15)] : []];
+}
+
 /** The largest cards that do not touch: on a ring, with a hub or the stores inside it; or else in rows. */
 function layOut({ lanes, ids }, hub) {
   ui.cluster.style.minHeight = "";
@@ -21,20 +31,23 @@ function layOut({ lanes, ids }, hub) {
   if (outer.length === 2) outer.unshift(...inner.splice(0));
   for (const size of CARD_SIZES) {
     const gap = size[0] > 100 ? 22 : 3;
-    const points = [...ring(outer.length, width, height, size),
+    const isTriangle = outer.length === 3 && inner.length <= 1 && width < 620;
+    // The link between the lower two cards must be long enough to show a message, and to leave room for a store.
+    if (isTriangle && width - 12 - 2 * size[0] < (inner.length ? size[0] - 20 : 60)) continue;
+    const points = isTriangle ? triangle(inner.length > 0, width, height, size) : [...ring(outer.length, width, height, size),
       ...inner.map((id, i) => ({ x: width / 2 + (i - (inner.length - 1) / 2) * (size[0] + 30), y: height / 2 }))];
     const apart = (a, b) => a === b || Math.abs(a.x - b.x) >= size[0] + gap || Math.abs(a.y - b.y) >= size[1] + gap;
     if (points.every(a => points.every(b => apart(a, b)))) return { size, places: new Map([...outer, ...inner].map((id, i) => [id, points[i]])) };
   }
   const columns = Math.floor(width / 66), place = i => ({ x: (i % columns + 0.5) * width / columns, y: Math.floor(i / columns) * 60 + 30 });
   ui.cluster.style.minHeight = Math.ceil(lanes.length / columns) * 60 + "px";
-  return { size: CARD_SIZES[4], places: new Map(lanes.map((id, i) => [id, place(i)])) };
+  return { size: CARD_SIZES.at(-2), places: new Map(lanes.map((id, i) => [id, place(i)])) };
 }
 
 function placeCards(run) {
   fill(ui.nodes, run.lanes, () => run.lanes.map(id => run.nodes.has(id)
     ? make("button.node", { name: id, onclick: event => choose(event.shiftKey ? [...view.chosen.slice(0, 1), id] : [id]) })
-    : make("button.node.service", { name: id, tabIndex: -1 }, make("b", id), make("small", "a store"))));
+    : make("button.node.service", { name: id, tabIndex: -1 })));
   const hub = run.ids.length > 7 && run.nodes.get("n0").states.slice(0, 5).some(state => state.holds.role === "hub") && "n0";
   const room = [run.lanes, hub, ui.cluster.clientWidth, ui.cluster.clientHeight].join();
   if (room === cluster.room) return;
@@ -47,7 +60,7 @@ function placeCards(run) {
 }
 
 function shownBy(id) {
-  const { holds: { added, ...holds }, status } = view.run.state(id);
+  const { holds: { added, termStarts, commands, ...holds }, status } = view.run.state(id);
   return Object.keys(holds).length || status === "killed" ? holds : lastRead(view.run, id);
 }
 const progressOf = holds => Object.entries(holds).find(([, value]) => typeof value === "number");
@@ -80,34 +93,63 @@ function whyAhead(run, id) {
   return own.log > leader.log ? `${id} has entries of an earlier leader, which ${name} will replace.` : "";
 }
 
+const hasSmallCards = () => ui.nodes.className === "small";
+
+/** The width that a card leaves for text, inside its border and padding. */
+const cardTextWidth = () => cluster.size[0] - (hasSmallCards() ? 6 : 20);
+
+/** What a card says about a node's data: a headline, a gauge, and a note in versions from long to short. */
+function cardContent(run, id, holds, most) {
+  const [unit, number] = progressOf(holds) ?? [];
+  const [name, list] = Object.entries(holds).find(([, value]) => Array.isArray(value) && value.length) ?? [];
+  const { operation } = latest(run.nodes.get(id).answered) ?? {};
+  const notes = list ? [`${name} ${some(list, 4)}`, `${name} ${some(list, 1)}`, `${name}: ${list.length}`]
+    : operation ? [`${operation.words}: ${operation.result}`, `${operation.words}: ${operation.outcome}`, `${operation.kind}: ${operation.outcome}`] : [];
+  return { headline: unit && count(number), unit, progress: number, goal: most, notes };
+}
+
+function drawServiceCards(run) {
+  const width = cardTextWidth();
+  for (const card of [...ui.nodes.children].slice(run.ids.length)) {
+    const { entries, warning } = describeService(run, card.name, view.index);
+    fill(card, [width, warning, entries.join()], () => {
+      card.classList.toggle("warned", Boolean(warning));
+      const title = fittedLine(width, [{ tag: "b", text: card.name, size: hasSmallCards() ? 11 : 14 }]);
+      const lines = entries.map(versions => fittedNote(width, 1, versions));
+      return hasSmallCards() ? [title] : [title, lines, warning && make("small.warning", warning)];
+    });
+  }
+}
+
 function drawCards(run) {
+  drawServiceCards(run);
   const shown = new Map(run.ids.map(id => [id, shownBy(id)])), apart = latest(run.cuts).apart ??= cutOff(run);
   const most = Math.max(...[...shown.values()].map(holds => progressOf(holds)?.[1] ?? -Infinity));
   for (const card of [...ui.nodes.children].slice(0, run.ids.length)) {
-    const id = card.name, holds = shown.get(id), { status } = run.state(id), [unit, number] = progressOf(holds) ?? [];
-    const list = Object.entries(holds).find(([, value]) => Array.isArray(value) && value.length);
-    const { operation } = latest(run.nodes.get(id).answered) ?? {};
-    const more = ui.nodes.className === "small" ? ""
-      : list ? `${list[0]} ${some(list[1], 4)}` : operation ? `${operation.words}: ${operation.result}` : "";
+    const id = card.name, holds = shown.get(id), { status } = run.state(id), width = cardTextWidth(), small = hasSmallCards();
+    const { headline, unit, progress, goal, notes } = describeNode(run, id, view.index) ?? cardContent(run, id, holds, most);
     const ahead = whyAhead(run, id), has = hasFollowed(id), chosen = view.chosen.includes(id), runs = status === "running";
-    fill(card, [status, number, most, more, holds.role, ahead, has, chosen, apart.includes(id)], () => {
+    fill(card, [width, status, headline, progress, goal, !small && notes[0], holds.role, ahead, has, chosen, apart.includes(id)], () => {
       card.className = `node ${status === UNBORN.status ? "unborn" : status}${has ? " has" : ""}`;
       card.ariaPressed = chosen;
       card.title = ahead;
-      return [
-        make("span", make("b", id), apart.includes(id) && make("b.bad", "⊘"), " ", make("small", holds.role)),
-        runs ? unit && make("span", make("strong", count(number)), ahead && make("b.info", "*"), " ", make("small", unit)) : make("strong", status),
-        unit && gauge(number, most), runs && make("small", more)];
+      const nameSize = small ? 11 : 14, detail = text => ({ tag: "small", text: !small && text && " " + text, size: 11.5 });
+      const title = [{ tag: "b", text: id, size: nameSize }, { tag: "b.bad", text: apart.includes(id) && "⊘", size: nameSize }, detail(holds.role)];
+      const figure = [{ tag: "strong", text: runs ? headline : status, size: small ? 11 : 18 },
+        { tag: "b.info", text: runs && ahead && "*", size: nameSize }, detail(runs && unit)];
+      return [fittedLine(width, title), (headline || !runs) && fittedLine(width, figure),
+        unit && gauge(progress, goal), runs && !small && fittedNote(width, 2, notes)];
     });
   }
   const isAheadOfHub = holds => progressOf(holds)?.[1] > progressOf(shown.get(String(holds.role).replace("leaf of ", "")) ?? {})?.[1];
   const ofLeaves = [...shown.values()].some(isAheadOfHub) ? "A leaf differs from its hub by what the next batches will bring." : "";
   write(ui.remark, run.ids.map(id => whyAhead(run, id)).find(Boolean)?.replace(/^/, "* ") ?? ofLeaves);
-  const [unit] = [...shown.values()].map(progressOf).find(Boolean) ?? ["progress"];
+  const [unit] = [...shown.values()].map(progressOf).find(Boolean) ?? [];
+  const fullGauge = run.ids.some(id => describeNode(run, id, view.index)) ? "up to date" : unit && unit + ": the most";
   legend(ui.legend, [
-    ...run.types.slice(0, 7).map((type, i) => ["●", hue(i), type]), ["✕", ink.bad, "lost"],
-    ["▬", ink.good, unit + ": the most"], ["▬", ink.warn, "behind"], ["╌╌", ink.bad, "cut"], ["╌→", ink.bad, "open one way"],
-    apart.length > 0 && ["⊘", ink.bad, "cut off"], view.followed && ["■", ink.value, "has or carries the value"]]);
+    ...run.types.slice(0, 7).map(type => ["●", colourOfType(type), type]), ["✕", ink.bad, "lost"],
+    fullGauge && ["▬", ink.good, fullGauge], fullGauge && ["▬", ink.warn, "behind"], ["╌╌", ink.bad, "partition"], ["╌→", ink.bad, "one way"],
+    apart.length > 0 && ["⊘", ink.bad, "isolated"], view.followed && ["■", ink.value, "has or carries the value"]]);
 }
 
 /** The line from the edge of one card to that of another, shifted to its right. */
