@@ -107,9 +107,9 @@ class PageIT {
     tab.page.click("#operations .value:has-text('<b>pear')");
     tab.assertShows(
         "#way",
-        "n0 has it first",
+        "n0 receives it first",
         "n2, n4 receive it from n0",
-        "from n0 to n3 is lost with it (cut n3)");
+        "from n0 to n3 is lost with it, because a partition");
     tab.press("Shift+ArrowRight", "Shift+ArrowRight");
     tab.assertShows("#whereabouts", "It is still missing at n1, n3.");
     Object run = tab.runSnapshot();
@@ -166,7 +166,7 @@ class PageIT {
     tab.open("part=" + part + NO_FAULTS + "&do=3 cut n1&at=3.8");
     tab.node(node).click();
     tab.press("f");
-    tab.assertShows("#way", "has it first", "is lost with it (cut n1)", "gets it from");
+    tab.assertShows("#way", "receives it first", "is lost with it, because a partition", "receives it in");
     tab.assertShows("#held", reason);
     tab.press("End");
     tab.assertShows("#whereabouts", "All nodes hold it.");
@@ -175,7 +175,7 @@ class PageIT {
   @Test
   void visualizerExplainsThatAFollowerHasNotNoticedItsLeadersCrash() {
     tab.open("part=lin-kv" + NO_FAULTS + "&do=4 kill n0&at=4.1");
-    tab.assertShows("#remark", "n1 has not noticed that n0 leads no more");
+    tab.assertShows("#remark", "n1 has not noticed that n0 is no longer the leader");
   }
 
   @Test

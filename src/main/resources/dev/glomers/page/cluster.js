@@ -84,12 +84,12 @@ function cutOff({ ids }) {
 function whyAhead(run, id) {
   const own = run.state(id).holds, name = String(own.role).match(/^follows (n\d+)$/)?.[1];
   if (own.role === "leader" && run.ids.some(other => run.state(other).holds.term > own.term)) {
-    return `${id} leads an old term: it has not heard of the new one, and can commit nothing new.`;
+    return `${id} leads an old term: it has received no message of the new one, and can commit nothing new.`;
   }
   if (!run.nodes.has(name)) return "";
   const leader = run.state(name).holds;
-  if (leader.role !== "leader") return `${id} has not noticed that ${name} leads no more.`;
-  if (own.committed > leader.committed) return `${id} knows of a commit before its leader: a majority has the entries, and ${name} has yet to hear so.`;
+  if (leader.role !== "leader") return `${id} has not noticed that ${name} is no longer the leader.`;
+  if (own.committed > leader.committed) return `${id} knows of a commit before its leader: a majority has the entries, and ${name} has not received the acknowledgement yet.`;
   return own.log > leader.log ? `${id} has entries of an earlier leader, which ${name} will replace.` : "";
 }
 
@@ -104,7 +104,7 @@ function cardContent(run, id, holds, most) {
   const [name, list] = Object.entries(holds).find(([, value]) => Array.isArray(value) && value.length) ?? [];
   const { operation } = latest(run.nodes.get(id).answered) ?? {};
   const notes = list ? [`${name} ${some(list, 4)}`, `${name} ${some(list, 1)}`, `${name}: ${list.length}`]
-    : operation ? [`${operation.words}: ${operation.result}`, `${operation.words}: ${operation.outcome}`, `${operation.kind}: ${operation.outcome}`] : [];
+    : operation ? [describeCompletion(operation), `${describeTask(operation)}: ${operation.outcome}`, `${operation.kind}: ${operation.outcome}`] : [];
   return { headline: unit && count(number), unit, progress: number, goal: most, notes };
 }
 
@@ -147,9 +147,9 @@ function drawCards(run) {
   const [unit] = [...shown.values()].map(progressOf).find(Boolean) ?? [];
   const fullGauge = run.ids.some(id => describeNode(run, id, view.index)) ? "up to date" : unit && unit + ": the most";
   legend(ui.legend, [
-    ...run.types.slice(0, 7).map(type => ["●", colourOfType(type), type]), ["✕", ink.bad, "lost"],
+    ...run.types.slice(0, 9).map(type => ["●", colourOfType(type), type]), ["✕", ink.bad, "lost"],
     fullGauge && ["▬", ink.good, fullGauge], fullGauge && ["▬", ink.warn, "behind"], ["╌╌", ink.bad, "partition"], ["╌→", ink.bad, "one way"],
-    apart.length > 0 && ["⊘", ink.bad, "isolated"], view.followed && ["■", ink.value, "has or carries the value"]]);
+    apart.length > 0 && ["⊘", ink.bad, "isolated"], view.followed && ["■", ink.value, "holds or carries the value"]]);
 }
 
 /** The line from the edge of one card to that of another, shifted to its right. */

@@ -60,19 +60,19 @@ function wayOf(run, operation) {
     const { id, has, by, status, operation: read } = each;
     if (has && !having.has(id)) {
       having.add(id);
-      if (!steps.length) add({ ...each, by: null }, `${id} has it first, from a client`);
-      else add(each, by ? `${id} gets it from ${by.src}, in ${by.type}` : id + (read ? " shows it in a read" : " reads it from its disk"));
+      if (!steps.length) add({ ...each, by: null }, `${id} receives it first, from a client.`);
+      else add(each, by ? `${id} receives it in ${by.src}'s ${by.type} message.` : id + (read ? " returns it in a read." : " recovers it from its disk."));
     } else if (!has && having.delete(id)) {
-      add({ ...each, bad: true }, id + (status === "killed" ? " is killed, and forgets it" : read ? " omits it in a read" : " drops it"));
+      add({ ...each, bad: true }, id + (status === "killed" ? " is killed, and forgets it." : read ? " omits it in a read." : " drops it."));
     }
   }
   for (const alike of Map.groupBy(carriers, ({ src, dest, lost }) => [src, dest, lost].join()).values()) {
     const [{ src, dest, type, lost, endAt: at, end: time }] = alike;
-    const more = alike.length > 1 ? `, as are ${count(alike.length - 1)} more` : "";
-    if (lost) add({ at, time, bad: true, lost: alike[0] }, `${type} from ${src} to ${dest} is lost with it (${lost})${more}`);
-    else if (!byText && !run.nodes.has(dest) && time < Infinity) add({ at, time }, `${src} writes it to ${dest}`);
+    const more = alike.length > 1 ? ` The same happens to ${plural(alike.length - 1, "later message")}.` : "";
+    if (lost) add({ at, time, bad: true, lost: alike[0] }, `The ${type} message from ${src} to ${dest} is lost with it, because ${describeLoss(lost)}.${more}`);
+    else if (!byText && !run.nodes.has(dest) && time < Infinity) add({ at, time }, `${src} writes it to ${dest}.`);
   }
-  if (operation.outcome === "ok") add({ at: operation.endAt, time: operation.end }, `${node} acknowledges it`);
+  if (operation.outcome === "ok") add({ at: operation.endAt, time: operation.end }, `${node} acknowledges it.`);
   return { operation, byText, carriers: new Set(carriers), steps: steps.sort((a, b) => a.at - b.at) };
 }
 
