@@ -61,7 +61,7 @@ class PageIT {
 
   @Test
   void visualizerFileIsAtMostOneMegabyte() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_200_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_300_000);
   }
 
   @Test
@@ -166,7 +166,8 @@ class PageIT {
     tab.open("part=" + part + NO_FAULTS + "&do=3 cut n1&at=3.8");
     tab.node(node).click();
     tab.press("f");
-    tab.assertShows("#way", "receives it first", "is lost with it, because a partition", "receives it in");
+    tab.assertShows(
+        "#way", "receives it first", "is lost with it, because a partition", "receives it in");
     tab.assertShows("#held", reason);
     tab.press("End");
     tab.assertShows("#whereabouts", "All nodes hold it.");

@@ -38,9 +38,7 @@ import org.jspecify.annotations.Nullable;
  * client's request and reply are attached to the client's operation. A node's state is sent as the
  * difference from its previous state.
  *
- * <p>The events {@code accessed}, {@code inspectable}, {@code registers}, {@code followUp} and
- * {@code replied} serve only the pictures of the data, and {@code modules/pictures.js} receives
- * them.
+ * <p>{@link PictureEvents} adds the events that serve only the pictures of the data.
  */
 final class VisualizerTrace implements Trace {
   /** The length at which log lines and descriptions of operations are truncated. */
@@ -58,12 +56,6 @@ final class VisualizerTrace implements Trace {
   /** The beginning of a message body whose first field is the message type. */
   private static final String TYPE_FIELD_PREFIX = "{\"type\":\"";
 
-  private static final String REGISTER_WORKLOAD = "txn-rw-register";
-
-  /** The types of the replies to clients from which the visualizer reconstructs Kafka's logs. */
-  private static final Set<String> LOG_REPLY_TYPES =
-      Set.of("send_ok", "poll_ok", "commit_offsets_ok");
-
   /** The number and the total size of a group of messages. */
   private static final class Traffic {
     long messages;
@@ -73,7 +65,7 @@ final class VisualizerTrace implements Trace {
   private final long fromNanos;
   private final EventSink sink;
 
-  private final RegisterWatcher registerWatcher = new RegisterWatcher();
+  private final PictureEvents pictures = new PictureEvents(this::sendUnlessFull);
 
   /** The most recently displayed state of each node, by node ID. */
   private final Map<String, Map<String, Object>> stateByNode = new HashMap<>();
@@ -101,8 +93,6 @@ final class VisualizerTrace implements Trace {
    */
   private String sendReason = "";
 
-  private String workload = "";
-
   /** The number of characters sent so far. */
   private long streamLength;
 
@@ -124,7 +114,7 @@ final class VisualizerTrace implements Trace {
    * @param replayCommand the command line that repeats the run, or "" if the run's address suffices
    */
   void sendSetting(Part part, OfficialTest test, long seed, String replayCommand) {
-    workload = test.workload();
+    pictures.setWorkload(test.workload());
     Map<String, Object> setting = new LinkedHashMap<>();
     setting.put("part", part.name());
     setting.put("workload", test.workload());
@@ -179,12 +169,9 @@ final class VisualizerTrace implements Trace {
         operationIdByClient.put(packet.src(), operationAwaitingRequest);
         sendEvent("request", timeNanos, operationAwaitingRequest, body);
         operationAwaitingRequest = null;
-        if (workload.equals(REGISTER_WORKLOAD) && type.equals("txn")) {
-          watchRegisters(timeNanos, packet);
-        }
-      } else if (type.equals("commit_offsets") && operationIdByClient.containsKey(packet.src())) {
-        // A poll operation commits the polled offsets with a second request.
-        sendEvent("followUp", timeNanos, operationIdByClient.get(packet.src()), body);
+        pictures.requested(timeNanos, packet, type);
+      } else if (operationIdByClient.containsKey(packet.src())) {
+        pictures.requestedAgain(timeNanos, operationIdByClient.get(packet.src()), packet, type);
       }
     } else if (isBelowSizeLimit()) {
       sendEvent(
@@ -228,63 +215,20 @@ final class VisualizerTrace implements Trace {
     } else if (receiverOperationId != null && displayedState(packet.src()).isEmpty()) {
       // This node does not expose its state, so the visualizer infers the state from its replies.
       sendEvent("answer", timeNanos, receiverOperationId, packet.body());
-    } else if (receiverOperationId != null && isNeededForPictures(packet)) {
-      sendEvent("replied", timeNanos, receiverOperationId, packet.body());
+    } else if (receiverOperationId != null) {
+      pictures.replied(timeNanos, receiverOperationId, packet);
     }
-  }
-
-  /**
-   * Returns whether a reply to a client reveals data that the visualizer has no other way to see.
-   */
-  private boolean isNeededForPictures(Packet reply) {
-    return switch (workload) {
-      case "kafka" -> LOG_REPLY_TYPES.contains(messageType(reply, reply.body()));
-      case REGISTER_WORKLOAD -> !registerWatcher.nodes().contains(reply.src());
-      default -> false;
-    };
   }
 
   @Override
-  public void accessed(long timeNanos, Supplier<KvAccess> accessSupplier) {
-    if (!isBelowSizeLimit()) {
-      return;
-    }
-    KvAccess access = accessSupplier.get();
-    boolean isStale = access.isStale();
-    Json value = access.result() != null ? access.result() : access.expected();
-    // A fresh read returns a value that the visualizer already has from the event of its write.
-    boolean omitsValue = value == null || (access.type().equals("read") && !isStale);
-    sendEvent(
-        "accessed",
-        timeNanos,
-        access.service(),
-        access.sender(),
-        access.type(),
-        access.key().toString(),
-        access.result() != null,
-        isStale,
-        omitsValue ? "" : String.valueOf(value));
+  public void accessed(long timeNanos, Supplier<KvAccess> access) {
+    pictures.accessed(timeNanos, access.get());
   }
 
   @Override
   public void exposedRegisters(
       long timeNanos, String node, Function<Json, @Nullable RegisterVersion> registers) {
-    registerWatcher.addNode(node, registers);
-    sendEvent("inspectable", timeNanos, node);
-  }
-
-  private void watchRegisters(long timeNanos, Packet request) {
-    if (registerWatcher.watchWrittenKeys(request.message())) {
-      // A node may have changed its register while the key was not watched.
-      registerWatcher.nodes().forEach(node -> sendRegisterChanges(timeNanos, node));
-    }
-  }
-
-  private void sendRegisterChanges(long timeNanos, String node) {
-    List<List<Object>> changes = registerWatcher.takeChanges(node);
-    if (!changes.isEmpty() && isBelowSizeLimit()) {
-      sendEvent("registers", timeNanos, node, changes);
-    }
+    pictures.exposedRegisters(timeNanos, node, registers);
   }
 
   @Override
@@ -371,7 +315,7 @@ final class VisualizerTrace implements Trace {
       // A new incarnation starts without state, so its first state is sent in full.
       stateByNode.remove(node);
     } else if (transition.equals("killed")) {
-      registerWatcher.removeNode(node);
+      pictures.killed(node);
     }
     sendEvent(transition, timeNanos, node);
   }
@@ -402,7 +346,7 @@ final class VisualizerTrace implements Trace {
     if (!changes.isEmpty()) {
       sendEvent("holds", timeNanos, node, changes);
     }
-    sendRegisterChanges(timeNanos, node);
+    pictures.sendRegisterChanges(timeNanos, node);
   }
 
   private Map<String, Object> displayedState(String node) {
@@ -420,6 +364,12 @@ final class VisualizerTrace implements Trace {
       String line = Json.of(event).toString();
       streamLength += line.length();
       sink.send(line);
+    }
+  }
+
+  private void sendUnlessFull(String name, long timeNanos, Object... arguments) {
+    if (isBelowSizeLimit()) {
+      sendEvent(name, timeNanos, arguments);
     }
   }
 
