@@ -63,7 +63,8 @@ class SimulatorIT {
         addresses.add(SHORT_RUN + part.name() + faults + "&solution=textbook");
       }
     }
-    addresses.add(SHORT_RUN + "4&solution=textbook-read-write-counter");
+    // This run is long enough for seq-kv to discard old versions of a key.
+    addresses.add("part=4&solution=textbook&rate=10&latency=100&nemesis=none");
     // This run is long enough for Raft to take snapshots.
     addresses.add(
         "part=lin-kv&rate=200&concurrency=10n&time-limit=15&nemesis=kill,partition&nemesis-interval=3");

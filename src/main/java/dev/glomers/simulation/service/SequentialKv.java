@@ -88,8 +88,9 @@ public final class SequentialKv implements Service {
   /** Discards a key's values that were overwritten by the oldest version in the ring buffer. */
   private void discardInvisibleValues(NavigableMap<Integer, Json> history) {
     Integer oldestVisible = history.floorKey(newestVersion - RING_SIZE + 1);
-    if (oldestVisible != null) {
-      history.headMap(oldestVisible).clear();
+    // In the browser build, headMap(oldestVisible).clear() can remove newer values too.
+    while (oldestVisible != null && history.firstKey() < oldestVisible) {
+      history.remove(history.firstKey());
     }
   }
 
