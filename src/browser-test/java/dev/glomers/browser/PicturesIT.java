@@ -208,6 +208,14 @@ class PicturesIT {
   }
 
   @Test
+  void restartedLeaderIsNotDrawnWithItsRoleFromBeforeTheCrash() {
+    open("lin-kv", "4 kill n0", "8 start n0");
+    goTo(8.001);
+    assertThat(tab.page.locator(".server .leader")).hasCount(1);
+    assertThat(tab.page.locator(".server:has(p b:text('n0')) .leader")).hasCount(0);
+  }
+
+  @Test
   void raftLogShowsTheBoundaryOfItsSnapshot() {
     tab.open("part=lin-kv&v=2&time-limit=4&nemesis=none&glomers.consensus.snapshot-bytes=200&at=7");
     tab.assertShows(".server:has(.leader)", "snapshot to");

@@ -99,6 +99,7 @@ final class ConfigOptions {
     }
     String solution = removeOption(SolutionOption.NAME, arguments);
     if (solution != null) {
+      UserError.throwUnless(!solution.isEmpty(), "--solution needs a name, such as textbook");
       properties.put(Solution.PROPERTY, solution);
     }
     return properties;

@@ -85,6 +85,9 @@ public final class StdioNode {
   /** Runs the node on the calling thread until stdin ends or stdout is closed. */
   public void run() {
     Instance<Challenge> selected = challenges.select(NamedLiteral.of(config.challenge()));
+    if (!selected.isResolvable() && config.solution().equals("textbook")) {
+      throw new NoSuchElementException("--solution: this part has no textbook solution");
+    }
     if (!selected.isResolvable()) {
       throw new NoSuchElementException(
           "glomers.challenge: no challenge %s; a challenge needs @Singleton and @Named"

@@ -25,8 +25,8 @@ interface PartConfig {
   Optional<String> textbook();
 
   /**
-   * The faults that the part's solution tolerates. {@code glomers simulate --swarm} injects a
-   * random subset of these faults in each run.
+   * The faults that the part's tuned solution tolerates. {@code glomers simulate --swarm} injects a
+   * random subset of these faults in each run, even if {@code --solution} selects another solution.
    */
   @WithDefault(
       "partition,one-way,loss,duplication,reordering,latency,clock,pause,slow-services,service-loss")

@@ -20,17 +20,14 @@ final class SolutionInterceptor implements ConfigSourceInterceptor {
       return value;
     }
     Optional<String> choice = textOf(context.proceed(Solution.PROPERTY));
-    // A command's own configuration has no part, and so no workload and no solution to replace.
-    boolean hasPart = textOf(context.proceed(PartConfig.PREFIX + ".workload")).isPresent();
-    if (choice.isEmpty() || choice.get().equals(Solution.TUNED.name()) || !hasPart) {
+    String ownChallenge = textOf(value).orElse(ConfigFile.NO_CHALLENGE);
+    if (choice.isEmpty() || choice.get().equals(Solution.TUNED.name())) {
       return value;
     }
     // A missing textbook solution is reported when a node needs it, like any unknown challenge.
     String challenge =
         new Solution(choice.get())
-            .select(
-                textOf(value).orElse(ConfigFile.NO_CHALLENGE),
-                textOf(context.proceed(Solution.TEXTBOOK_PROPERTY)))
+            .select(ownChallenge, textOf(context.proceed(Solution.TEXTBOOK_PROPERTY)))
             .orElse(choice.get());
     return ConfigValue.builder()
         .withName(name)

@@ -105,7 +105,7 @@ function cardContent(run, id, holds, most) {
   const { operation } = latest(run.nodes.get(id).answered) ?? {};
   const notes = list ? [`${name} ${some(list, 4)}`, `${name} ${some(list, 1)}`, `${name}: ${list.length}`]
     : operation ? [describeCompletion(operation), `${describeTask(operation)}: ${operation.outcome}`, `${operation.kind}: ${operation.outcome}`] : [];
-  return { headline: unit && count(number), unit, progress: number, goal: most, notes };
+  return { headline: unit && count(number), unit: number === 1 && unit === "values" ? "value" : unit, progress: number, goal: most, notes };
 }
 
 function drawServiceCards(run) {

@@ -116,13 +116,13 @@ function drawSolutions(run) {
 
 function bannerRows(run) {
   const { part } = run.setting, solution = solutionOf(run.setting), cause = run.result?.causes[0];
-  const { task, summary, suggestion } = isSimulated ? guides.describe(part, solution) : {};
+  const { task, summary, suggestion } = isSimulated ? guides.describe(part, solution) : { task: guides.describe(part, solution).task };
   const isSuggested = suggestion && isSameRun(view.address, guides.addressOf(part, solution, suggestion));
   return [
     ["Note", view.notice], ["Task", task], ["Solution", summary],
     ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
     ["Try", suggestion && !isSuggested && !cause && suggestionLink(part, solution, suggestion)],
-    ["Failure", cause && [make("b.bad", cause.what), " ", cause.remedy]],
+    ["Failure", cause && [make("b.bad", cause.what), " ", cause.remedy && make("details", make("summary", "Show a hint"), cause.remedy)]],
   ].filter(([, content]) => content).map(([label, content]) => make("p", make("b.label", label), " ", make("span", content)));
 }
 

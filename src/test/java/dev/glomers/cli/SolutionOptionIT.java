@@ -64,6 +64,8 @@ class SolutionOptionIT {
       delimiter = '|',
       value = {
         "simulate lin-kv --solution textbook | lin-kv has no textbook solution",
+        "node lin-kv --solution textbook | this part has no textbook solution",
+        "simulate 3c --solution= | --solution needs a name",
         "maelstrom 3c --solution flooding | did you mean textbook-flooding?",
         "test 3c --solution textbook --bin true | give only one of them"
       })

@@ -31,9 +31,9 @@ public final class LocalTxn implements Challenge {
    * One step of a transaction, which is the array {@code ["r", key, value]} or {@code ["w", key,
    * value]} in JSON. The value of a read is null in the request, and is the result in the reply.
    */
-  record Operation(String function, long key, Json value) implements Tuple {}
+  record Operation(String function, Json key, Json value) implements Tuple {}
 
-  private final Map<Long, Json> registers = new HashMap<>();
+  private final Map<Json, Json> registers = new HashMap<>();
 
   @Override
   public void start(Cluster cluster, Handlers on) {
@@ -43,7 +43,7 @@ public final class LocalTxn implements Challenge {
   private TxnOk execute(Txn request) {
     List<Operation> results = new ArrayList<>();
     for (Operation operation : request.txn()) {
-      long key = operation.key();
+      Json key = operation.key();
       if (operation.function().equals("w")) {
         registers.put(key, operation.value());
         results.add(operation);

@@ -23,7 +23,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * is still trying to send it there. Every value therefore reaches every node once the partitions
  * have healed. A retry may deliver a value twice, which is harmless: adding to a set is idempotent.
  *
- * <p>Each value costs two messages on every link. {@link BatchingBroadcast} is the next step.
+ * <p>Each value costs at least two messages on every link. {@link BatchingBroadcast} is the next
+ * step.
  */
 @Singleton
 @Named("textbook-retries")

@@ -3,8 +3,8 @@
  * intend. Read these first, together with the walkthroughs in {@code src/docs/course}.
  *
  * <p>Each step is one self-contained class. The steps of a challenge repeat its message records on
- * purpose, so that you can read or copy a single file. Each class comment states the step's
- * invariant and its weakness, and links to the step that fixes the weakness.
+ * purpose, so that you can read or copy a single file. A class comment states what the step
+ * guarantees and where it is weak, and links to the step that fixes the weakness.
  *
  * <ol>
  *   <li>{@link dev.glomers.challenge.textbook.Echo}

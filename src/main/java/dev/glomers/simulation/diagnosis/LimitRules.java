@@ -30,11 +30,11 @@ record LimitRules(Run run, History history, Transcript transcript) {
         sample.map(clue -> new Propagation(clue, transcript).carriers()).orElse(List.of());
     if (!carriers.isEmpty()) {
       observation +=
-          " They sent %s %s%d times to reach %s."
+          " They used %s%d messages to carry %s to %s."
               .formatted(
-                  sample.orElseThrow().describeValue(),
                   transcript.isComplete() ? "" : "at least ",
                   carriers.size(),
+                  sample.orElseThrow().describeValue(),
                   Phrases.count(countReceivers(carriers), "node"));
     }
     return new Cause(

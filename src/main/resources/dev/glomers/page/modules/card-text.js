@@ -6,6 +6,9 @@ import { element } from "./picture-elements.js";
 /** The font size of a note, in pixels. */
 const NOTE_SIZE = 11;
 
+/** The pixels by which the page may draw a note wider than the canvas has measured it. */
+const NOTE_SLACK = 4;
+
 const ruler = /** @type {CanvasRenderingContext2D} */ (
   document.createElement("canvas").getContext("2d")
 );
@@ -53,7 +56,7 @@ export function fittedLine(width, parts) {
  */
 export function fittedNote(width, maxLines, versions) {
   const lines = versions
-    .map((version) => wrap(version, width - 1))
+    .map((version) => wrap(version, width - NOTE_SLACK))
     .find((wrapped) => wrapped && wrapped.length <= maxLines);
   const note = element("small.note", lines?.join("\n"));
   note.style.fontSize = `${NOTE_SIZE}px`;

@@ -98,9 +98,12 @@ export class Guides {
  */
 export function withSolution(address, solution) {
   const changed = withoutViewpoint(address);
-  // These properties would also select a solution.
-  changed.delete("glomers.solution");
-  changed.delete("glomers.challenge");
+  // These properties would also select a solution, or would keep the tuning of an earlier step.
+  for (const name of address.keys()) {
+    if (/^glomers\.(solution|challenge|textbook\..+)$/.test(name)) {
+      changed.delete(name);
+    }
+  }
   if (solution === "tuned") {
     changed.delete("solution");
   } else {

@@ -7,6 +7,9 @@ import { compareKeys, countOf, shorten } from "./value-text.js";
 
 const MAX_ROWS = 7;
 
+/** The number of characters above which a cell abbreviates its message. */
+const MAX_MESSAGE_LENGTH = 6;
+
 /** The width of the label at the start of a row, in pixels. pictures.css has the same width. */
 const LABEL_WIDTH = 62;
 
@@ -144,7 +147,12 @@ function drawLog(key, log, eventCount, width) {
   const committed = entries.findLastIndex((entry) => entry.offset <= (committedOffset ?? -1));
   const firstUnpolled = entries.findIndex((entry) => entry.polledAt >= eventCount);
   const last = entries.length - 1;
-  const cellWidth = Math.max(28, 8 + 7 * String(entries.at(-1)?.offset ?? 0).length);
+  const messageLength = Math.min(
+    MAX_MESSAGE_LENGTH,
+    entries.reduce((longest, entry) => Math.max(longest, entry.message.length), 0),
+  );
+  const offsetLength = String(entries.at(-1)?.offset ?? 0).length;
+  const cellWidth = Math.max(28, 8 + 7 * offsetLength, 9 * messageLength);
   const positions = choosePositions(
     { first: 0, last, focusPoints: [last], landmarks: [committed, firstUnpolled] },
     width / cellWidth,
@@ -161,5 +169,7 @@ function drawLog(key, log, eventCount, width) {
       : `Offset ${offset} holds ${shorten(message, 200)}.`;
     return element("span.entry", element("small", String(offset)), cell);
   });
-  return element("div.log", element("b", `key ${shorten(key, 12)}`), cells);
+  // Long keys usually differ at their ends.
+  const label = key.length > 12 ? `${key.slice(0, 5)}…${key.slice(-6)}` : key;
+  return element("div.log", element("b", `key ${label}`), cells);
 }

@@ -66,7 +66,7 @@ export class RaftPicture {
   draw(eventCount, width) {
     const { ids } = this.#run;
     const nodes = ids.slice(0, MAX_ROWS);
-    const servers = nodes.map((node) => this.#statesByNode.get(node)?.at(eventCount));
+    const servers = nodes.map((node) => this.#serverAt(node, eventCount));
     const positions = chooseIndices(
       servers.flatMap((server) => server ?? []),
       width / CELL_WIDTH,
@@ -86,6 +86,18 @@ export class RaftPicture {
       indices,
       nodes.map((node, row) => this.#drawServer(node, servers[row], positions, eventCount)),
     );
+  }
+
+  /**
+   * Returns a server's state, or undefined while the server starts and has shown no state yet.
+   *
+   * @param {string} node
+   * @param {number} eventCount
+   */
+  #serverAt(node, eventCount) {
+    const { status, holds } = this.#run.state(node, eventCount);
+    const isStarting = status !== "killed" && !holds.termStarts;
+    return isStarting ? undefined : this.#statesByNode.get(node)?.at(eventCount);
   }
 
   /**

@@ -200,6 +200,11 @@ function explain(access) {
       ? `${sender} rightly expected ${key} = ${value}, but the store checked an outdated copy.`
       : `${sender} expected ${key} = ${value}, but ${truth}.`;
   }
+  const content = type === "read" ? access.newest : access.value;
+  if (!isStale && content.startsWith("{")) {
+    // An object would not read as part of a sentence, and the table above shows it.
+    return `${sender} ${type === "read" ? "read" : "wrote"} the object under ${key}.`;
+  }
   if (type === "read") {
     const seen = isStale ? value : newest;
     const finding = seen ? `${key} = ${seen}` : `that ${key} does not exist`;

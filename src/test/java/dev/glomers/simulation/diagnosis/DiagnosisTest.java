@@ -81,7 +81,7 @@ class DiagnosisTest {
     Figures limit = new Figures(Map.of(Figure.MSGS_PER_OP, 1.0));
     List<Cause> causes =
         causes(Bug.GOSSIPS_THREE_TIMES, test("broadcast", 3, "none").build(), 1, limit);
-    assertThat(causes.get(0).observation()).contains("value 0 6 times to reach 2 nodes");
+    assertThat(causes.get(0).observation()).contains("6 messages to carry value 0 to 2 nodes");
   }
 
   @Test
