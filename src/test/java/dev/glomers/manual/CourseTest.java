@@ -109,7 +109,16 @@ class CourseTest {
 
   @ParameterizedTest
   @MethodSource("steps")
-  void javaExcerptsAreInTheTextbookSolutions(Step step) throws IOException {
+  void stepQuotesATextbookSolution(Step step) throws IOException {
+    assertQuotesTextbookSolutions(step.section());
+  }
+
+  @Test
+  void readmeQuotesATextbookSolution() throws IOException {
+    assertQuotesTextbookSolutions(new ManualPage(Path.of("README.md")));
+  }
+
+  private static void assertQuotesTextbookSolutions(ManualPage page) throws IOException {
     StringBuilder sources = new StringBuilder();
     try (var files = Files.list(Path.of("src/main/java/dev/glomers/challenge/textbook"))) {
       for (Path file : files.toList()) {
@@ -118,7 +127,7 @@ class CourseTest {
     }
 
     // An excerpt may leave out code wherever it has a blank line.
-    assertThat(step.section().codeBlocks())
+    assertThat(page.codeBlocks())
         .filteredOn(block -> block.tags().contains("java"))
         .flatMap(block -> List.of(withoutIndentation(block.text()).split("\n\n", -1)))
         .isNotEmpty()
