@@ -30,7 +30,7 @@ class HelpTest {
 
   @ParameterizedTest
   @CsvSource({
-    "simulate, Test Fault Sweep Output Failure General",
+    "simulate, Solution Test Fault Sweep Output Failure General",
     "test, Program Test Fault Run Output Visualizer General",
     "watch, Run Test Fault Visualizer General"
   })

@@ -22,7 +22,16 @@ class DefaultTuningTest {
 
     Map<String, String> listed = new TreeMap<>(file.getProperties());
     listed.keySet().removeIf(name -> !name.startsWith("glomers."));
+    listed.keySet().removeAll(PropertyNames.ofInjectionPoints());
     assertThat(listed).isEqualTo(defaults);
+  }
+
+  @Test
+  void fileSetsEveryPropertyThatATextbookSolutionInjects() {
+    assertThat(PropertyNames.ofInjectionPoints())
+        .filteredOn(name -> name.startsWith("glomers.textbook."))
+        .isNotEmpty()
+        .isSubsetOf(file.getPropertyNames());
   }
 
   @Test

@@ -1,6 +1,7 @@
 // The sentences that describe a message between servers, or an operation of a client.
 
 import { CONTENTS, DEFINITE_ERRORS, REPLIES, REQUESTS } from "./protocols.js";
+import { parseJson } from "./value-text.js";
 import { counted, describeKey, describeValue, listOrCount, toSentence } from "./wording.js";
 
 /** @typedef {import("./protocols.js").Body} Body */
@@ -195,9 +196,5 @@ function describeAnyBody(body) {
  * @returns {Body} the body, or an empty object if the text is not a JSON object
  */
 function parseBody(text) {
-  try {
-    return { ...JSON.parse(text ?? "") };
-  } catch {
-    return {};
-  }
+  return { ...parseJson(text ?? "") };
 }

@@ -1,5 +1,7 @@
 // Turns JSON values into short English phrases. The values come from nodes, and can be anything.
 
+import { countOf, shorten } from "./value-text.js";
+
 /** The number of items up to which a list is spelled out. A longer list is only counted. */
 export const MAX_LISTED_ITEMS = 5;
 const MAX_STRING_LENGTH = 48;
@@ -11,7 +13,7 @@ const MAX_STRING_LENGTH = 48;
  * @returns {string} such as "no values", "1 value" or "3 values"
  */
 export function counted(count, singular, plural = singular + "s") {
-  return `${count === 0 ? "no" : count} ${count === 1 ? singular : plural}`;
+  return count === 0 ? `no ${plural}` : countOf(count, singular, plural);
 }
 
 /**
@@ -54,7 +56,7 @@ export function describeValue(value) {
     return `an object with ${counted(Object.keys(value).length, "field")}`;
   }
   if (typeof value === "string") {
-    return `“${shorten(value)}”`;
+    return `“${shorten(value, MAX_STRING_LENGTH)}”`;
   }
   // JSON.parse has rounded such a number, so its digits would be wrong.
   const isRounded = typeof value === "number" && Math.abs(value) > Number.MAX_SAFE_INTEGER;
@@ -69,7 +71,8 @@ export function describeKey(key) {
   if (typeof key !== "string") {
     return `key ${describeValue(key)}`;
   }
-  return /^\d+$/.test(key) ? `key ${shorten(key)}` : shorten(key);
+  const shortKey = shorten(key, MAX_STRING_LENGTH);
+  return /^\d+$/.test(key) ? `key ${shortKey}` : shortKey;
 }
 
 /**
@@ -80,9 +83,4 @@ export function toSentence(clause) {
   const beginsWithId = /^(n\d|[a-z]+-(kv|tso)\b)/.test(clause);
   const text = beginsWithId ? clause : clause.charAt(0).toUpperCase() + clause.slice(1);
   return /[.…]$/.test(text) ? text : text + ".";
-}
-
-/** @param {string} text */
-function shorten(text) {
-  return text.length > MAX_STRING_LENGTH ? text.slice(0, MAX_STRING_LENGTH) + "…" : text;
 }
