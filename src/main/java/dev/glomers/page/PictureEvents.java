@@ -56,10 +56,10 @@ final class PictureEvents {
   }
 
   /** Sends a reply to a client if it reveals data that the visualizer has no other way to see. */
-  void replied(long timeNanos, String operationId, Packet reply) {
+  void replied(long timeNanos, String operationId, Packet reply, String type) {
     boolean revealsData =
         switch (workload) {
-          case "kafka" -> LOG_REPLY_TYPES.contains(String.valueOf(reply.message().type()));
+          case "kafka" -> LOG_REPLY_TYPES.contains(type);
           case REGISTER_WORKLOAD -> !registerWatcher.nodes().contains(reply.src());
           default -> false;
         };

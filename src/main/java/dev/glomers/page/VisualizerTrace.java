@@ -216,7 +216,7 @@ final class VisualizerTrace implements Trace {
       // This node does not expose its state, so the visualizer infers the state from its replies.
       sendEvent("answer", timeNanos, receiverOperationId, packet.body());
     } else if (receiverOperationId != null) {
-      pictures.replied(timeNanos, receiverOperationId, packet);
+      pictures.replied(timeNanos, receiverOperationId, packet, messageType(packet, packet.body()));
     }
   }
 
