@@ -86,7 +86,10 @@ public final class Part {
     return solution().equals(Solution.TEXTBOOK) && textbookChallenge().isEmpty();
   }
 
-  /** An invalid property elsewhere in the part must not keep the part from being listed. */
+  /**
+   * Reads one property without validating the others, so that a part with an invalid property can
+   * still be listed.
+   */
   private synchronized Optional<String> readUnvalidated(String property) {
     if (unvalidated == null) {
       unvalidated = QuarkusConfigBuilder.buildUnvalidated(sources);
