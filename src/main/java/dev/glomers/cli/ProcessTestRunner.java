@@ -50,10 +50,9 @@ final class ProcessTestRunner {
    * @param liveRun the connection to the visualizer, which shows each run and can inject faults
    * @param out the destination of the JSON lines
    */
-  ProcessTestRunner(
-      ProcessOptions options, OutputOptions output, LiveRun liveRun, PrintWriter out) {
+  ProcessTestRunner(ProcessOptions options, OutputWriter writer, LiveRun liveRun, PrintWriter out) {
     this.options = options;
-    this.writer = new OutputWriter(output);
+    this.writer = writer;
     this.liveRun = liveRun;
     this.out = out;
   }

@@ -111,8 +111,9 @@ final class TestCommand implements Callable<Integer> {
   private ExitStatus testAndReport(LiveRun liveRun)
       throws IOException, InterruptedException, ExecutionException {
     CommandLine command = spec.commandLine();
+    OutputWriter writer = new OutputWriter(outputOptions);
     ProcessTestRunner runner =
-        new ProcessTestRunner(processOptions, outputOptions, liveRun, command.getOut());
+        new ProcessTestRunner(processOptions, writer, liveRun, command.getOut());
     List<Part> challengeParts =
         target
             .partArgument()
