@@ -15,7 +15,7 @@ services:
     volumes:
       - results:/results
 
-  # Maelstrom's page of the results, at http://localhost:8080
+  # The list of the stored runs, at http://localhost:8080
   serve:
     <<: *glomers
     command: serve --host 0.0.0.0
@@ -32,7 +32,7 @@ services:
     profiles:
       - native
 
-  # A container for development: the source, mounted, and Maelstrom, whose results maelstrom serve shows at
+  # A container for development: the source, mounted, and Maelstrom, whose results glomers serve shows at
   # http://localhost:8080. Results stay in store/, Maven's cache in a volume.
   dev:
     image: glomers-dev

@@ -74,13 +74,15 @@ class ArchitectureTest {
    */
   private static final String ALLOWED_DEPENDENCIES =
       """
-      cli: cli.sweep cli.test limits maelstrom node page part processes report runtime simulation
+      cli: cli.sweep cli.test limits maelstrom node page part processes report results runtime simulation
           simulation.diagnosis simulation.fault simulation.network simulation.search simulation.workload
           simulation.world
       cli.test: cli.sweep page part processes simulation simulation.diagnosis simulation.network
           simulation.search simulation.workload
       cli.sweep: page part protocol simulation simulation.diagnosis simulation.fault
           simulation.logging simulation.network simulation.search simulation.workload
+      results: page part protocol report simulation simulation.network simulation.workload
+          simulation.workload.set
       page: limits part protocol simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
       limits: gossip part

@@ -389,6 +389,7 @@ class PageIT {
             "--recovery=0",
             "--seed=1",
             "--shrink=0s",
+            "--no-store",
             "--watch");
     String address = readUrlFrom(test);
     tab.open(address);

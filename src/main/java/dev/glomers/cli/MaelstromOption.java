@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The option that locates Maelstrom, for the commands that start the real Maelstrom. */
+/** The option that locates Maelstrom, for a command that cannot work without it. */
 final class MaelstromOption {
   @Option(
       names = "--maelstrom",
@@ -17,6 +17,10 @@ final class MaelstromOption {
   Optional<Path> location = Optional.empty();
 
   Maelstrom find() {
+    return find(location);
+  }
+
+  static Maelstrom find(Optional<Path> location) {
     return Maelstrom.find(location, System.getenv())
         .orElseThrow(
             () ->

@@ -67,6 +67,7 @@ record OptionGroup(String heading, String note, List<String> names) {
                       "--report --trace --history --json --log-stderr --log-net-send"
                           + " --log-net-recv")
                   .withNote("The output files show the last run of a test." + ONE_FILE_PER_TEST),
+              group("Store options", "--store --no-store"),
               group("Visualizer options", "--watch --port --host"),
               GENERAL);
       case "watch" ->
@@ -78,7 +79,8 @@ record OptionGroup(String heading, String note, List<String> names) {
               GENERAL);
       case "maelstrom" ->
           List.of(SOLUTION, group("Maelstrom options", "--maelstrom --goals --attempts"), GENERAL);
-      case "serve" -> List.of(group("Server options", "--port --host --maelstrom"), GENERAL);
+      case "serve" ->
+          List.of(group("Server options", "--store --port --host --maelstrom"), GENERAL);
       case "config", "node" -> List.of(SOLUTION, GENERAL);
       default -> List.of(GENERAL);
     };

@@ -2,7 +2,9 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.page.Recording;
+import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.report.JepsenHistory;
+import dev.glomers.results.RunWriter;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
@@ -16,14 +18,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the report, trace and history files that the {@link OutputOptions} request. An I/O error
- * is printed and remembered but not thrown, so that the command can still print its verdict.
+ * is printed and remembered but not thrown, so that the command can still print its verdict. A run
+ * of real processes is also added to a {@link RunArchive}.
  */
 final class OutputWriter {
+  /**
+   * The size of the messages in a report that the user has not asked for, in characters. Every run
+   * pays for that report with time and disk space.
+   */
+  private static final long MAX_STORED_REPORT_LENGTH = 16_000_000;
+
   private final OutputOptions options;
+  private final RunArchive archive;
   private boolean failed;
 
   OutputWriter(OutputOptions options) {
+    this(options, new RunArchive(Optional.empty()));
+  }
+
+  OutputWriter(OutputOptions options, RunArchive archive) {
     this.options = options;
+    this.archive = archive;
   }
 
   /** Returns whether any requested file could not be written. */
@@ -40,23 +55,60 @@ final class OutputWriter {
   Run runAndWrite(Sweep sweep, long seed, String suffix, Function<Trace, Run> test) {
     Recording recording = sweep.newRecording(seed);
     Trace reportTrace = options.report == null ? Trace.NONE : recording.trace();
-    Run run;
-    // The trace is streamed during the run, because it can be too large to keep in memory.
+    Run run = runAndWriteTrace(suffix, reportTrace, test);
+    if (options.report != null) {
+      writeReport(suffix, recording.finish(run, sweep.isOfficial()).toHtmlReport());
+    }
+    writeHistory(suffix, run);
+    return run;
+  }
+
+  /**
+   * Does the same as {@link #runAndWrite} for a run of real processes, and also stores the run.
+   *
+   * @param platform the platform that the test runs on, which has not started any node yet
+   */
+  Run runAndStore(
+      Sweep sweep, long seed, String suffix, ProcessPlatform platform, Function<Trace, Run> test) {
+    Optional<RunWriter> storing = archive.begin(sweep.testCase().test());
+    if (storing.isEmpty()) {
+      return runAndWrite(sweep, seed, suffix, test);
+    }
+    try (RunWriter stored = storing.get()) {
+      platform.filterStderr(stored::logStderr);
+      Recording recording = sweep.newRecording(seed);
+      if (options.report == null) {
+        recording.limitMessagesTo(MAX_STORED_REPORT_LENGTH);
+      }
+      Run run = runAndWriteTrace(suffix, Trace.all(recording.trace(), stored.trace()), test);
+      String report = recording.finish(run, sweep.isOfficial()).toHtmlReport();
+      writeReport(suffix, report);
+      writeHistory(suffix, run);
+      archive.finish(stored, run, report);
+      return run;
+    }
+  }
+
+  /** Streams the trace file during the run, because it can be too large to keep in memory. */
+  private Run runAndWriteTrace(String suffix, Trace listener, Function<Trace, Run> test) {
     try (OutputFile file = new OutputFile(options.trace, suffix)) {
-      run =
-          test.apply(
-              file.writer()
-                  .map(out -> Trace.all(reportTrace, new JsonLinesTrace(out::println)))
-                  .orElse(reportTrace));
+      return test.apply(
+          file.writer()
+              .map(out -> Trace.all(listener, new JsonLinesTrace(out::println)))
+              .orElse(listener));
     }
+  }
+
+  private void writeReport(String suffix, String html) {
     try (OutputFile file = new OutputFile(options.report, suffix)) {
-      file.writer()
-          .ifPresent(out -> out.print(recording.finish(run, sweep.isOfficial()).toHtmlReport()));
+      file.writer().ifPresent(out -> out.print(html));
     }
+  }
+
+  private void writeHistory(String suffix, Run run) {
     try (OutputFile file = new OutputFile(options.history, suffix)) {
       file.writer().ifPresent(out -> JepsenHistory.write(run.history().orElseThrow(), out));
     }
-    return run;
   }
 
   /** An output file that the user may not have requested, and that reports its own I/O errors. */

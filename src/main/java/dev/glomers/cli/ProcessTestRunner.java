@@ -105,8 +105,12 @@ final class ProcessTestRunner {
       Trace visualizer = options.watch ? recording.trace() : Trace.NONE;
       Trace observers = Trace.all(consoleTrace(progress), transcript, visualizer);
       Run run =
-          writer.runAndWrite(
-              sweep, seed, fileSuffix, files -> simulation.run(seed, Trace.all(observers, files)));
+          writer.runAndStore(
+              sweep,
+              seed,
+              fileSuffix,
+              platform,
+              files -> simulation.run(seed, Trace.all(observers, files)));
       if (options.watch) {
         recording.finish(run, sweep.isOfficial());
       }

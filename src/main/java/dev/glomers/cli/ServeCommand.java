@@ -2,27 +2,48 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.maelstrom.Maelstrom;
+import dev.glomers.results.ResultStore;
+import dev.glomers.results.StoreServer;
+import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The command {@code glomers serve}, which starts Maelstrom's web server for stored results. */
+/** The command {@code glomers serve}, which shows the stored runs in the browser. */
 @Command(
     name = "serve",
     customSynopsis = "glomers serve [options]",
     description = {
-      "Browse the results that Maelstrom has stored.",
-      "The command starts Maelstrom's web server for store/ in the working directory. Stop"
-          + " the server with Ctrl-C."
+      "Browse the stored runs.",
+      "The command starts a web server that lists the runs of glomers test and of Maelstrom"
+          + " in store/, and shows their files. Stop the server with Ctrl-C."
     },
     footer = "glomers serve --port 8080")
 final class ServeCommand implements Callable<Integer> {
-  @Mixin MaelstromOption maelstrom;
+  @Spec CommandSpec spec;
+
+  @Option(
+      names = "--store",
+      paramLabel = "<directory>",
+      defaultValue = "store",
+      description = "The directory that holds the runs. Default: ${DEFAULT-VALUE}.")
+  Path directory;
+
+  @Option(
+      names = "--maelstrom",
+      paramLabel = "<file>",
+      description = "Start Maelstrom's own web server instead, from this script or its directory.")
+  Optional<Path> maelstrom = Optional.empty();
 
   @Option(
       names = "--host",
@@ -39,7 +60,30 @@ final class ServeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Maelstrom installed = maelstrom.find();
+    return maelstrom.isPresent() ? serveWithMaelstrom() : serve();
+  }
+
+  private int serve() {
+    UserError.throwUnless(!directory.toString().isEmpty(), "--store needs the name of a directory");
+    UserError.throwUnless(
+        Files.isDirectory(directory) || !Files.exists(directory), "not a directory: " + directory);
+    try (StoreServer server =
+        new StoreServer(new InetSocketAddress(host, port), new ResultStore(directory))) {
+      PrintWriter out = spec.commandLine().getOut();
+      out.println(server.url());
+      out.flush();
+      Quarkus.waitForExit();
+      return ExitStatus.OK.code();
+    } catch (IOException | IllegalArgumentException e) {
+      throw cannotListen(e);
+    }
+  }
+
+  private int serveWithMaelstrom() throws IOException, InterruptedException {
+    UserError.throwUnless(
+        !spec.commandLine().getParseResult().hasMatchedOption("--store"),
+        "--store cannot be combined with --maelstrom, whose server always reads store/");
+    Maelstrom installed = MaelstromOption.find(maelstrom);
     requireBindable();
     return installed.serve(List.of("--host", host, "--port", Integer.toString(port)));
   }
@@ -50,7 +94,11 @@ final class ServeCommand implements Callable<Integer> {
       socket.setReuseAddress(true);
       socket.bind(new InetSocketAddress(host, port));
     } catch (IOException | IllegalArgumentException e) {
-      throw new UserError("cannot listen on " + host + ":" + port + ": " + e.getMessage());
+      throw cannotListen(e);
     }
+  }
+
+  private UserError cannotListen(Exception cause) {
+    return new UserError("cannot listen on " + host + ":" + port + ": " + cause.getMessage());
   }
 }

@@ -69,6 +69,8 @@ final class TestCommand implements Callable<Integer> {
 
   @Mixin OutputOptions outputOptions;
 
+  @Mixin StoreOptions storeOptions;
+
   @Mixin JepsenOptions jepsenOptions;
 
   @Option(
@@ -97,6 +99,7 @@ final class TestCommand implements Callable<Integer> {
   }
 
   private void validate() {
+    storeOptions.validate();
     outputOptions.validate();
     jepsenOptions.rejectUnsupported();
     UserError.throwUnless(
@@ -111,7 +114,8 @@ final class TestCommand implements Callable<Integer> {
   private ExitStatus testAndReport(LiveRun liveRun)
       throws IOException, InterruptedException, ExecutionException {
     CommandLine command = spec.commandLine();
-    OutputWriter writer = new OutputWriter(outputOptions);
+    RunArchive archive = new RunArchive(storeOptions.store());
+    OutputWriter writer = new OutputWriter(outputOptions, archive);
     ProcessTestRunner runner =
         new ProcessTestRunner(processOptions, writer, liveRun, command.getOut());
     List<Part> challengeParts =
@@ -133,6 +137,7 @@ final class TestCommand implements Callable<Integer> {
     }
     shrinkFirstFailure(runner, out);
     out.flush();
+    archive.printLocation();
     if (runner.hadError()) {
       return ExitStatus.ERROR;
     }

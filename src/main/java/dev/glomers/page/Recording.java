@@ -34,6 +34,14 @@ public final class Recording {
     visualizerTrace.sendSetting(part, test, seed, replayCommand);
   }
 
+  /**
+   * Lowers the size, in characters, after which further messages are only counted. Operations and
+   * faults are always recorded, and the report says that messages are missing.
+   */
+  public void limitMessagesTo(long characters) {
+    visualizerTrace.setMaxStreamLength(characters);
+  }
+
   /** Returns the listener that must be passed to the run, so that its events are recorded here. */
   public Trace trace() {
     return Trace.all(visualizerTrace, transcript);

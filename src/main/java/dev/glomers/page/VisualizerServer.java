@@ -1,5 +1,7 @@
 package dev.glomers.page;
 
+import static dev.glomers.page.WebServer.sendError;
+import static dev.glomers.page.WebServer.sendResponse;
 import static java.net.HttpURLConnection.HTTP_BAD_METHOD;
 import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
@@ -7,21 +9,16 @@ import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.OutputStreamWriter;
 import java.io.Writer;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -46,13 +43,8 @@ public final class VisualizerServer implements AutoCloseable {
   /** The maximum size of the body of a request to the endpoint {@code do}. */
   private static final int MAX_ACTION_BYTES = 1 << 20;
 
-  /** The response length that makes {@link HttpExchange} use chunked transfer encoding. */
-  private static final int CHUNKED = 0;
-
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(VisualizerServer::newDaemonThread);
   private final String token;
-  private final HttpServer server;
+  private final WebServer server;
   private final String html;
   private final RunSource runSource;
 
@@ -94,65 +86,43 @@ public final class VisualizerServer implements AutoCloseable {
     byte[] secret = new byte[TOKEN_BYTES];
     new SecureRandom().nextBytes(secret);
     token = HexFormat.of().formatHex(secret);
-    server = HttpServer.create(socket, 0);
-    server.createContext("/", this::handle);
-    server.setExecutor(threads);
-    server.start();
-  }
-
-  private static Thread newDaemonThread(Runnable task) {
-    Thread thread = new Thread(task, "watch");
-    thread.setDaemon(true);
-    return thread;
+    server = new WebServer(socket, this::handle);
   }
 
   /** Returns the IP address and the port on which the server listens. */
   public InetSocketAddress socketAddress() {
-    return server.getAddress();
+    return server.socketAddress();
   }
 
-  /**
-   * Returns the URL of the visualizer, including the token. If the server listens on all
-   * interfaces, the URL has the loopback address, which is also where the host of a container finds
-   * a published port.
-   */
+  /** Returns the URL of the visualizer, including the token. */
   public String url() {
-    InetAddress bound = socketAddress().getAddress();
-    String host = bound.isAnyLocalAddress() ? "127.0.0.1" : bound.getHostAddress();
-    String urlHost = host.contains(":") ? "[" + host + "]" : host;
-    return "http://%s:%d/%s/".formatted(urlHost, socketAddress().getPort(), token);
+    return server.url() + token + "/";
   }
 
   @Override
   public void close() {
-    server.stop(0);
-    threads.shutdownNow();
+    server.close();
   }
 
   private void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      // A valid path is /<token>/<endpoint>, so its first segment is empty.
-      String[] segments = exchange.getRequestURI().getPath().split("/", 3);
-      boolean authorized = segments.length == 3 && isToken(segments[1]);
-      String endpoint = authorized ? segments[2] : "";
-      String method = exchange.getRequestMethod();
-      exchange.getResponseHeaders().set("Cache-Control", "no-store");
-      exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
-      exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-      if (endpoint.equals("do") && method.equals("POST")) {
-        handleIntervention(exchange);
-      } else if (!method.equals("GET")) {
-        sendError(exchange, HTTP_BAD_METHOD, "method not allowed; use GET");
-      } else if (endpoint.equals("run")) {
-        streamRun(exchange);
-      } else if (authorized && endpoint.isEmpty()) {
-        sendResponse(exchange, HTTP_OK, "text/html", html);
-      } else {
-        sendError(
-            exchange,
-            HTTP_NOT_FOUND,
-            "not found; open the complete URL that the command printed, including its token");
-      }
+    // A valid path is /<token>/<endpoint>, so its first segment is empty.
+    String[] segments = exchange.getRequestURI().getPath().split("/", 3);
+    boolean authorized = segments.length == 3 && isToken(segments[1]);
+    String endpoint = authorized ? segments[2] : "";
+    String method = exchange.getRequestMethod();
+    if (endpoint.equals("do") && method.equals("POST")) {
+      handleIntervention(exchange);
+    } else if (!method.equals("GET")) {
+      sendError(exchange, HTTP_BAD_METHOD, "method not allowed; use GET");
+    } else if (endpoint.equals("run")) {
+      streamRun(exchange);
+    } else if (authorized && endpoint.isEmpty()) {
+      sendResponse(exchange, HTTP_OK, "text/html", html);
+    } else {
+      sendError(
+          exchange,
+          HTTP_NOT_FOUND,
+          "not found; open the complete URL that the command printed, including its token");
     }
   }
 
@@ -172,7 +142,7 @@ public final class VisualizerServer implements AutoCloseable {
       return;
     }
     exchange.getResponseHeaders().set("Content-Type", "application/x-ndjson; charset=utf-8");
-    exchange.sendResponseHeaders(HTTP_OK, CHUNKED);
+    exchange.sendResponseHeaders(HTTP_OK, WebServer.CHUNKED);
     try (Writer out =
         new BufferedWriter(
             new OutputStreamWriter(exchange.getResponseBody(), StandardCharsets.UTF_8))) {
@@ -201,21 +171,6 @@ public final class VisualizerServer implements AutoCloseable {
       sendResponse(exchange, HTTP_OK, "text/plain", "");
     } catch (RuntimeException e) {
       sendError(exchange, HTTP_BAD_REQUEST, String.valueOf(e.getMessage()));
-    }
-  }
-
-  private static void sendError(HttpExchange exchange, int status, String message)
-      throws IOException {
-    sendResponse(exchange, status, "text/plain", message);
-  }
-
-  private static void sendResponse(HttpExchange exchange, int status, String mediaType, String body)
-      throws IOException {
-    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", mediaType + "; charset=utf-8");
-    exchange.sendResponseHeaders(status, bytes.length);
-    try (OutputStream out = exchange.getResponseBody()) {
-      out.write(bytes);
     }
   }
 

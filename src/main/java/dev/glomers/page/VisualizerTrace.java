@@ -44,10 +44,7 @@ final class VisualizerTrace implements Trace {
   /** The length at which log lines and descriptions of operations are truncated. */
   private static final int MAX_TEXT_LENGTH = 300;
 
-  /**
-   * The size of the stream, in characters, after which messages and log lines are omitted, so that
-   * a node that sends without end cannot exhaust the memory. Omitted messages are still counted.
-   */
+  /** The default of {@link #maxStreamLength}. */
   private static final long MAX_STREAM_LENGTH = 100_000_000;
 
   /** The size in bytes up to which a reply to a client is sent along with its operation. */
@@ -93,6 +90,12 @@ final class VisualizerTrace implements Trace {
    */
   private String sendReason = "";
 
+  /**
+   * The size of the stream, in characters, after which messages and log lines are omitted, so that
+   * a node that sends without end cannot exhaust the memory. Omitted messages are still counted.
+   */
+  private long maxStreamLength = MAX_STREAM_LENGTH;
+
   /** The number of characters sent so far. */
   private long streamLength;
 
@@ -106,6 +109,10 @@ final class VisualizerTrace implements Trace {
   VisualizerTrace(long fromNanos, EventSink sink) {
     this.fromNanos = fromNanos;
     this.sink = sink;
+  }
+
+  void setMaxStreamLength(long characters) {
+    maxStreamLength = characters;
   }
 
   /**
@@ -374,7 +381,7 @@ final class VisualizerTrace implements Trace {
   }
 
   private boolean isBelowSizeLimit() {
-    return streamLength < MAX_STREAM_LENGTH;
+    return streamLength < maxStreamLength;
   }
 
   private static String truncate(String text) {

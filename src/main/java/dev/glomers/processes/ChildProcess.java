@@ -46,6 +46,7 @@ final class ChildProcess {
 
   private final String nodeId;
   private final boolean echoStderr;
+  private final StderrFilter stderrFilter;
   private final Executor simulationThread;
   private final Listener listener;
   private final CompletableFuture<Process> process = new CompletableFuture<>();
@@ -86,11 +87,13 @@ final class ChildProcess {
       String nodeId,
       ProcessBuilder command,
       boolean echoStderr,
+      StderrFilter stderrFilter,
       @Nullable ChildProcess predecessor,
       Executor simulationThread,
       Listener listener) {
     this.nodeId = nodeId;
     this.echoStderr = echoStderr;
+    this.stderrFilter = stderrFilter;
     this.simulationThread = simulationThread;
     this.listener = listener;
     daemonThread(nodeId + " stdin", () -> startAndFeed(command, predecessor)).start();
@@ -102,11 +105,10 @@ final class ChildProcess {
     }
     try {
       Process started = start(command);
+      InputStream stderrPipe = stderrFilter.wrap(nodeId, started.getErrorStream());
       daemonThread(
               nodeId + " stderr",
-              () ->
-                  readLines(
-                      started.getErrorStream(), new ByteArrayOutputStream(), this::onStderrLine))
+              () -> readLines(stderrPipe, new ByteArrayOutputStream(), this::onStderrLine))
           .start();
       daemonThread(nodeId + " stdout", () -> readStdout(started.getInputStream())).start();
       reportExitOf(started);

@@ -20,6 +20,7 @@ final class ProcessNode extends ServerNode implements ChildProcess.Listener {
 
   private final ProcessBuilder command;
   private final boolean echoStderr;
+  private final StderrFilter stderrFilter;
   private final Duration initTimeout;
 
   /** The latest incarnation; null before the first start. */
@@ -32,16 +33,23 @@ final class ProcessNode extends ServerNode implements ChildProcess.Listener {
   private boolean pausedDuringInit;
 
   ProcessNode(
-      String id, World world, ProcessBuilder command, boolean echoStderr, Duration initTimeout) {
+      String id,
+      World world,
+      ProcessBuilder command,
+      boolean echoStderr,
+      StderrFilter stderrFilter,
+      Duration initTimeout) {
     super(id, world);
     this.command = command;
     this.echoStderr = echoStderr;
+    this.stderrFilter = stderrFilter;
     this.initTimeout = initTimeout;
   }
 
   @Override
   protected void begin() {
-    child = new ChildProcess(id(), command, echoStderr, child, world.clock::post, this);
+    child =
+        new ChildProcess(id(), command, echoStderr, stderrFilter, child, world.clock::post, this);
     ready = false;
     startInitTimer(child);
   }

@@ -33,6 +33,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
   private final boolean echoStderr;
   private final Duration initTimeout;
   private final Path dataDirectory;
+  private StderrFilter stderrFilter = StderrFilter.NONE;
 
   /**
    * Creates a platform for a program and its arguments.
@@ -50,6 +51,11 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
     this.dataDirectory = Files.createTempDirectory("glomers-test");
   }
 
+  /** Passes the stderr of all nodes through a filter. Call this method before the run starts. */
+  public void filterStderr(StderrFilter filter) {
+    stderrFilter = filter;
+  }
+
   @Override
   public Clock clock() {
     return new RealClock();
@@ -62,7 +68,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
     UserEnvironment.restore(builder);
     // If the program is one of our own nodes, it keeps its journal in this run's directory.
     builder.environment().putIfAbsent("GLOMERS_DATA_DIR", dataDirectory.toString());
-    return new ProcessNode(id, world, builder, echoStderr, initTimeout);
+    return new ProcessNode(id, world, builder, echoStderr, stderrFilter, initTimeout);
   }
 
   @Override

@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import us.bpsm.edn.Keyword;
 import us.bpsm.edn.printer.Printer;
@@ -27,16 +29,12 @@ import us.bpsm.edn.printer.Printers;
  * @see <a href="https://github.com/jepsen-io/history">jepsen.history</a>
  */
 public final class JepsenHistory {
-  private final Printer printer;
-  private int nextIndex;
-
-  private JepsenHistory(Appendable out) {
-    this.printer = Printers.newPrinter(out);
-  }
+  private JepsenHistory() {}
 
   /** Writes the invocations and completions of a history, in the order in which they happened. */
   public static void write(History history, Appendable out) {
-    new JepsenHistory(out).writeHistory(history);
+    Printer printer = Printers.newPrinter(out);
+    entries(history).forEach(entry -> printer.printValue(entry).append('\n'));
   }
 
   /**
@@ -50,7 +48,8 @@ public final class JepsenHistory {
     }
   }
 
-  private void writeHistory(History history) {
+  /** Returns the invocations and completions as EDN maps, in the order in which they happened. */
+  public static Stream<Map<Keyword, ?>> entries(History history) {
     List<Event> events = new ArrayList<>();
     for (Operation operation : history.operations()) {
       if (operation.isOfMaelstrom()) {
@@ -61,15 +60,15 @@ public final class JepsenHistory {
       }
     }
     events.sort(Comparator.comparingInt(Event::position));
-    events.forEach(this::writeEvent);
+    return IntStream.range(0, events.size()).mapToObj(index -> toEntry(index, events.get(index)));
   }
 
-  private void writeEvent(Event event) {
+  private static Map<Keyword, ?> toEntry(int index, Event event) {
     Operation operation = event.operation();
     JepsenForm form = (JepsenForm) operation.request();
     Object result = event.isInvocation() ? null : operation.result();
     Map<Keyword, @Nullable Object> fields = new LinkedHashMap<>();
-    fields.put(newKeyword("index"), nextIndex++);
+    fields.put(newKeyword("index"), index);
     fields.put(
         newKeyword("time"),
         event.isInvocation() ? operation.invokedAtNanos() : operation.completedAtNanos());
@@ -86,7 +85,7 @@ public final class JepsenHistory {
     if (error != null) {
       fields.put(newKeyword("error"), error);
     }
-    printer.printValue(fields).append('\n');
+    return fields;
   }
 
   /**

@@ -1,5 +1,7 @@
 // What has time as its axis: the overview, the space-time diagram and the latencies.
 
+import { axisTicks, completionRates } from "./modules/rates.js";
+
 const LEFT = 58, RIGHT = 14, MOST_LINES = 4000;
 const charts = { diagram: [], latencies: [], hiddenTypes: new Set(), hiddenKinds: new Set() };
 const outcomeInk = outcome => ({ ok: ink.good, fail: ink.bad, info: ink.warn })[outcome];
@@ -115,6 +117,29 @@ function drawLatencies(run) {
   });
   chips(ui.kinds, kinds, (kind, i) => hue(i), charts.hiddenKinds, () => drawLatencies(view.run));
   legend(ui.outcomes, [["✕", ink.bad, "failed"], ["✕", ink.warn, "outcome unknown"], ["█", ink.bad + "30", "fault"]]);
+  drawRates(run, kinds);
+}
+
+/** Draws the operations per second: the successful ones by kind, and the others by outcome. */
+function drawRates(run, kinds) {
+  const pen = new Pen(ui.rates), x = timeAxis(pen, 0, run.end), bottom = pen.height - 22;
+  const shown = run.operations.filter(each => !charts.hiddenKinds.has(each.kind));
+  const lines = [
+    ...kinds.map((kind, i) => ({ name: kind + " ok", colour: hue(i), operations: shown.filter(each => each.outcome === "ok" && each.kind === kind) })),
+    ...[["fail", "failed"], ["info", "outcome unknown"]].map(([outcome, name]) =>
+      ({ name, colour: outcomeInk(outcome), dashed: true, operations: shown.filter(each => each.outcome === outcome) })),
+  ].filter(line => line.operations.length > 0).map(line => ({ ...line, rates: completionRates(line.operations, run.end) }));
+  const ticks = axisTicks(Math.max(1, ...lines.flatMap(line => line.rates.map(each => each.perSecond))));
+  const y = perSecond => bottom - perSecond / ticks.at(-1) * (bottom - 8);
+  shadeFaults(pen, run, x, bottom);
+  for (const tick of ticks) {
+    pen.use(ink.rule, 0.6).box(LEFT, y(tick), pen.width, 1);
+    pen.use(ink.dim).text(count(tick) + "/s", LEFT - 4, y(tick), "right");
+  }
+  for (const { colour, dashed, rates } of lines) {
+    pen.use(colour, 1, 1.5, dashed).line(...rates.flatMap(({ from, to, perSecond }) => [from, to].map(time => ({ x: x(time), y: y(perSecond) }))));
+  }
+  legend(ui.rateLegend, [...lines.map(({ name, colour, dashed }) => [dashed ? "┅" : "━", colour, name]), ["█", ink.bad + "30", "fault"]]);
 }
 
 /** Tells what a pointer is at. */

@@ -136,7 +136,8 @@ class MaelstromCommandIT {
   @Test
   void serveReportsAPortInUseInOneLine() throws Exception {
     try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      Result result = glomers("serve", "--port", Integer.toString(occupied.getLocalPort()));
+      String port = Integer.toString(occupied.getLocalPort());
+      Result result = glomers("serve", "--maelstrom", ".", "--port", port);
       assertThat(result.err()).startsWith("glomers: cannot listen on").hasLineCount(1);
       assertThat(result.status()).isEqualTo(2);
     }
@@ -145,7 +146,7 @@ class MaelstromCommandIT {
   @Test
   void terminatingServeAlsoTerminatesMaelstrom() throws Exception {
     Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho $$ > pid\nexec sleep 100\n");
-    Process glomers = start(Map.of(), "serve", "--port", "0");
+    Process glomers = start(Map.of(), "serve", "--maelstrom", ".", "--port", "0");
     Path pid = directory.resolve("pid");
     while (!Files.exists(pid) || Files.size(pid) == 0) {
       assertThat(glomers.waitFor(50, TimeUnit.MILLISECONDS)).isFalse();

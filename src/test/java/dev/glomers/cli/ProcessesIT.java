@@ -18,6 +18,7 @@ class ProcessesIT {
     List<String> command = new ArrayList<>();
     command.add(Shell.GLOMERS);
     command.addAll(List.of("test", "-w", "echo", "--node-count", "1", "--rate", "20"));
+    command.add("--no-store");
     command.addAll(List.of(options));
     command.addAll(List.of("--bin", EchoProgram.program().toString(), "--"));
     command.addAll(EchoProgram.arguments(behavior));

@@ -1,0 +1,31 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.UserError;
+import dev.glomers.results.ResultStore;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options that choose where {@code glomers test} stores its runs. */
+final class StoreOptions {
+  @Option(
+      names = "--store",
+      paramLabel = "<directory>",
+      defaultValue = "store",
+      description =
+          "Where to keep the results, history, node logs and report of every run, in"
+              + " Maelstrom's layout. Default: ${DEFAULT-VALUE}.")
+  Path directory;
+
+  @Option(names = "--no-store", description = "Store nothing, even if --store is given.")
+  boolean disabled;
+
+  void validate() {
+    UserError.throwUnless(!directory.toString().isEmpty(), "--store needs the name of a directory");
+  }
+
+  /** Returns the store, or empty if runs are not to be stored. */
+  Optional<ResultStore> store() {
+    return disabled ? Optional.empty() : Optional.of(new ResultStore(directory));
+  }
+}
