@@ -330,6 +330,27 @@ class PageIT {
   }
 
   @Test
+  void rateChartHasALineForEachKindOfOperationThatIsNotHidden() {
+    tab.open("part=3b" + NO_FAULTS);
+    tab.assertShows("#rateLegend", "broadcast ok", "read ok");
+    tab.page.locator("#kinds button").getByText("read").click();
+    assertThat(tab.page.locator("#rateLegend")).not().containsText("read ok");
+  }
+
+  @Test
+  void ratesCountTheOperationsThatEndInEachSecond() {
+    tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
+    Object rates =
+        tab.page.evaluate(
+            """
+            completionRates([0, 0.9e9, 3e9, Infinity].map(end => ({ end })), 3e9)
+              .map(rate => rate.perSecond).join()
+            """);
+    assertThat(rates).isEqualTo("2,0,1");
+    assertThat(tab.page.evaluate("axisTicks(130).join()")).isEqualTo("0,50,100,150");
+  }
+
+  @Test
   void linkWithTooManyNodesIsRejectedWithTheLimit() {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#part=3b&node-count=100000");
     tab.assertShows("#failure", "--node-count", "1500");

@@ -77,8 +77,8 @@ final class RunArchive {
     if (failure instanceof NoSuchFileException) {
       return "no such directory";
     }
-    if (failure instanceof FileAlreadyExistsException exists) {
-      return exists.getFile() + " is not a directory";
+    if (failure instanceof FileAlreadyExistsException) {
+      return "not a directory";
     }
     String reason =
         failure instanceof FileSystemException system ? system.getReason() : failure.getMessage();

@@ -63,7 +63,9 @@ public final class VisualizerHtml {
 
   /** Returns a visualizer that contains the events of one finished run and needs no server. */
   static String withRecording(String title, byte[] eventLines) {
-    return render(title, "", Map.of("source", "recording", "packed", gzipBase64(eventLines)));
+    // The best compression would take three times as long, and save only a few percent.
+    String packed = gzipBase64(eventLines, Deflater.DEFAULT_COMPRESSION);
+    return render(title, "", Map.of("source", "recording", "packed", packed));
   }
 
   /**
@@ -84,9 +86,9 @@ public final class VisualizerHtml {
             "textbook",
             namesWithTextbook(parts),
             "packed",
-            gzipBase64(simulatorWasm),
+            gzipBase64(simulatorWasm, Deflater.BEST_COMPRESSION),
             "loader",
-            gzipBase64(loaderScript.getBytes(UTF_8))));
+            gzipBase64(loaderScript.getBytes(UTF_8), Deflater.BEST_COMPRESSION)));
   }
 
   private static List<String> namesOf(List<Part> parts) {
@@ -137,9 +139,9 @@ public final class VisualizerHtml {
     }
   }
 
-  private static String gzipBase64(byte[] content) {
+  private static String gzipBase64(byte[] content, int level) {
     ByteArrayOutputStream compressed = new ByteArrayOutputStream();
-    try (OutputStream out = new BestGzipOutputStream(compressed)) {
+    try (OutputStream out = new LeveledGzipOutputStream(compressed, level)) {
       out.write(content);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -147,11 +149,11 @@ public final class VisualizerHtml {
     return Base64.getEncoder().encodeToString(compressed.toByteArray());
   }
 
-  /** A gzip stream with the highest level of compression, which its superclass does not offer. */
-  private static final class BestGzipOutputStream extends GZIPOutputStream {
-    BestGzipOutputStream(OutputStream out) throws IOException {
+  /** A gzip stream with a chosen level of compression, which its superclass does not offer. */
+  private static final class LeveledGzipOutputStream extends GZIPOutputStream {
+    LeveledGzipOutputStream(OutputStream out, int level) throws IOException {
       super(out);
-      def.setLevel(Deflater.BEST_COMPRESSION);
+      def.setLevel(level);
     }
   }
 

@@ -31,7 +31,7 @@ class HelpTest {
   @ParameterizedTest
   @CsvSource({
     "simulate, Solution Test Fault Sweep Output Failure General",
-    "test, Program Test Fault Run Output Visualizer General",
+    "test, Program Test Fault Run Output Store Visualizer General",
     "watch, Run Test Fault Visualizer General"
   })
   void commonGroupsOfOptionsComeFirst(String command, String groups) {

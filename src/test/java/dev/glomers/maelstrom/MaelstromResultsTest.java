@@ -1,12 +1,22 @@
 package dev.glomers.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Parts;
+import dev.glomers.results.ResultStore;
+import dev.glomers.results.RunWriter;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.Tests;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +46,30 @@ class MaelstromResultsTest {
                 Figure.LATENCY_MAX, 578.0,
                 Figure.WORST_LAG, 190.0,
                 Figure.AVAILABILITY, 0.9995));
+  }
+
+  @Test
+  void resultsThatGlomersStoresAreReadLikeMaelstroms() throws IOException {
+    OfficialTest test = Tests.of("broadcast", 5, 20, 20, 100, "partition");
+    RunWriter writer =
+        new RunWriter(
+            new ResultStore(store),
+            test,
+            OffsetDateTime.parse("2026-03-14T09:15:02Z"),
+            (path, failure) -> fail(failure));
+    Run run;
+    try (writer) {
+      run = Simulation.of(Parts.find().get("3c-broadcast"), test).run(1, writer.trace());
+      writer.writeFiles(run, "");
+    }
+    MaelstromResults results = MaelstromResults.read(store.resolve("latest"), 1);
+    assertThat(results.valid()).isTrue();
+    assertThat(results.failedCheckers()).isEmpty();
+    assertThat(results.partitionsHadEffect()).isTrue();
+    Map<Figure, Double> stored = results.figures().values();
+    run.measured()
+        .values()
+        .forEach((figure, value) -> assertThat(stored.get(figure)).isCloseTo(value, within(1e-5)));
   }
 
   @Test

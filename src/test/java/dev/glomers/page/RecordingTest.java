@@ -41,6 +41,15 @@ class RecordingTest {
   }
 
   @Test
+  void limitedRecordingOmitsLaterMessagesButKeepsAllOperations() {
+    recording.limitMessagesTo(10_000);
+    Run run = runAndRecord(Simulation.of(PART, TEST));
+    assertThat(countEvents("sent")).isPositive().isLessThan(run.serverMessages());
+    assertThat(countEvents("invoked")).isEqualTo(run.history().orElseThrow().operations().size());
+    assertThat(recording.linesFrom(0)).last().asString().contains("\"whole\":false");
+  }
+
+  @Test
   void markupInANodesExceptionCannotInjectAScriptIntoTheReport() {
     String markup = "</script><script>alert(1)</script>";
     runAndRecord(
