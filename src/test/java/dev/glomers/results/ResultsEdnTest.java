@@ -89,7 +89,7 @@ class ResultsEdnTest {
         Simulation.of(Parts.find().get("3c-broadcast"), test)
             .with(List.of(Intervention.parse("3 cut n1"), Intervention.parse("6 kill n1")))
             .run(1, counter);
-    assertThat(run.figures().get("lost").intValue()).isPositive();
+    assertThat(Tests.anomalyKinds(run)).contains("lost");
     assertThat(resultsOf(test, run))
         .contains(":workload {:valid? false,", ":anomaly-types (:lost")
         .contains(":lost-count " + run.figures().get("lost") + ",")

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -28,7 +29,8 @@ class StoreServerTest {
   void startServer() throws IOException {
     server =
         new StoreServer(
-            new InetSocketAddress("127.0.0.1", 0), new ResultStore(directory.resolve("store")));
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+            new ResultStore(directory.resolve("store")));
   }
 
   @AfterEach
