@@ -36,6 +36,7 @@ final class StorePages {
       h1 { font-size: 20px; overflow-wrap: anywhere; }
       a { color: var(--link); text-decoration: none; }
       td a { display: inline-block; margin-right: 8px; }
+      td:nth-child(3) { min-width: 7.5em; }
       table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
       th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--rule); text-align: left;
         vertical-align: top; }
