@@ -61,7 +61,7 @@ record OptionGroup(String heading, String note, List<String> names) {
               FAULTS.withNote(
                   "Only the simulator can inject the faults clock, damaged-record, failing-sync,"
                       + " full-disk and slow-disk."),
-              group("Run options", "--seed --test-count --shrink"),
+              group("Run options", "--seed --test-count --run-to-end --shrink"),
               group(
                       "Output options",
                       "--report --trace --history --json --log-stderr --log-net-send"

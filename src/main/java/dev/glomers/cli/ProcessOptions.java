@@ -23,6 +23,13 @@ final class ProcessOptions {
   @Nullable Long seed;
 
   @Option(
+      names = "--run-to-end",
+      description =
+          "Run the whole test even after it is certain to fail. By default, a test ends within"
+              + " seconds of a safety violation, except with --watch.")
+  boolean runToEnd;
+
+  @Option(
       names = "--log-stderr",
       description = "Print the nodes' stderr, with the node's name before each line.")
   boolean logStderr;

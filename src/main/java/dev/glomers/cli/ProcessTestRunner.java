@@ -6,6 +6,7 @@ import dev.glomers.cli.sweep.SweepLine;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.test.Program;
 import dev.glomers.cli.test.ShrinkableFailure;
+import dev.glomers.cli.test.TestRunner;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.Recording;
@@ -101,7 +102,7 @@ final class ProcessTestRunner {
     try (ProcessPlatform platform = program.newPlatform(options.logStderr);
         Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
       Simulation simulation =
-          Simulation.of(testCase.test(), platform).directed(liveRun::setInterventionHandler);
+          newSimulation(testCase, platform).directed(liveRun::setInterventionHandler);
       Trace visualizer = options.watch ? recording.trace() : Trace.NONE;
       Trace observers = Trace.all(consoleTrace(progress), transcript, visualizer);
       Run run =
@@ -118,13 +119,23 @@ final class ProcessTestRunner {
     }
   }
 
+  private Simulation newSimulation(TestCase testCase, ProcessPlatform platform) {
+    Simulation simulation = Simulation.of(testCase.test(), platform);
+    return options.runToEnd || options.watch ? simulation : simulation.endingEarly(kind -> true);
+  }
+
   private void rememberFailure(Sweep sweep, Program program, Run run) {
     nodesFailedToStart |= run.operations() == 0 && !run.valid();
     List<Cause> causes = sweep.causes();
     if (firstShrinkableFailure == null
         && !causes.isEmpty()
         && !Diagnosis.isSelfEvident(causes.get(0))) {
-      firstShrinkableFailure = new ShrinkableFailure(sweep.testCase(), program, run, causes.get(0));
+      Cause cause = causes.get(0);
+      // The shrinker compares diagnoses, so its runs end as this run did. They go on past other
+      // kinds of anomalies, which may appear before the kind that the shrinker looks for.
+      TestRunner runner =
+          run.endedEarlyAt().isPresent() ? program.endingEarlyOn(cause.kind()) : program;
+      firstShrinkableFailure = new ShrinkableFailure(sweep.testCase(), runner, run, cause);
     }
   }
 

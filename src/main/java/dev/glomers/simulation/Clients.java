@@ -24,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -99,6 +100,9 @@ final class Clients {
 
   /** Whether the clock already holds an event that will issue the next main-phase operation. */
   private boolean nextOperationScheduled;
+
+  /** Whether the run is ending early, so that no thread may start another operation. */
+  private boolean stopped;
 
   /** A process in Jepsen's sense: a client that is never used again after an unknown outcome. */
   private record ClientProcess(ClientConnection connection, Client client) {}
@@ -203,6 +207,22 @@ final class Clients {
     }
   }
 
+  /** Starts no more operations of any phase. The operations in flight can still complete. */
+  void stop() {
+    stopped = true;
+  }
+
+  /** Completes the operations that are still in flight, with an unknown outcome. */
+  void abandonPendingOperations() {
+    for (Operation operation : history.operations()) {
+      if (!operation.hasEnded()) {
+        Throwable failure = new CancellationException("the test ended before a reply arrived");
+        history.complete(operation, Outcome.INFO, null, failure, clock.nowNanos());
+        world.trace().completed(clock.nowNanos(), operation);
+      }
+    }
+  }
+
   private void scheduleNextOperation() {
     long timeNanos = Math.max(clock.nowNanos(), nextOperationNanos);
     boolean inMainPhase = phase == Phase.MAIN && timeNanos < mainPhaseEndNanos;
@@ -214,6 +234,9 @@ final class Clients {
 
   private void issueNextOperation() {
     nextOperationScheduled = false;
+    if (stopped) {
+      return;
+    }
     int thread = chooseThread();
     int number = nextOperationNumber++;
     nextOperationNanos = clock.nowNanos() + (long) (intervalRandom.nextDouble() * maxIntervalNanos);
@@ -337,7 +360,7 @@ final class Clients {
           phase == Phase.PROBE
               ? workload.nextProbe(number, index)
               : workload.nextFinalOperation(number, index, clock.nowNanos());
-      if (next.isEmpty()) {
+      if (next.isEmpty() || stopped) {
         idleThreads.set(number);
         return;
       }

@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a test with one seed, from the start of the nodes to the verdict. The steps are:
@@ -37,6 +39,8 @@ import java.util.TreeMap;
  *   <li>Run the final operations, and then the probes, which Maelstrom would not send.
  *   <li>Check the history, and collect the results in a {@link Run}.
  * </ol>
+ *
+ * <p>After {@link #endEarlyOn}, a certain violation cuts steps 2 to 4 short.
  */
 final class Execution {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -44,6 +48,12 @@ final class Execution {
 
   /** If the real clock ran an event this late, the result warns that latencies may be inflated. */
   private static final long LAG_WARNING_MILLIS = 100;
+
+  /**
+   * How long a run that ends early goes on without new operations. The diagnosis needs the replies
+   * and the messages between nodes that follow the violation.
+   */
+  private static final long WIND_DOWN_NANOS = NANOS_PER_SECOND;
 
   private final OfficialTest test;
   private final Clock clock;
@@ -57,6 +67,15 @@ final class Execution {
 
   /** The nodes for which the faults end after the time limit, and which must then converge. */
   private Set<String> healedNodes;
+
+  /** The watcher for certain violations, or null if the run is not to end early. */
+  private @Nullable ViolationWatcher watcher;
+
+  /** The reason why the run is ending early, or null if it is not. */
+  private @Nullable EarlyEnd earlyEnd;
+
+  /** A certain violation, and the time at which the watcher found it. */
+  private record EarlyEnd(Anomaly violation, long timeNanos) {}
 
   /** The numbers of messages that had been sent at some point of the run. */
   private record MessageCounts(long all, long betweenServers) {}
@@ -91,6 +110,21 @@ final class Execution {
         () -> {
           throw new StopException();
         });
+  }
+
+  /** Makes the run end early once an anomaly of one of the selected kinds is certain. */
+  void endEarlyOn(Predicate<String> isFatalKind) {
+    watcher = new ViolationWatcher(test, world, servers, clients, isFatalKind, this::windDown);
+  }
+
+  private void windDown(Anomaly violation) {
+    if (interventions.sentRawRequests()) {
+      return; // The checker does not know these requests, so its findings prove nothing.
+    }
+    earlyEnd = new EarlyEnd(violation, clock.nowNanos());
+    clients.stop();
+    nemesis.freeze();
+    stopAfter(clock.nowNanos() + WIND_DOWN_NANOS);
   }
 
   /** Schedules an intervention to take effect after all other events that have the same time. */
@@ -162,6 +196,9 @@ final class Execution {
     world.trace().phase(clock.nowNanos(), "faults");
     nemesis.start();
     clients.startMainPhase(timeLimitNanos);
+    if (watcher != null) {
+      watcher.start();
+    }
     clock.runUntil(clock.nowNanos() + timeLimitNanos);
     nemesis.freeze();
     clients.awaitIdle();
@@ -191,6 +228,10 @@ final class Execution {
    * @param convergingNodes the nodes that the workload's checker requires to have converged
    */
   private Run checkCompleteRun(MessageCounts counts, Set<String> convergingNodes) {
+    if (earlyEnd != null) {
+      // The last phase has ended during the wind-down, but without all of its operations.
+      return checkRunThatEndedEarly(earlyEnd, List.of());
+    }
     OperationStats stats = new OperationStats(clients.history());
     CommonChecks commonChecks =
         new CommonChecks(
@@ -202,6 +243,9 @@ final class Execution {
 
   /** Checks only the safety of a run that ended too early for liveness and convergence checks. */
   private Run checkAbortedRun(List<Anomaly> fatalAnomalies) {
+    if (earlyEnd != null) {
+      return checkRunThatEndedEarly(earlyEnd, fatalAnomalies);
+    }
     return result(
         messageCounts(),
         new OperationStats(clients.history()),
@@ -209,6 +253,23 @@ final class Execution {
         checkWorkload(Set.of()),
         skipped(SkippedCheck.Simple.RUN_ENDED_EARLY),
         MaelstromVerdict.UNKNOWN);
+  }
+
+  /** Checks a run that a certain violation has ended, for the anomalies that need no whole run. */
+  private Run checkRunThatEndedEarly(EarlyEnd end, List<Anomaly> fatalAnomalies) {
+    clients.abandonPendingOperations();
+    Findings workload = checkWorkload(Set.of());
+    workload.removeKinds(Certainty::needsCompleteRun);
+    Run run =
+        result(
+            messageCounts(),
+            new OperationStats(clients.history()),
+            fatalAnomalies,
+            workload,
+            skipped(new SkippedCheck.EndedEarly(end.timeNanos() / NANOS_PER_MS)),
+            MaelstromVerdict.UNKNOWN);
+    // The search for a linearization may give up on the longer history.
+    return run.valid() ? run.with(end.violation()) : run;
   }
 
   private Findings checkWorkload(Set<String> convergingNodes) {

@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -117,6 +118,19 @@ public record Run(
     return anomalies.isEmpty();
   }
 
+  /**
+   * Returns the time since the start of the run at which the clients stopped because a violation
+   * was certain, or empty if that did not happen. See {@link Simulation#endingEarly}.
+   */
+  public Optional<Duration> endedEarlyAt() {
+    for (SkippedCheck check : skippedChecks) {
+      if (check instanceof SkippedCheck.EndedEarly end) {
+        return Optional.of(Duration.ofMillis(end.timeMillis()));
+      }
+    }
+    return Optional.empty();
+  }
+
   /** Returns true if Maelstrom would pass this run, and false if it would not or we cannot tell. */
   public boolean passesMaelstrom() {
     return maelstrom.passes() && anomalies.stream().allMatch(Anomaly::beyondMaelstrom);
@@ -135,8 +149,14 @@ public record Run(
     return perOperation(messages);
   }
 
-  /** Returns the measurements that are compared with a part's performance limits and goals. */
+  /**
+   * Returns the measurements that are compared with a part's performance limits and goals. A run
+   * that {@linkplain #endedEarlyAt ended early} has none, because the limits apply to whole runs.
+   */
   public Figures measured() {
+    if (endedEarlyAt().isPresent()) {
+      return Figures.NONE;
+    }
     Map<Figure, Double> measured = new EnumMap<>(Figure.class);
     measured.put(Figure.MSGS_PER_OP, serverMessagesPerOperation());
     measured.put(Figure.ALL_MSGS_PER_OP, messagesPerOperation());

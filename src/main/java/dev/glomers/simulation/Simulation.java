@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,9 @@ public final class Simulation {
   private Consumer<Consumer<Intervention>> director = unused -> {};
 
   private OptionalLong stopTimeNanos = OptionalLong.empty();
+
+  /** Selects the kinds of anomalies that end a run early, or is null if every run is completed. */
+  private @Nullable Predicate<String> endsRunEarly;
 
   private Simulation(OfficialTest test, Platform platform) {
     Faults.requireSupported(test.nemesis(), platform.faults());
@@ -174,6 +178,18 @@ public final class Simulation {
   }
 
   /**
+   * Returns a copy whose runs end soon after a violation is certain, which means that no
+   * continuation of the run could be valid. The clients then start no more operations, and the
+   * nodes get one more second to finish their work. Such a run is checked for safety only, and
+   * {@link Run#endedEarlyAt} tells when it ended.
+   *
+   * @param isFatalKind selects the kinds of anomalies that end the run once they are certain
+   */
+  public Simulation endingEarly(Predicate<String> isFatalKind) {
+    return modifiedCopy(copy -> copy.endsRunEarly = isFatalKind);
+  }
+
+  /**
    * Returns a copy that runs the same nodes in another test. Options that Maelstrom lacks, such as
    * those of {@link #healing} and {@link #killing}, carry over unless the other test sets them.
    */
@@ -221,6 +237,9 @@ public final class Simulation {
     Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
     // Events with equal times run in the order of scheduling, so the stop has to come first.
     stopTimeNanos.ifPresent(execution::stopAfter);
+    if (endsRunEarly != null) {
+      execution.endEarlyOn(endsRunEarly);
+    }
     interventions.forEach(execution::schedule);
     director.accept(execution::interveneNow);
     return execution;
@@ -255,6 +274,7 @@ public final class Simulation {
     copy.interventions = interventions;
     copy.director = director;
     copy.stopTimeNanos = stopTimeNanos;
+    copy.endsRunEarly = endsRunEarly;
     return copy;
   }
 }

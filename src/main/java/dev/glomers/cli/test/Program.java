@@ -105,4 +105,13 @@ public record Program(Path file, List<String> arguments) implements TestRunner {
       return Simulation.of(test, platform).run(seed, trace);
     }
   }
+
+  /** Returns a runner of this program whose runs end once an anomaly of one kind is certain. */
+  public TestRunner endingEarlyOn(String kind) {
+    return (test, seed, trace) -> {
+      try (ProcessPlatform platform = newPlatform(false)) {
+        return Simulation.of(test, platform).endingEarly(kind::equals).run(seed, trace);
+      }
+    };
+  }
 }

@@ -3,6 +3,8 @@ package dev.glomers.simulation.network;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import java.util.NoSuchElementException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The virtual clock and event loop of a run. Everything that happens in a run is an action that
@@ -40,6 +42,15 @@ public class Clock {
    */
   public void post(Runnable action) {
     after(0, action);
+  }
+
+  /**
+   * Computes a result without delaying any event, and passes it to an action on the simulation's
+   * thread. A {@link RealClock} computes on another thread, so the computation must not read state
+   * that events modify.
+   */
+  public <T> void compute(Supplier<T> computation, Consumer<T> action) {
+    action.accept(computation.get());
   }
 
   /** Runs all events that are due before {@code endNanos}, and advances the clock to that time. */

@@ -4,6 +4,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A clock that runs events in real time, for tests of nodes that are separate processes. While no
@@ -17,6 +19,24 @@ public final class RealClock extends Clock {
   @Override
   public void post(Runnable action) {
     postedActions.add(action);
+  }
+
+  @Override
+  public <T> void compute(Supplier<T> computation, Consumer<T> action) {
+    Runnable computeAndPost =
+        () -> {
+          T result = computation.get();
+          post(() -> action.accept(result));
+        };
+    Thread thread = new Thread(computeAndPost, "background computation");
+    thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler(
+        (unused, failure) ->
+            post(
+                () -> {
+                  throw new IllegalStateException("a background computation failed", failure);
+                }));
+    thread.start();
   }
 
   @Override

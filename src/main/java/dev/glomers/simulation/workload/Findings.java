@@ -122,6 +122,15 @@ public final class Findings {
     figures.putAll(stricter.figures);
   }
 
+  /** Removes the anomalies of some kinds, together with their clues and counts. */
+  public void removeKinds(Predicate<String> isRemoved) {
+    anomalies.removeIf(anomaly -> isRemoved.test(anomaly.kind()));
+    clues.removeIf(clue -> isRemoved.test(clue.kind()));
+    figures.keySet().removeIf(isRemoved);
+    countByKind.keySet().removeIf(isRemoved);
+    countByGroup.keySet().removeIf(group -> isRemoved.test(group.kind()));
+  }
+
   /**
    * Adds a count or a measurement to the report. The name includes the unit, as in {@code
    * worst-lag-ms}. Figures are shown in the order in which they were added.

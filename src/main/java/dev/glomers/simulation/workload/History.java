@@ -60,6 +60,24 @@ public final class History {
     return operations.size();
   }
 
+  /** Returns the number of invocations and completions so far. */
+  public int eventCount() {
+    return nextPosition;
+  }
+
+  /**
+   * Returns a copy that later events do not change, and that another thread may therefore read. An
+   * operation that is pending now stays pending in the copy.
+   */
+  public History snapshot() {
+    History snapshot = new History();
+    for (Operation operation : operations) {
+      snapshot.operations.add(operation.hasEnded() ? operation : operation.pendingCopy());
+    }
+    snapshot.nextPosition = nextPosition;
+    return snapshot;
+  }
+
   /** Returns the operations with one type of request, in the order of their invocations. */
   public Stream<Operation> of(Class<? extends Record> requestType) {
     return operations.stream().filter(operation -> requestType.isInstance(operation.request()));

@@ -57,6 +57,11 @@ public final class Operation {
     this.invocationPosition = invocationPosition;
   }
 
+  /** Returns a new operation with the same invocation, which has not completed. */
+  Operation pendingCopy() {
+    return new Operation(process, thread, node, request, phase, invokedAtNanos, invocationPosition);
+  }
+
   void complete(
       Outcome outcome,
       @Nullable Object result,

@@ -1,5 +1,9 @@
 package dev.glomers.simulation.workload;
 
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * A check that could not be made in a run, with the reason. A skipped check does not make the run
  * invalid; reports list it as "not checked".
@@ -17,7 +21,7 @@ public sealed interface SkippedCheck {
         return known;
       }
     }
-    return new Text(description);
+    return EndedEarly.parse(description).orElseGet(() -> new Text(description));
   }
 
   /** The skipped checks that need no further data. */
@@ -41,6 +45,25 @@ public sealed interface SkippedCheck {
     @Override
     public String description() {
       return description;
+    }
+  }
+
+  /** The clients stopped at some time before the end, because the run was certain to be invalid. */
+  record EndedEarly(long timeMillis) implements SkippedCheck {
+    private static final Pattern TIME = Pattern.compile("ended early, at (\\d{1,9})[.,](\\d{3}) s");
+
+    @Override
+    public String description() {
+      return ("the rest of the run: the test ended early, at %.3f s, because it was certain to"
+              + " fail (--run-to-end runs all of it)")
+          .formatted(timeMillis / 1e3);
+    }
+
+    private static Optional<SkippedCheck> parse(String description) {
+      Matcher time = TIME.matcher(description);
+      return time.find()
+          ? Optional.of(new EndedEarly(Long.parseLong(time.group(1) + time.group(2))))
+          : Optional.empty();
     }
   }
 

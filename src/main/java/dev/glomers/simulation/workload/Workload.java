@@ -133,7 +133,10 @@ public interface Workload {
     return false;
   }
 
-  /** Returns the checker for the history of this workload's run. */
+  /**
+   * Returns a checker for the history of this workload's run so far. The checker may run on another
+   * thread while the run continues, so it must copy any state that the clients go on to modify.
+   */
   Checker checker();
 
   /** Creates a fresh workload for each run. */

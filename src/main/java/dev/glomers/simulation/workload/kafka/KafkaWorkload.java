@@ -310,7 +310,8 @@ public final class KafkaWorkload implements Workload {
 
   @Override
   public Checker checker() {
-    Checker checker = new KafkaChecker(pollReplies, commits, context.test().isSlow());
+    // The checker reads the commit tracker only after a complete run, so that needs no copy.
+    Checker checker = new KafkaChecker(List.copyOf(pollReplies), commits, context.test().isSlow());
     return (history, endState) -> {
       Findings findings = checker.check(history, endState);
       if (skippedUnknownKey) {

@@ -1,0 +1,110 @@
+package dev.glomers.simulation;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.network.Clock;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Checker;
+import dev.glomers.simulation.workload.EndState;
+import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.world.ProtocolMonitor;
+import dev.glomers.simulation.world.Servers;
+import dev.glomers.simulation.world.World;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Checks a run repeatedly while it is in progress, until a violation is {@linkplain Certainty
+ * certain}.
+ *
+ * <p>Each check applies the workload's checker to a snapshot of the whole history. On the real
+ * clock the checker runs on another thread, so that the clients and the network keep their timing.
+ */
+final class ViolationWatcher {
+  private static final long INTERVAL_NANOS = 250_000_000;
+
+  /**
+   * The pause after a check of the history, as a multiple of that check's duration. The checks
+   * therefore take at most a third of one core from the nodes.
+   */
+  private static final int PAUSE_FACTOR = 2;
+
+  private final OfficialTest test;
+  private final Clock clock;
+  private final ProtocolMonitor protocolMonitor;
+  private final Servers servers;
+  private final Clients clients;
+  private final Predicate<String> isWatchedKind;
+  private final Consumer<Anomaly> onViolation;
+
+  /** The number of invocations and completions in the latest snapshot of the history. */
+  private int checkedEventCount;
+
+  /** The time at which the next check of the history may begin; infinite during a check. */
+  private long nextCheckNanos;
+
+  private boolean finished;
+
+  /**
+   * Creates a watcher, which does nothing before {@link #start}.
+   *
+   * @param isWatchedKind selects the kinds of anomalies to look for
+   * @param onViolation is called at most once, on the simulation's thread
+   */
+  ViolationWatcher(
+      OfficialTest test,
+      World world,
+      Servers servers,
+      Clients clients,
+      Predicate<String> isWatchedKind,
+      Consumer<Anomaly> onViolation) {
+    this.test = test;
+    this.clock = world.clock;
+    this.protocolMonitor = world.protocolMonitor();
+    this.servers = servers;
+    this.clients = clients;
+    this.isWatchedKind = isWatchedKind;
+    this.onViolation = onViolation;
+  }
+
+  void start() {
+    clock.after(INTERVAL_NANOS, this::poll);
+  }
+
+  private void poll() {
+    reportFirstWatched(protocolMonitor.findings().anomalies());
+    if (finished) {
+      return;
+    }
+    if (clock.nowNanos() >= nextCheckNanos && clients.history().eventCount() > checkedEventCount) {
+      checkHistory();
+    }
+    clock.after(INTERVAL_NANOS, this::poll);
+  }
+
+  private void checkHistory() {
+    long startNanos = clock.nowNanos();
+    History history = clients.history().snapshot();
+    Checker checker = clients.workload().checker();
+    EndState withoutConvergence = servers.endState(Set.of());
+    checkedEventCount = history.eventCount();
+    nextCheckNanos = Long.MAX_VALUE;
+    clock.compute(
+        () -> checker.check(history, withoutConvergence).anomalies(),
+        anomalies -> {
+          nextCheckNanos = clock.nowNanos() + PAUSE_FACTOR * (clock.nowNanos() - startNanos);
+          reportFirstWatched(
+              anomalies.stream().filter(anomaly -> Certainty.isCertain(anomaly, test)).toList());
+        });
+  }
+
+  private void reportFirstWatched(List<Anomaly> certainAnomalies) {
+    for (Anomaly anomaly : certainAnomalies) {
+      if (!finished && isWatchedKind.test(anomaly.kind())) {
+        finished = true;
+        onViolation.accept(anomaly);
+      }
+    }
+  }
+}
