@@ -19,13 +19,11 @@ import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Operation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,12 +97,14 @@ final class ProcessTestRunner {
     TestCase testCase = sweep.testCase();
     Recording recording = sweep.newRecording(seed);
     liveRun.switchTo(recording);
+    RunProgress progress = new RunProgress(testCase.test(), System::nanoTime);
     try (ProcessPlatform platform = program.newPlatform(options.logStderr);
-        Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
+        Progress bar = new Progress(testCase.name(), progress.position().plannedSeconds())) {
+      bar.repeat(() -> show(progress.position(), bar));
       Simulation simulation =
           newSimulation(testCase, platform).directed(liveRun::setInterventionHandler);
       Trace visualizer = options.watch ? recording.trace() : Trace.NONE;
-      Trace observers = Trace.all(consoleTrace(progress), transcript, visualizer);
+      Trace observers = Trace.all(progress, messageLog(), transcript, visualizer);
       Run run =
           writer.runAndStore(
               sweep,
@@ -139,15 +139,15 @@ final class ProcessTestRunner {
     }
   }
 
-  /** Returns a trace that advances the progress bar and, if requested, logs messages to stderr. */
-  private Trace consoleTrace(Progress progress) {
+  private static void show(RunProgress.Position position, Progress bar) {
+    bar.setLength(position.plannedSeconds());
+    bar.update(position.seconds(), position.phase());
+  }
+
+  /** Returns a trace that logs messages to stderr, if the options request that. */
+  private Trace messageLog() {
     Trace messageLog = new JsonLinesTrace(System.err::println);
     return new Trace() {
-      @Override
-      public void invoked(long timeNanos, Operation operation) {
-        progress.update(TimeUnit.NANOSECONDS.toSeconds(timeNanos), "");
-      }
-
       @Override
       public void sent(long timeNanos, Packet packet) {
         if (options.logNetSend) {

@@ -36,7 +36,7 @@ public enum Heal {
         });
   }
 
-  static Heal of(OfficialTest test) {
+  public static Heal of(OfficialTest test) {
     return valueOf(test.get(TestOption.HEAL).toUpperCase(Locale.ROOT));
   }
 

@@ -1,5 +1,7 @@
 package dev.glomers.cli.sweep;
 
+import java.util.Timer;
+import java.util.TimerTask;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
@@ -12,7 +14,10 @@ public final class Progress implements AutoCloseable {
   /** The length of a task whose number of steps is not known in advance. */
   public static final long UNKNOWN_LENGTH = -1;
 
+  private static final int UPDATE_INTERVAL_MILLIS = 250;
+
   private final @Nullable ProgressBar bar;
+  private @Nullable Timer timer;
 
   /** Starts a bar for a task with this number of steps, or with {@link #UNKNOWN_LENGTH}. */
   public Progress(String task, long length) {
@@ -25,6 +30,8 @@ public final class Progress implements AutoCloseable {
                 .setConsumer(new ConsoleProgressBarConsumer(Terminal.unfiltered(System.err)))
                 .hideEta()
                 .continuousUpdate()
+                .setUpdateIntervalMillis(UPDATE_INTERVAL_MILLIS)
+                .clearDisplayOnFinish()
                 .build()
             : null;
   }
@@ -36,8 +43,36 @@ public final class Progress implements AutoCloseable {
     }
   }
 
+  /**
+   * Runs an action several times a second until the bar is closed. A task whose progress depends on
+   * the time updates the bar in that action. An invisible bar never runs the action.
+   */
+  public void repeat(Runnable action) {
+    if (bar != null) {
+      TimerTask task =
+          new TimerTask() {
+            @Override
+            public void run() {
+              action.run();
+            }
+          };
+      timer = new Timer("progress", /* isDaemon= */ true);
+      timer.schedule(task, 0, UPDATE_INTERVAL_MILLIS);
+    }
+  }
+
+  /** Changes the number of steps of the task. */
+  public void setLength(long length) {
+    if (bar != null) {
+      bar.maxHint(length);
+    }
+  }
+
   @Override
   public void close() {
+    if (timer != null) {
+      timer.cancel();
+    }
     if (bar != null) {
       bar.close();
     }

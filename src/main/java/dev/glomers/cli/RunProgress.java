@@ -1,0 +1,81 @@
+package dev.glomers.cli;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Heal;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Estimates how far a run in real time has come, from the phases that its trace reports. Another
+ * thread may ask for the {@link #position}.
+ */
+final class RunProgress implements Trace {
+  /** The time that is planned for the final operations, whose duration depends on the nodes. */
+  private static final long FINAL_SECONDS = 2;
+
+  /** The workloads that need no recovery unless the nodes exchange messages. */
+  private static final Set<String> WORKLOADS_WITHOUT_SHARED_STATE = Set.of("echo", "unique-ids");
+
+  private final OfficialTest test;
+  private final LongSupplier nanoTime;
+  private volatile Phase phase;
+  private volatile boolean expectsRecovery;
+
+  /** The seconds that have passed of the planned seconds, and the name of the current phase. */
+  record Position(long seconds, long plannedSeconds, String phase) {}
+
+  /** A phase that covers a range of the planned seconds, and that began at {@code startNanos}. */
+  private record Phase(String name, long fromSecond, long toSecond, long startNanos) {}
+
+  /**
+   * Creates the progress of a run that is about to start its nodes.
+   *
+   * @param nanoTime the source of the current time, such as {@link System#nanoTime}
+   */
+  RunProgress(OfficialTest test, LongSupplier nanoTime) {
+    this.test = test;
+    this.nanoTime = nanoTime;
+    phase = new Phase("starting nodes", 0, 0, nanoTime.getAsLong());
+    expectsRecovery = !WORKLOADS_WITHOUT_SHARED_STATE.contains(test.workload());
+  }
+
+  @Override
+  public void sent(long timeNanos, Packet packet) {
+    if (!expectsRecovery && !packet.involvesClient()) {
+      expectsRecovery = true;
+    }
+  }
+
+  @Override
+  public void phase(long timeNanos, String name) {
+    long nowNanos = nanoTime.getAsLong();
+    long recoveryEnd = test.timeLimit() + recoverySeconds();
+    phase =
+        switch (name) {
+          case "faults" -> new Phase("main phase", 0, test.timeLimit(), nowNanos);
+          case "recovery" -> new Phase("recovery", test.timeLimit(), recoveryEnd, nowNanos);
+          // The last planned second stays open, so that a full bar never keeps the user waiting.
+          default -> new Phase("final operations", recoveryEnd, plannedSeconds() - 1, nowNanos);
+        };
+  }
+
+  Position position() {
+    Phase current = phase;
+    long secondsInPhase = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - current.startNanos);
+    long seconds = Math.min(current.fromSecond + secondsInPhase, current.toSecond);
+    return new Position(seconds, plannedSeconds(), current.name);
+  }
+
+  private long plannedSeconds() {
+    return test.timeLimit() + recoverySeconds() + FINAL_SECONDS;
+  }
+
+  private long recoverySeconds() {
+    boolean recovers = expectsRecovery && Heal.of(test) != Heal.NONE;
+    return recovers ? Math.round(test.get(TestOption.RECOVERY)) : 0;
+  }
+}
