@@ -119,7 +119,7 @@ class ArchitectureTest {
       simulation.world: simulation.evidence protocol runtime simulation.network simulation.service simulation.workload
           simulation.logging
       simulation.logging: part runtime
-      simulation.network: protocol simulation.workload
+      simulation.network: part protocol simulation.workload
       simulation.evidence: protocol simulation.workload
       simulation.service: protocol
       simulation.workload: part protocol runtime

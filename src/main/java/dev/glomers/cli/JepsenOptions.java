@@ -20,18 +20,10 @@ final class JepsenOptions {
       hidden = true)
   List<String> ignoredValues = List.of();
 
-  @Option(
-      names = {"-n", "--node", "--nodes", "--nodes-file"},
-      hidden = true)
-  List<String> nodeNames = List.of();
-
   @Option(names = "--leave-db-running", hidden = true)
   boolean leaveDbRunning;
 
   void rejectUnsupported() {
-    UserError.throwUnless(
-        nodeNames.isEmpty(),
-        "node names cannot be chosen: nodes are n0, n1 and so on; use --node-count instead");
     UserError.throwUnless(
         !leaveDbRunning, "--leave-db-running is not supported: nodes always end with the test");
   }

@@ -17,8 +17,8 @@ record OptionGroup(String heading, String note, List<String> names) {
   static final OptionGroup TEST =
       group(
               "Test options",
-              "--node-count --time-limit --rate --concurrency --latency --latency-dist --topology"
-                  + " --availability --consistency-models --key-count --max-txn-length"
+              "--node-count --nodes --time-limit --rate --concurrency --latency --latency-dist"
+                  + " --topology --availability --consistency-models --key-count --max-txn-length"
                   + " --max-writes-per-key --no-wrap-around")
           .withNote(
               "Test and fault options override the part's official test. A default applies only if"
@@ -58,6 +58,7 @@ record OptionGroup(String heading, String note, List<String> names) {
           List.of(
               group("Program options", "--bin --solution --workload"),
               TEST,
+              group("Node name options", "--node --nodes-file"),
               FAULTS.withNote(
                   "Only the simulator can inject the faults clock, damaged-record, failing-sync,"
                       + " full-disk and slow-disk."),

@@ -6,6 +6,7 @@ import dev.glomers.simulation.fault.Faults;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,6 +28,9 @@ final class TestOptions implements IModelTransformer {
   /** A deprecated alias of {@code --heal none}. */
   @Option(names = "--safety", hidden = true)
   boolean safety;
+
+  /** The values that take the place of those on the command line, keyed by option name. */
+  private final Map<String, String> replacedValues = new LinkedHashMap<>();
 
   @Override
   public CommandSpec transform(CommandSpec mixin) {
@@ -73,7 +77,21 @@ final class TestOptions implements IModelTransformer {
         values.put(name, String.join(",", option.originalStringValues()));
       }
     }
+    values.putAll(replacedValues);
+    if (values.containsKey(TestOption.NODE_COUNT.name())) {
+      values.remove(TestOption.NODES.name());
+    }
     return values;
+  }
+
+  /** Returns the unparsed value of an option, or empty if the option was not given. */
+  Optional<String> givenValue(TestOption<?> option) {
+    return Optional.ofNullable(givenValues().get(option.name()));
+  }
+
+  /** Treats an option as if the command line had given it this unparsed value. */
+  void replace(TestOption<?> option, String value) {
+    replacedValues.put(option.name(), value);
   }
 
   boolean isGiven(TestOption<?> option) {

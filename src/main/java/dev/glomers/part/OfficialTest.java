@@ -147,7 +147,12 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
   }
 
   public int nodeCount() {
-    return get(TestOption.NODE_COUNT);
+    return find(TestOption.NODES).map(List::size).orElseGet(() -> get(TestOption.NODE_COUNT));
+  }
+
+  /** Returns the IDs of the nodes: the names that the test gives, or else the default IDs. */
+  public List<String> nodeIds() {
+    return find(TestOption.NODES).orElseGet(() -> NodeNames.defaults(nodeCount()));
   }
 
   /**
@@ -304,7 +309,12 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       this.values = values;
     }
 
+    /** Sets an option. The names of the nodes and the number of nodes replace each other. */
     public <T> Builder with(TestOption<T> option, T value) {
+      if (option.equals(TestOption.NODES) || option.equals(TestOption.NODE_COUNT)) {
+        values.remove(TestOption.NODES);
+        values.remove(TestOption.NODE_COUNT);
+      }
       values.put(option, value);
       return this;
     }
@@ -318,7 +328,13 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
       return with(option, option.parse(text));
     }
 
+    /** Sets the number of nodes. If the test names enough nodes, the first of these remain. */
     public Builder nodeCount(int value) {
+      if (values.get(TestOption.NODES) instanceof List<?> names
+          && value > 0
+          && value <= names.size()) {
+        return with(TestOption.NODES, names.stream().limit(value).map(String::valueOf).toList());
+      }
       return with(TestOption.NODE_COUNT, value);
     }
 

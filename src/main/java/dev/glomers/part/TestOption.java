@@ -73,8 +73,24 @@ public record TestOption<T>(
 
   // The options of "maelstrom test", with Maelstrom's defaults.
 
+  // NODES must precede NODE_COUNT, because the option that is read later overrides the other.
+  public static final TestOption<List<String>> NODES =
+      declare(
+          "nodes",
+          "<names>",
+          NodeNames::parse,
+          null,
+          "The names of the nodes, separated by commas. As in Maelstrom, --node-count overrides"
+              + " this option.");
+
   public static final TestOption<Integer> NODE_COUNT =
-      declare("node-count", "<n>", INTEGER, 5, POSITIVE, "The number of nodes in the cluster.");
+      declare(
+          "node-count",
+          "<n>",
+          INTEGER,
+          5,
+          POSITIVE,
+          "The number of nodes in the cluster, which are named n0, n1 and so on.");
 
   public static final TestOption<String> CONCURRENCY =
       declare(

@@ -92,7 +92,7 @@ final class Execution {
     clock = platform.clock();
     LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
     RandomStreams random = new RandomStreams(seed);
-    world = new World(test.nodeCount(), latency, clock, random, coverage, trace);
+    world = new World(test.nodeIds(), latency, clock, random, coverage, trace);
     boolean seqKvWrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
     servers = new Servers(world, id -> platform.node(id, world), seqKvWrapsAround);
     clients = new Clients(world, servers, test);
@@ -134,7 +134,7 @@ final class Execution {
 
   /** Applies an intervention as soon as possible. On the real clock, any thread may call this. */
   void interveneNow(Intervention intervention) {
-    intervention.validate(test.nodeCount());
+    intervention.validate(world.nodeIds());
     clock.post(() -> interventions.apply(intervention));
   }
 

@@ -108,18 +108,16 @@ public record Intervention(long timeNanos, String verb, List<String> arguments) 
   }
 
   /**
-   * Checks that this intervention can be applied to a cluster of the given size.
+   * Checks that this intervention can be applied to a cluster of the given nodes.
    *
    * @throws IllegalArgumentException if it names a node that does not exist, or its request body is
    *     not a JSON object
    */
-  void validate(int nodeCount) {
+  void validate(List<String> nodeIds) {
     List<String> ids = action() == Action.ASK ? List.of(node()) : arguments;
     for (String id : ids) {
-      boolean isNodeId = id.matches("n\\d{1,8}");
       // Only "lose" also accepts IDs that are not those of nodes, such as the ID of a service.
-      boolean valid =
-          isNodeId ? Integer.parseInt(id.substring(1)) < nodeCount : action() == Action.LOSE;
+      boolean valid = nodeIds.contains(id) || (action() == Action.LOSE && !id.matches("n\\d{1,8}"));
       if (!valid) {
         throw new IllegalArgumentException("no node " + id + ": " + this);
       }

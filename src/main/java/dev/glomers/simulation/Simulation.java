@@ -157,7 +157,7 @@ public final class Simulation {
    *     malformed request body
    */
   public Simulation with(List<Intervention> interventions) {
-    interventions.forEach(intervention -> intervention.validate(test.nodeCount()));
+    interventions.forEach(intervention -> intervention.validate(test.nodeIds()));
     return modifiedCopy(copy -> copy.interventions = List.copyOf(interventions));
   }
 

@@ -164,10 +164,10 @@ public final class ProcessShrinker {
 
   /**
    * Returns variants of a test for each cluster size: without faults, with each of the original
-   * faults alone, and with all of them. Overwrites the builder's node count and faults.
+   * faults alone, and with all of them.
    */
   private List<Candidate> variants(
-      OfficialTest.Builder test, List<Integer> nodeCounts, long firstSeed) {
+      OfficialTest.Builder base, List<Integer> nodeCounts, long firstSeed) {
     Set<List<String>> faultSets = new LinkedHashSet<>();
     faultSets.add(List.of());
     original.nemesis().forEach(fault -> faultSets.add(List.of(fault)));
@@ -175,7 +175,8 @@ public final class ProcessShrinker {
 
     List<Candidate> variants = new ArrayList<>();
     for (int nodeCount : nodeCounts) {
-      test.nodeCount(Math.min(nodeCount, original.nodeCount()));
+      OfficialTest.Builder test =
+          base.build().but().nodeCount(Math.min(nodeCount, original.nodeCount()));
       for (List<String> faults : faultSets) {
         // The first fault starts immediately, but a kill can lose data only after a write. Kills
         // therefore have to repeat several times within the short test.

@@ -1,5 +1,6 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.part.NodeNames;
 import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Codec.BodyTypes;
 import dev.glomers.protocol.JsonWriter;
@@ -75,8 +76,8 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
     return id.charAt(0) == 'c';
   }
 
-  /** Returns whether an ID names a node. As in Maelstrom, such IDs begin with {@code n}. */
+  /** Returns whether an ID names a node, and not a client or a service. */
   public static boolean isNode(@Nullable String id) {
-    return id != null && id.startsWith("n");
+    return id != null && !id.isEmpty() && !isClient(id) && !NodeNames.isService(id);
   }
 }

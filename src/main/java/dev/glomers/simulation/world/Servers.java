@@ -39,7 +39,7 @@ public final class Servers {
     world.network().connect(id, new SimulatedService(id, service, world)::receive);
   }
 
-  /** Returns all nodes, whether alive or not, beginning with {@code n0}. */
+  /** Returns all nodes, whether alive or not, in the order of {@link World#nodeIds}. */
   public Stream<ServerNode> nodes() {
     return nodes.values().stream();
   }

@@ -12,13 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The environment that the nodes, services and clients of one run share. The world creates and
- * connects the network, the active faults and the run-time checks, assigns the IDs of nodes and
- * clients, and records events with their times in the trace and the log.
+ * connects the network, the active faults and the run-time checks, assigns the IDs of clients, and
+ * records events with their times in the trace and the log.
  */
 public final class World {
   private static final int MAX_LOG_LINES = 100;
@@ -42,13 +41,12 @@ public final class World {
   private int nextClientNumber;
 
   /**
-   * Creates a world for the nodes {@code n0}, {@code n1} and so on. {@link Servers} creates the
-   * nodes themselves.
+   * Creates a world for the nodes with the given IDs. {@link Servers} creates the nodes themselves.
    *
    * @param coverage receives the coverage points that the nodes report
    */
   public World(
-      int nodeCount,
+      List<String> nodeIds,
       LatencyDistribution latency,
       Clock clock,
       RandomStreams random,
@@ -57,10 +55,10 @@ public final class World {
     this.clock = clock;
     this.random = random;
     this.trace = trace;
-    nodeIds = IntStream.range(0, nodeCount).mapToObj(index -> "n" + index).toList();
+    this.nodeIds = nodeIds;
     eventRunner = new EventRunner(clock);
     network = new Network(clock, latency, faults, random, trace);
-    protocolMonitor = new ProtocolMonitor(clock, trace, nodeCount);
+    protocolMonitor = new ProtocolMonitor(clock, trace, nodeIds.size());
     invariantChecker = new InvariantChecker(clock, coverage, this::checkOwnInvariants);
   }
 

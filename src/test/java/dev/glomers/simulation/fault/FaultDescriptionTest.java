@@ -36,7 +36,7 @@ class FaultDescriptionTest {
   private static Faults.Target clusterWithoutNodes() {
     World world =
         new World(
-            /* nodeCount= */ 0,
+            /* nodeIds= */ List.of(),
             unused -> 0,
             new Clock(),
             new RandomStreams(1),
