@@ -61,6 +61,8 @@ final class TestCommand implements Callable<Integer> {
 
   @Mixin TestOptions testOptions;
 
+  @Mixin NodeNameOptions nodeNameOptions;
+
   @Mixin SolutionOption solution;
 
   @Mixin ProcessOptions processOptions;
@@ -85,6 +87,7 @@ final class TestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     validate();
+    nodeNameOptions.addTo(testOptions);
     LiveRun liveRun = new LiveRun();
     if (!processOptions.watch) {
       return testAndReport(liveRun).code();
@@ -170,8 +173,8 @@ final class TestCommand implements Callable<Integer> {
   /** Runs the tests of the parts in order. The parts of a challenge stop at the first failure. */
   private List<Sweep> runTests(List<Part> parts, boolean isChallenge, ProcessTestRunner runner)
       throws IOException {
-    String changes = testOptions.asCommandLine();
-    boolean official = changes.isEmpty();
+    boolean official = testOptions.asCommandLine().isEmpty();
+    String changes = testOptions.asCommandLine() + (processOptions.runToEnd ? " --run-to-end" : "");
     List<Sweep> sweeps = new ArrayList<>();
     for (Part part : parts) {
       Program program = target.findProgram(part);
