@@ -94,6 +94,9 @@ public record SimulatedRun(
         options.put(name, address.get(name));
       }
     }
+    if (options.containsKey(TestOption.NODE_COUNT.name())) {
+      options.remove(TestOption.NODES.name()); // The count overrides the names, as in Maelstrom.
+    }
     long formatVersion = longParameter(address, "v", 1);
     if (formatVersion < 2) {
       // In version 1, "exponential" names a different random generator. Selecting that generator

@@ -48,7 +48,7 @@ function placeCards(run) {
   fill(ui.nodes, run.lanes, () => run.lanes.map(id => run.nodes.has(id)
     ? make("button.node", { name: id, onclick: event => choose(event.shiftKey ? [...view.chosen.slice(0, 1), id] : [id]) })
     : make("button.node.service", { name: id, tabIndex: -1 })));
-  const hub = run.ids.length > 7 && run.nodes.get("n0").states.slice(0, 5).some(state => state.holds.role === "hub") && "n0";
+  const hub = run.ids.length > 7 && run.nodes.get(run.ids[0]).states.slice(0, 5).some(state => state.holds.role === "hub") && run.ids[0];
   const room = [run.lanes, hub, ui.cluster.clientWidth, ui.cluster.clientHeight].join();
   if (room === cluster.room) return;
   const { size, places } = Object.assign(cluster, layOut(run, hub), { room });
@@ -82,7 +82,7 @@ function cutOff({ ids }) {
 
 /** Why a follower's figures are ahead of its leader's, or a leader's behind; nothing if they are not. */
 function whyAhead(run, id) {
-  const own = run.state(id).holds, name = String(own.role).match(/^follows (n\d+)$/)?.[1];
+  const own = run.state(id).holds, name = String(own.role).match(/^follows (\S+)$/)?.[1];
   if (own.role === "leader" && run.ids.some(other => run.state(other).holds.term > own.term)) {
     return `${id} leads an old term: it has received no message of the new one, and can commit nothing new.`;
   }

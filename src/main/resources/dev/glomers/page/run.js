@@ -2,6 +2,7 @@
 
 import { describeArrival, describeCompletion, describeInvocation, describeSending, describeTask } from "./modules/captions.js";
 import { describeFaultEnd, describeFaultStart, describeIntervention, describeLoss } from "./modules/faults.js";
+import { nodeIds } from "./modules/node-ids.js";
 
 const PHASES = { faults: "The clients begin.", recovery: "The clients stop, and the cluster has time to recover.", "last operations": "The final operations begin." };
 const UNBORN = { at: -1, status: "not started", holds: {} };
@@ -33,7 +34,7 @@ class Run {
 
   constructor(setting) {
     this.setting = setting;
-    this.ids = Array.from({ length: Number(setting.options["--node-count"]) }, (_, i) => "n" + i);
+    this.ids = nodeIds(setting.options);
     this.lanes = [...this.ids];
     this.nodes = new Map(this.ids.map(id => [id, { states: [UNBORN], sent: [], answered: [], reads: [], waiting: new Set() }]));
     this.latency = setting.options["--latency"] * 1e6;

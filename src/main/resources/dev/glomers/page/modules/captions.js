@@ -86,7 +86,7 @@ export function describeTask({ request, words }) {
  */
 export function describeInvocation(operation) {
   const { node, request } = operation;
-  const subject = request ? `a client asks ${node} to` : `a client of ${node} decides to`;
+  const subject = request ? `A client asks ${node} to` : `A client of ${node} decides to`;
   return toSentence(`${subject} ${describeTask(operation)}`);
 }
 
@@ -98,7 +98,7 @@ export function describeCompletion(operation) {
   const { node, request, outcome, words, result = "" } = operation;
   if (!request) {
     const end = words === "crash" ? "is replaced by a new client" : "is done";
-    return toSentence(`the client of ${node} ${end}`);
+    return toSentence(`The client of ${node} ${end}`);
   }
   const reply = parseBody(operation.reply);
   const summary = result.replace(/^\w+(, )?/, "");
@@ -107,10 +107,10 @@ export function describeCompletion(operation) {
     return toSentence(`${node} refuses, because ${refusal}`);
   }
   if (outcome === "fail") {
-    return toSentence(`the operation fails (${summary})`);
+    return toSentence(`The operation fails (${summary})`);
   }
   if (outcome === "info") {
-    return toSentence(`the outcome is unknown (${summary})`);
+    return toSentence(`The outcome is unknown (${summary})`);
   }
   if (!operation.reply) {
     const isCount = /^\d+ values$/.test(summary);

@@ -53,7 +53,7 @@ export function describeFaultStart(name, detail) {
     .replace(/\[([^\]]*)]/g, (match, ids) => joinWithAnd(ids.split(", ")) || "no node")
     .replace(" cut from ", " partitioned from ")
     .replace("nobody hears", "the other nodes receive nothing from");
-  return toSentence(`the fault “${name}” begins (${phrase})`);
+  return toSentence(`The fault “${name}” begins (${phrase})`);
 }
 
 /** @param {string} name the name of a fault */

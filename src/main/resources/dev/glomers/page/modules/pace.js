@@ -1,5 +1,7 @@
 // Chooses the playback speed at which a run starts.
 
+import { nodeIds } from "./node-ids.js";
+
 /** The speeds on the slider, in seconds of the run for each second of watching. */
 export const SPEEDS = [
   0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, Infinity,
@@ -19,7 +21,7 @@ const MIN_FLIGHT_MILLIS = 250;
  */
 export function startingSpeed(options) {
   // In a large cluster, the viewer follows one node, which gets only a share of the operations.
-  const clusterFactor = Math.max(1, Number(options["--node-count"]) / 5);
+  const clusterFactor = Math.max(1, nodeIds(options).length / 5);
   const limitByRate = (OPERATIONS_PER_SECOND * clusterFactor) / Number(options["--rate"]);
   // The animation itself prolongs the flight of a message that has little or no latency.
   const latencyMillis = Number(options["--latency"]);

@@ -77,10 +77,8 @@ export function describeKey(key) {
 
 /**
  * @param {string} clause
- * @returns {string} the clause with a full stop, and with a capital unless it begins with an ID
+ * @returns {string} the clause with a full stop. Its first letter stays, as it may belong to an ID.
  */
 export function toSentence(clause) {
-  const beginsWithId = /^(n\d|[a-z]+-(kv|tso)\b)/.test(clause);
-  const text = beginsWithId ? clause : clause.charAt(0).toUpperCase() + clause.slice(1);
-  return /[.…]$/.test(text) ? text : text + ".";
+  return /[.…]$/.test(clause) ? clause : clause + ".";
 }
