@@ -6,6 +6,8 @@ import dev.glomers.processes.EchoProgram;
 import dev.glomers.processes.EchoProgram.Behavior;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +25,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TestCommandTest {
   /** Runs {@code glomers test} on a correct echo node, with additional space-separated options. */
   private static LaunchResult testEchoNode(QuarkusMainLauncher launcher, String options) {
+    return testEchoNode(launcher, options, Behavior.CORRECT);
+  }
+
+  private static LaunchResult testEchoNode(
+      QuarkusMainLauncher launcher, String options, Behavior behavior) {
     List<String> arguments = new ArrayList<>(List.of("test", "-w", "echo", "--node-count", "1"));
     arguments.addAll(List.of("--bin", EchoProgram.program().toString()));
     arguments.addAll(Stream.of(options.split(" ")).filter(option -> !option.isEmpty()).toList());
     arguments.add("--");
-    arguments.addAll(EchoProgram.arguments(Behavior.CORRECT));
+    arguments.addAll(EchoProgram.arguments(behavior));
     return launcher.launch(arguments.toArray(String[]::new));
   }
 
@@ -35,8 +42,7 @@ class TestCommandTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "--nodes n1,n2          | nodes are n0, n1 and so on",
-        "-n n1 -n n2            | nodes are n0, n1 and so on",
+        "--nodes-file no-file   | --nodes-file: cannot read no-file",
         "--leave-db-running     | nodes always end with the test",
         "\u2013-nemesis partition | type ASCII hyphens",
         "--test-count 0         | --test-count must be positive",
@@ -51,6 +57,37 @@ class TestCommandTest {
     LaunchResult result = testEchoNode(launcher, options);
     assertThat(result.exitCode()).isEqualTo(2);
     assertThat(result.getErrorStream()).singleElement().asString().containsPattern(expectedPattern);
+  }
+
+  /** The program {@code true} exits at once, which is enough to get a replay command. */
+  @Test
+  void nodeNamesAreCombinedInMaelstromsOrderUnlessTheCountIsGiven(
+      QuarkusMainLauncher launcher, @TempDir Path directory) throws IOException {
+    Path windowsFile = Files.writeString(directory.resolve("nodes"), "\ufefff1\r\nf2\r\n\r\n");
+    String command = "test 1 --bin true --json -n y --nodes x1,x2 --nodes-file " + windowsFile;
+
+    assertThat(launcher.launch(command.split(" ")).getOutput())
+        .contains(" --nodes f1,f2,x1,x2,y ")
+        .containsPattern("([fx][12]|y) exited");
+    assertThat(launcher.launch((command + " --node-count 1").split(" ")).getOutput())
+        .contains("n0 exited")
+        .doesNotContain("--nodes");
+  }
+
+  @Test
+  void certainViolationEndsTheTestUnlessItIsToRunToTheEnd(QuarkusMainLauncher launcher) {
+    Behavior malformed = Behavior.ADDS_FIELD_TO_BODY;
+
+    LaunchResult early = testEchoNode(launcher, "--time-limit 600 --json", malformed);
+    LaunchResult whole = testEchoNode(launcher, "--time-limit 1 --json --run-to-end", malformed);
+
+    assertThat(early.exitCode()).isEqualTo(1);
+    assertThat(early.getOutput())
+        .contains("malformed-reply", "the test ended early")
+        .doesNotContain("never-ok");
+    assertThat(whole.getOutput())
+        .contains("malformed-reply", "never-ok", "--run-to-end --seed")
+        .doesNotContain("ended early");
   }
 
   @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class ProcessShrinkerTest {
   private static final OfficialTest TEST =
       OfficialTest.of("broadcast")
+          .read(TestOption.NODES, "n0,n1,n2,n3,last")
           .timeLimit(20)
           .rate(10)
           .nemesis(List.of("partition", "duplication"))
@@ -46,7 +47,7 @@ class ProcessShrinkerTest {
     List<ProcessShrinker.Reproduction> runs = shrink(Bug.GOSSIPS_ONCE, Bug.GOSSIPS_ONCE);
     assertThat(runs).hasSize(ProcessShrinker.CONFIRMATION_RUNS);
     OfficialTest shrunk = runs.get(0).test();
-    assertThat(shrunk.nodeCount()).isEqualTo(2);
+    assertThat(shrunk.get(TestOption.NODES)).containsExactly("n0", "n1");
     assertThat(shrunk.get(TestOption.FAULTS)).containsExactly("partition 0");
     assertThat(shrunk.get(TestOption.OPERATIONS)).hasSize(1);
   }

@@ -1,0 +1,150 @@
+package dev.glomers.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.Figures;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Handlers;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.Outcome;
+import dev.glomers.simulation.workload.SkippedCheck;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Tests {@link Simulation#endingEarly}. The main phase of each run lasts from 3 s to 23 s. */
+class EarlyEndTest {
+  private static final OfficialTest TEST =
+      OfficialTest.of("g-set").nodeCount(2).concurrency("10n").rate(10).timeLimit(20).build();
+
+  record Add() {}
+
+  record AddOk() {}
+
+  record Read() {}
+
+  record ReadOk(List<Integer> value) {}
+
+  record Heartbeat() {}
+
+  /** A node that never replies to an add, and whose reads return a value that nobody added. */
+  private static Challenge phantomReader(Collaborators node) {
+    return (Cluster cluster, Handlers on) -> {
+      on.request(Add.class, (client, add) -> new CompletableFuture<AddOk>());
+      on.request(Read.class, read -> new ReadOk(List.of(-1)));
+    };
+  }
+
+  /** A node that forgets every add, and sends a message to an unknown node after a delay. */
+  private static NodeFactory misaddressingAfter(Duration delay) {
+    return node ->
+        (cluster, on) -> {
+          on.request(Add.class, add -> new AddOk());
+          on.request(Read.class, read -> new ReadOk(List.of()));
+          if (cluster.self().equals("n0")) {
+            node.scheduler().after(delay, () -> node.bus().send("nobody", new Heartbeat()));
+          }
+        };
+  }
+
+  private static Run runEndingEarly(OfficialTest test, NodeFactory nodes) {
+    return Simulation.of(test, nodes).endingEarly(kind -> true).run(1);
+  }
+
+  @Test
+  void runEndsSoonAfterTheViolationAndReportsNothingThatNeedsAWholeRun() {
+    Run run = runEndingEarly(TEST, EarlyEndTest::phantomReader);
+
+    assertThat(Tests.anomalyKinds(Simulation.of(TEST, EarlyEndTest::phantomReader).run(1)))
+        .contains("phantom", "never-ok", "unanswered");
+    assertThat(Tests.anomalyKinds(run)).containsExactly("phantom");
+    long violationNanos = run.anomalies().get(0).evidence().operations().get(0).completedAtNanos();
+    assertThat(run.endedEarlyAt().orElseThrow().minusNanos(violationNanos))
+        .isBetween(Duration.ZERO, Duration.ofMillis(250));
+    assertThat(run.figures()).doesNotContainKey("lost");
+    assertThat(run.measured()).isEqualTo(Figures.NONE);
+  }
+
+  @Test
+  void noOperationStartsAfterTheEndAndThoseInFlightGetOneSecond() {
+    NodeFactory slowPhantomReader =
+        node ->
+            (cluster, on) -> {
+              on.request(Add.class, (client, add) -> new CompletableFuture<AddOk>());
+              on.request(
+                  Read.class,
+                  (client, read) -> {
+                    CompletableFuture<ReadOk> reply = new CompletableFuture<>();
+                    node.scheduler()
+                        .after(
+                            Duration.ofMillis(800), () -> reply.complete(new ReadOk(List.of(-1))));
+                    return reply;
+                  });
+            };
+
+    Run run = runEndingEarly(TEST, slowPhantomReader);
+
+    long endNanos = run.endedEarlyAt().orElseThrow().plusMillis(1).toNanos();
+    assertThat(run.history().orElseThrow().operations())
+        .allMatch(Operation::hasEnded)
+        .allMatch(operation -> operation.invokedAtNanos() < endNanos)
+        .allMatch(operation -> operation.completedAtNanos() < endNanos + 1_000_000_000)
+        .anyMatch(operation -> operation.isOk() && operation.completedAtNanos() > endNanos)
+        .anyMatch(operation -> operation.outcome() == Outcome.INFO);
+  }
+
+  @Test
+  void protocolViolationDuringRecoveryEndsTheRunBeforeTheFinalReads() {
+    Run run = runEndingEarly(TEST, misaddressingAfter(Duration.ofSeconds(25)));
+
+    assertThat(Tests.anomalyKinds(run)).containsExactly("not-a-message");
+    assertThat(run.endedEarlyAt().orElseThrow().toSeconds()).isBetween(25L, 26L);
+    assertThat(run.history().orElseThrow().operations()).noneMatch(Operation::isFinal);
+  }
+
+  @Test
+  void runWhoseLastPhaseEndsDuringTheWindDownStillCountsAsIncomplete() {
+    NodeFactory forgetsAddsAndInventsAValue =
+        node ->
+            (cluster, on) -> {
+              on.request(Add.class, add -> new AddOk());
+              on.request(Read.class, read -> new ReadOk(List.of(-1)));
+            };
+
+    Run run =
+        Simulation.of(TEST.but().rate(100).timeLimit(1).build(), forgetsAddsAndInventsAValue)
+            .recovering(Duration.ZERO)
+            .endingEarly(kind -> true)
+            .run(1);
+
+    assertThat(run.endedEarlyAt()).isPresent();
+    assertThat(Tests.anomalyKinds(run)).containsExactly("phantom");
+  }
+
+  @Test
+  void lostValuesDoNotEndARun() {
+    Run run = runEndingEarly(TEST, misaddressingAfter(Duration.ofHours(1)));
+
+    assertThat(Tests.anomalyKinds(run)).containsExactly("lost");
+    assertThat(run.endedEarlyAt()).isEmpty();
+  }
+
+  @Test
+  void runGoesOnPastAKindThatIsNotSelected() {
+    Simulation simulation = Simulation.of(TEST, EarlyEndTest::phantomReader);
+
+    assertThat(simulation.endingEarly("went-back"::equals).runWithoutHistory(1))
+        .isEqualTo(simulation.runWithoutHistory(1));
+  }
+
+  @Test
+  void timeOfTheEndSurvivesInAStoredResult() {
+    SkippedCheck end = new SkippedCheck.EndedEarly(12_045);
+
+    assertThat(end.description()).contains("ended early, at 12.045 s", "--run-to-end");
+    assertThat(SkippedCheck.ofDescription(end.description())).isEqualTo(end);
+  }
+}
