@@ -99,7 +99,7 @@ final class ProcessTestRunner {
     liveRun.switchTo(recording);
     RunProgress progress = new RunProgress(testCase.test(), System::nanoTime);
     try (ProcessPlatform platform = program.newPlatform(options.logStderr);
-        Progress bar = new Progress(testCase.name(), progress.position().plannedSeconds())) {
+        Progress bar = Progress.estimated(testCase.name(), progress.position().plannedSeconds())) {
       bar.repeat(() -> show(progress.position(), bar));
       Simulation simulation =
           newSimulation(testCase, platform).directed(liveRun::setInterventionHandler);

@@ -1,6 +1,7 @@
 package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Checker;
@@ -9,7 +10,9 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.world.ProtocolMonitor;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -87,16 +90,24 @@ final class ViolationWatcher {
     long startNanos = clock.nowNanos();
     History history = clients.history().snapshot();
     Checker checker = clients.workload().checker();
-    EndState withoutConvergence = servers.endState(Set.of());
+    EndState state = stateSoFar();
     checkedEventCount = history.eventCount();
     nextCheckNanos = Long.MAX_VALUE;
     clock.compute(
-        () -> checker.check(history, withoutConvergence).anomalies(),
+        () -> checker.check(history, state).anomalies(),
         anomalies -> {
           nextCheckNanos = clock.nowNanos() + PAUSE_FACTOR * (clock.nowNanos() - startNanos);
           reportFirstWatched(
               anomalies.stream().filter(anomaly -> Certainty.isCertain(anomaly, test)).toList());
         });
+  }
+
+  /** Returns a state that requires no convergence, and hides the nodes, which are still running. */
+  private EndState stateSoFar() {
+    EndState state = servers.endState(Set.of());
+    Map<String, Challenge> opaqueNodes = new LinkedHashMap<>(state.nodes());
+    opaqueNodes.replaceAll((id, node) -> (cluster, handlers) -> {});
+    return new EndState(state.core(), opaqueNodes, state.killTimesNanos(), state.durableNodes());
   }
 
   private void reportFirstWatched(List<Anomaly> certainAnomalies) {

@@ -70,6 +70,7 @@ class AnomaliesReferenceTest {
   @Test
   void pageListsExactlyTheChecksThatARunCanSkip() throws IOException {
     List<SkippedCheck> checks = new ArrayList<>(List.of(SkippedCheck.Simple.values()));
+    checks.add(new SkippedCheck.EndedEarly(1));
     checks.add(new SkippedCheck.MachineOverloaded(1));
     checks.add(new SkippedCheck.HighLatency(1));
     checks.add(new SkippedCheck.UnavoidableTimeout("", "", new SkippedCheck.SlowNetwork(1, 1)));

@@ -13,9 +13,10 @@ import dev.glomers.simulation.workload.SkippedCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
-/** Tests {@link Simulation#endingEarly}. The main phase of each run lasts from 3 s to 23 s. */
+/** Tests {@link Simulation#endingEarly}. The main phase lasts from 3 s to 23 s. */
 class EarlyEndTest {
   private static final OfficialTest TEST =
       OfficialTest.of("g-set").nodeCount(2).concurrency("10n").rate(10).timeLimit(20).build();
@@ -30,12 +31,23 @@ class EarlyEndTest {
 
   record Heartbeat() {}
 
-  /** A node that never replies to an add, and whose reads return a value that nobody added. */
-  private static Challenge phantomReader(Collaborators node) {
-    return (Cluster cluster, Handlers on) -> {
-      on.request(Add.class, (client, add) -> new CompletableFuture<AddOk>());
-      on.request(Read.class, read -> new ReadOk(List.of(-1)));
-    };
+  /** A node that never replies to an add, and whose slow reads return a value that nobody added. */
+  private record PhantomReader(Collaborators node) implements Challenge {
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      on.request(Add.class, (client, add) -> neverReply());
+      on.request(Read.class, (client, read) -> replySlowly());
+    }
+
+    private static CompletionStage<AddOk> neverReply() {
+      return new CompletableFuture<>();
+    }
+
+    private CompletionStage<ReadOk> replySlowly() {
+      CompletableFuture<ReadOk> reply = new CompletableFuture<>();
+      node.scheduler().after(Duration.ofMillis(800), () -> reply.complete(new ReadOk(List.of(-1))));
+      return reply;
+    }
   }
 
   /** A node that forgets every add, and sends a message to an unknown node after a delay. */
@@ -56,9 +68,9 @@ class EarlyEndTest {
 
   @Test
   void runEndsSoonAfterTheViolationAndReportsNothingThatNeedsAWholeRun() {
-    Run run = runEndingEarly(TEST, EarlyEndTest::phantomReader);
+    Run run = runEndingEarly(TEST, PhantomReader::new);
 
-    assertThat(Tests.anomalyKinds(Simulation.of(TEST, EarlyEndTest::phantomReader).run(1)))
+    assertThat(Tests.anomalyKinds(Simulation.of(TEST, PhantomReader::new).run(1)))
         .contains("phantom", "never-ok", "unanswered");
     assertThat(Tests.anomalyKinds(run)).containsExactly("phantom");
     long violationNanos = run.anomalies().get(0).evidence().operations().get(0).completedAtNanos();
@@ -70,22 +82,7 @@ class EarlyEndTest {
 
   @Test
   void noOperationStartsAfterTheEndAndThoseInFlightGetOneSecond() {
-    NodeFactory slowPhantomReader =
-        node ->
-            (cluster, on) -> {
-              on.request(Add.class, (client, add) -> new CompletableFuture<AddOk>());
-              on.request(
-                  Read.class,
-                  (client, read) -> {
-                    CompletableFuture<ReadOk> reply = new CompletableFuture<>();
-                    node.scheduler()
-                        .after(
-                            Duration.ofMillis(800), () -> reply.complete(new ReadOk(List.of(-1))));
-                    return reply;
-                  });
-            };
-
-    Run run = runEndingEarly(TEST, slowPhantomReader);
+    Run run = runEndingEarly(TEST, PhantomReader::new);
 
     long endNanos = run.endedEarlyAt().orElseThrow().plusMillis(1).toNanos();
     assertThat(run.history().orElseThrow().operations())
@@ -134,7 +131,7 @@ class EarlyEndTest {
 
   @Test
   void runGoesOnPastAKindThatIsNotSelected() {
-    Simulation simulation = Simulation.of(TEST, EarlyEndTest::phantomReader);
+    Simulation simulation = Simulation.of(TEST, PhantomReader::new);
 
     assertThat(simulation.endingEarly("went-back"::equals).runWithoutHistory(1))
         .isEqualTo(simulation.runWithoutHistory(1));

@@ -21,19 +21,36 @@ public final class Progress implements AutoCloseable {
 
   /** Starts a bar for a task with this number of steps, or with {@link #UNKNOWN_LENGTH}. */
   public Progress(String task, long length) {
+    this(builder(task, length));
+  }
+
+  private Progress(ProgressBarBuilder builder) {
     bar =
         Ansi.AUTO.enabled()
-            ? new ProgressBarBuilder()
-                .setTaskName(Terminal.escape(task))
-                .setInitialMax(length)
-                .setStyle(ProgressBarStyle.COLORFUL_UNICODE_BLOCK)
+            ? builder
                 .setConsumer(new ConsoleProgressBarConsumer(Terminal.unfiltered(System.err)))
-                .hideEta()
-                .continuousUpdate()
-                .setUpdateIntervalMillis(UPDATE_INTERVAL_MILLIS)
-                .clearDisplayOnFinish()
                 .build()
             : null;
+  }
+
+  /**
+   * Starts a bar for a task whose length is an estimate. The bar disappears when it is closed,
+   * because the task may end at any position.
+   */
+  public static Progress estimated(String task, long length) {
+    return new Progress(
+        builder(task, length)
+            .setUpdateIntervalMillis(UPDATE_INTERVAL_MILLIS)
+            .clearDisplayOnFinish());
+  }
+
+  private static ProgressBarBuilder builder(String task, long length) {
+    return new ProgressBarBuilder()
+        .setTaskName(Terminal.escape(task))
+        .setInitialMax(length)
+        .setStyle(ProgressBarStyle.COLORFUL_UNICODE_BLOCK)
+        .hideEta()
+        .continuousUpdate();
   }
 
   /** Moves the bar to a number of completed steps, and shows a status text beside it. */
