@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.part.Part;
 import io.smallrye.config.ConfigValue;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Spec;
     },
     footer = {"glomers config 3d", "glomers config 3d -Dglomers.gossip.interval=100ms"})
 final class ConfigCommand implements Runnable {
+  private static final String COMMENT = "# ";
+
   @Spec CommandSpec spec;
 
   @Mixin SolutionOption solution;
@@ -46,7 +49,7 @@ final class ConfigCommand implements Runnable {
     PrintWriter out = spec.commandLine().getOut();
     List<String> profiles = new ArrayList<>(part.configuration().getProfiles());
     Collections.reverse(profiles);
-    out.println("# Active profiles: " + String.join(",", profiles));
+    printComment("Active profiles: " + String.join(",", profiles), out);
 
     List<ConfigValue> settings = new ArrayList<>(part.settings());
     settings.sort(
@@ -57,21 +60,43 @@ final class ConfigCommand implements Runnable {
     String previousHeading = null;
     for (ConfigValue setting : settings) {
       String heading =
-          "# %s (priority %d)"
+          "%s (priority %d)"
               .formatted(describeSource(setting), Math.max(0, setting.getConfigSourceOrdinal()));
       if (!heading.equals(previousHeading)) {
         out.println();
-        out.println(heading);
+        printComment(heading, out);
         previousHeading = heading;
       }
       String profile = setting.getProfile() == null ? "" : "%" + setting.getProfile() + ".";
-      out.println(
-          profile
-              + setting.getName()
-              + "="
-              + Objects.requireNonNullElse(setting.getValue(), setting.getRawValue()));
+      String value = Objects.requireNonNullElse(setting.getValue(), setting.getRawValue());
+      printProperty(profile + setting.getName() + "=" + value, out);
     }
     out.flush();
+  }
+
+  private static void printComment(String text, PrintWriter out) {
+    Layout layout = new Layout(Layout.current().width() - COMMENT.length());
+    layout.wrap("", 0, text).forEach(line -> out.println(COMMENT + line));
+  }
+
+  /**
+   * Prints a property. A long one continues after a backslash, as in a properties file, which
+   * ignores the indent of the next line. Lines break after a comma or a slash if they can.
+   */
+  private static void printProperty(String property, PrintWriter out) {
+    int width = Layout.current().width();
+    String rest = property;
+    String indent = "";
+    while (Layout.columns(indent + rest) > width) {
+      String fitting = Layout.longestPrefix(rest, width - indent.length() - 1);
+      int end = Math.max(fitting.lastIndexOf(','), fitting.lastIndexOf('/')) + 1;
+      String line = end > 0 ? fitting.substring(0, end) : fitting;
+      out.println(indent + line + "\\");
+      rest = rest.substring(line.length());
+      // A space at the start of a line counts only if it is escaped.
+      indent = rest.startsWith(" ") ? "  \\" : "  ";
+    }
+    out.println(indent + rest);
   }
 
   /** Returns the name of a value's source, in words that do not assume SmallRye Config's terms. */

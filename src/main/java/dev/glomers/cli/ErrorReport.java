@@ -16,7 +16,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Explains why a command failed. An error that the user can correct takes one line; any other
+ * Explains why a command failed. An error that the user can correct takes one message; any other
  * exception is a bug and gets its full stack trace.
  */
 final class ErrorReport {
@@ -43,7 +43,9 @@ final class ErrorReport {
             failure::printStackTrace);
   }
 
-  /** Describes an invalid command line in one line, and suggests a correction for a likely typo. */
+  /**
+   * Describes an invalid command line in one sentence, and suggests a correction for a likely typo.
+   */
   static String describeUsageError(CommandLine.ParameterException failure) {
     CommandSpec command = failure.getCommandLine().getCommandSpec();
     String seeHelp = "; see " + command.qualifiedName() + " --help";

@@ -1,5 +1,7 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.sweep.Layout;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
@@ -23,6 +25,7 @@ final class HelpPage {
   /** The width of the column of names. A longer name moves its description to the next line. */
   private static final int NAME_COLUMN_WIDTH = 26;
 
+  private final Layout layout = Layout.current().forProse();
   private final Help help;
   private final CommandSpec command;
   private final StringBuilder page = new StringBuilder();
@@ -61,7 +64,9 @@ final class HelpPage {
     OptionGroup.of(command).forEach(this::appendOptions);
     appendHeading("Examples");
     for (String example : command.usageMessage().footer()) {
-      appendParagraph(example, INDENT);
+      for (String line : CommandLayout.wrap(" ".repeat(INDENT), example, layout)) {
+        page.append(line).append(System.lineSeparator());
+      }
     }
     return page.toString();
   }
@@ -103,13 +108,13 @@ final class HelpPage {
   }
 
   private void appendParagraph(String text, int indent) {
-    TextTable table = newTable(new Column(command.usageMessage().width(), indent, Overflow.WRAP));
+    TextTable table = newTable(new Column(layout.width(), indent, Overflow.WRAP));
     table.addRowValues(text);
     page.append(table);
   }
 
   private void appendRow(Text name, String... description) {
-    int descriptionWidth = command.usageMessage().width() - NAME_COLUMN_WIDTH;
+    int descriptionWidth = layout.width() - NAME_COLUMN_WIDTH;
     TextTable table =
         newTable(
             new Column(NAME_COLUMN_WIDTH, INDENT, Overflow.SPAN),

@@ -1,9 +1,12 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.ResultRow;
 import dev.glomers.cli.sweep.ResultTable;
 import dev.glomers.cli.sweep.TestCase;
+import dev.glomers.cli.sweep.TestText;
 import dev.glomers.maelstrom.Maelstrom;
 import dev.glomers.maelstrom.MaelstromResults;
 import dev.glomers.maelstrom.MaelstromRun;
@@ -121,7 +124,8 @@ final class MaelstromCommand implements Callable<Integer> {
         outcomes.add(runTest(installed, testCase, launcher));
       }
     }
-    ResultTable.print(outcomes.stream().map(Outcome::toRow).toList(), spec.commandLine());
+    List<ResultRow> rows = outcomes.stream().map(Outcome::toRow).toList();
+    ResultTable.print(rows, /* showsGoals= */ true, spec.commandLine());
     for (Outcome outcome : outcomes) {
       for (String note : outcome.notes) {
         System.err.println("glomers: " + outcome.testCase.name() + ": " + note);
@@ -141,12 +145,12 @@ final class MaelstromCommand implements Callable<Integer> {
     arguments.addAll(extraFlags);
     boolean partitioned = arguments.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
-      System.err.println("maelstrom test " + String.join(" ", arguments));
+      printCommand(arguments);
       MaelstromRun run = installed.startTest(arguments);
       awaitWithProgress(run, testCase);
       Optional<MaelstromResults> results = run.readResults();
       if (results.isEmpty()) {
-        run.lastLines().forEach(System.err::println);
+        run.lastLines().forEach(line -> Layout.current().item(line).forEach(System.err::println));
         return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", List.of());
       }
       boolean inconclusive =
@@ -156,6 +160,12 @@ final class MaelstromCommand implements Callable<Integer> {
       }
       System.err.println("glomers: the partitions had no effect, so the test runs again");
     }
+  }
+
+  private static void printCommand(List<String> arguments) {
+    List<String> quoted = arguments.stream().map(TestText::shellQuote).toList();
+    CommandLayout.wrap("", "maelstrom test " + String.join(" ", quoted), Layout.current())
+        .forEach(System.err::println);
   }
 
   /** Waits for Maelstrom to exit, and kills it if the wait ends with an exception. */
@@ -199,7 +209,7 @@ final class MaelstromCommand implements Callable<Integer> {
     if (!results.valid()) {
       notes.add("see " + results.store());
     }
-    String faults = partitioned ? new FaultEffects().add(results.faultEffects()).toString() : "";
+    String faults = partitioned ? new FaultEffects().add(results.faultEffects()).describe() : "";
     return new Outcome(testCase, verdict, figures, faults, notes);
   }
 }

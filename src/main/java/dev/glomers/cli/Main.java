@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Terminal;
+import dev.glomers.cli.sweep.TerminalWidth;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.part.CommandLineProperties;
 import dev.glomers.part.Installation;
@@ -43,6 +44,7 @@ public final class Main {
     // The first record is expensive, because it looks up the name of the host.
     Logger.getLogger("").setLevel(Level.INFO);
     Terminal terminal = Terminal.installFilter();
+    TerminalWidth.readVariable();
     try {
       List<String> arguments = new ArrayList<>(List.of(args));
       CommandLineProperties.set(ConfigOptions.removeProperties(arguments));
@@ -108,6 +110,7 @@ public final class Main {
           "no command is given, and quarkus.profile=%s names no part; see glomers parts"
               .formatted(String.join(",", profiles)));
     }
+    TerminalWidth.detect();
     return CommandApplication.class;
   }
 

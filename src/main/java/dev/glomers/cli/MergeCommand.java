@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.LineNumberReader;
 import java.io.Reader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -47,14 +48,23 @@ final class MergeCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     MergedSweeps merged = new MergedSweeps();
+    List<String> emptyFiles = new ArrayList<>();
     for (String file : files) {
       try (LineNumberReader lines = new LineNumberReader(open(file))) {
-        read(file, lines, merged);
+        if (read(file, lines, merged) == 0) {
+          emptyFiles.add(file);
+        }
       } catch (IOException e) {
         throw new UserError("cannot read " + e.getMessage());
       }
     }
-    SweepReport.print(merged.sweeps(), spec.commandLine());
+    UserError.throwUnless(!merged.sweeps().isEmpty(), "no results in " + String.join(", ", files));
+    emptyFiles.forEach(file -> warn(file + ": contains no results"));
+    if (merged.usedSwarmTesting()) {
+      SweepReport.printWithCoverage(merged.sweeps(), spec.commandLine());
+    } else {
+      SweepReport.print(merged.sweeps(), spec.commandLine());
+    }
     merged.missingResultWarnings().forEach(this::warn);
     if (!merged.sweeps().stream().allMatch(Sweep::passed)) {
       return ExitStatus.TEST_FAILED.code();
@@ -66,7 +76,8 @@ final class MergeCommand implements Callable<Integer> {
     return file.equals("-") ? TextFiles.open(System.in) : TextFiles.open(Path.of(file));
   }
 
-  private void read(String file, LineNumberReader lines, MergedSweeps merged) throws IOException {
+  /** Adds the results in a file to the merged sweeps, and returns how many there were. */
+  private int read(String file, LineNumberReader lines, MergedSweeps merged) throws IOException {
     int resultCount = 0;
     int ignoredCount = 0;
     for (String rawLine = lines.readLine(); rawLine != null; rawLine = lines.readLine()) {
@@ -83,10 +94,10 @@ final class MergeCommand implements Callable<Integer> {
         throw new UserError(file + ":" + lines.getLineNumber() + ": " + e.getMessage());
       }
     }
-    UserError.throwUnless(resultCount > 0, file + ": contains no results");
     if (ignoredCount > 0) {
       warn(file + ": lines ignored because they are not results: " + ignoredCount);
     }
+    return resultCount;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import java.io.PrintWriter;
@@ -24,9 +25,10 @@ final class PartsCommand implements Runnable {
   public void run() {
     PrintWriter out = spec.commandLine().getOut();
     List<Part> parts = Parts.find().matching(PartArgument.ALL);
-    int nameWidth = parts.stream().mapToInt(part -> part.name().length()).max().orElse(1);
+    int nameWidth = parts.stream().mapToInt(part -> Layout.columns(part.name())).max().orElse(1);
     for (Part part : parts) {
-      out.printf("%-" + nameWidth + "s  %s%n", part.name(), part.challenge());
+      String padding = " ".repeat(nameWidth - Layout.columns(part.name()));
+      Layout.current().item(part.name() + padding + "  " + part.challenge()).forEach(out::println);
     }
     out.flush();
   }

@@ -85,6 +85,9 @@ final class SimulateSession {
       skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, writer));
     }
     stopCondition.commandStopReason().ifPresent(reason -> reportCanceled(remaining, reason));
+    if (showsOverview) {
+      System.err.println();
+    }
 
     report(stopCondition.wasInterrupted());
     if (showsOverview) {
@@ -195,7 +198,12 @@ final class SimulateSession {
       if (analyzesFailures) {
         finishedTests.forEach(SimulatedTest::diagnoseFailure);
       }
-      SweepReport.print(sweeps(), command);
+      finishedTests.forEach(SimulatedTest::explainFaultsWithoutEffect);
+      if (options.sweep.swarm || options.sweep.untilCovered) {
+        SweepReport.printWithCoverage(sweeps(), command);
+      } else {
+        SweepReport.print(sweeps(), command);
+      }
     }
     Optional<SimulatedTest> firstInvalid =
         finishedTests.stream().filter(test -> test.sweep().invalidCount() > 0).findFirst();

@@ -1,5 +1,8 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.AnomalyPrinter;
+import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.TestText;
@@ -112,6 +115,16 @@ record SimulatedTest(
     }
   }
 
+  /** If no fault had an effect, reruns a seed to learn whether the nodes need each other at all. */
+  void explainFaultsWithoutEffect() {
+    if (sweep.passed() && sweep.faultsHadNoEffect()) {
+      long seed = sweep.representativeSeed();
+      Transcript transcript = new Transcript();
+      simulationOfSeed.apply(seed).run(seed, transcript);
+      sweep.recordPeerTraffic(transcript);
+    }
+  }
+
   /**
    * Shrinks the first invalid run, prints the result, and saves it for {@code --replay}.
    *
@@ -134,11 +147,14 @@ record SimulatedTest(
     Shrinker.Failure shrunk =
         Shrinker.shrink(simulation, original, () -> System.nanoTime() - deadlineNanos < 0);
     out.printf("%n%s, seed %d, shrunk%n", sweep.testCase().name(), seed);
-    out.printf(
-        "  from %s, to %s%n",
-        TestText.describeSize(simulation.test(), original),
-        TestText.describeSize(shrunk.test(), shrunk.run()));
-    out.println("  " + shrunk.run().anomalies().get(0));
+    Layout layout = Layout.current();
+    layout
+        .paragraph("  from ", TestText.describeSize(simulation.test(), original))
+        .forEach(out::println);
+    layout
+        .paragraph("  to   ", TestText.describeSize(shrunk.test(), shrunk.run()))
+        .forEach(out::println);
+    AnomalyPrinter.print(shrunk.run().anomalies().get(0), out);
     printTimeline(simulation.testing(shrunk.test()), seed, out);
     save(shrunk, saveFile, out);
     out.flush();
@@ -149,7 +165,9 @@ record SimulatedTest(
     simulation.run(seed, timeline);
     List<String> lines = timeline.lines();
     if (lines.size() <= MAX_TIMELINE_LINES) {
-      lines.forEach(line -> out.println("  " + line));
+      out.println();
+      lines.forEach(line -> Layout.current().item("  " + line).forEach(out::println));
+      out.println();
     }
   }
 
@@ -160,7 +178,10 @@ record SimulatedTest(
         saveFile == null ? Files.createTempFile("glomers-" + part + "-", ".json") : saveFile;
     Files.writeString(file, SavedFailure.of(part, failure).toJson() + "\n");
     String quotedFile = TestText.shellQuote(file.toString());
-    out.println("  to reproduce: glomers simulate --replay " + quotedFile);
-    out.println("  to visualize: glomers watch --replay " + quotedFile);
+    Layout layout = Layout.current();
+    CommandLayout.labeled("to reproduce:", "glomers simulate --replay " + quotedFile, layout)
+        .forEach(out::println);
+    CommandLayout.labeled("to visualize:", "glomers watch --replay " + quotedFile, layout)
+        .forEach(out::println);
   }
 }

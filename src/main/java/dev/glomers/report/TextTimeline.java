@@ -22,36 +22,34 @@ public final class TextTimeline implements Trace {
   private final List<String> lines = new ArrayList<>();
 
   /**
-   * The index in {@link #lines} of each message that is still in flight, by message ID. When the
-   * message is delivered or lost, that outcome is appended to the message's line.
+   * The messages that are still in flight, with their places in {@link #lines}. When the message is
+   * delivered or lost, its line is replaced by one with that outcome.
    */
-  private final Map<Long, Integer> lineIndexByMessageId = new HashMap<>();
+  private final Map<Long, Sending> sendingsByMessageId = new HashMap<>();
+
+  private record Sending(int lineIndex, long timeNanos) {}
 
   /** Returns the timeline so far. Messages that have not arrived yet are marked as in flight. */
   public List<String> lines() {
-    List<String> timeline = new ArrayList<>(lines);
-    for (int index : lineIndexByMessageId.values()) {
-      timeline.set(index, lines.get(index) + ", in flight");
-    }
-    return timeline;
+    return List.copyOf(lines);
   }
 
   @Override
   public void sent(long timeNanos, Packet packet) {
     if (!packet.involvesClient()) {
-      lineIndexByMessageId.put(packet.id(), lines.size());
-      addLine(timeNanos, packet.src() + " to " + packet.dest() + ": " + truncate(packet.body()));
+      sendingsByMessageId.put(packet.id(), new Sending(lines.size(), timeNanos));
+      addLine(timeNanos, describe(packet, "in flight"));
     }
   }
 
   @Override
   public void delivered(long timeNanos, Packet packet) {
-    appendOutcome(packet, "arrived at %.3f s".formatted(timeNanos / NANOS_PER_SECOND));
+    setOutcome(packet, "arrived at %.3f s".formatted(timeNanos / NANOS_PER_SECOND));
   }
 
   @Override
   public void dropped(long timeNanos, Packet packet, String reason) {
-    appendOutcome(packet, "lost: " + reason);
+    setOutcome(packet, "lost: " + reason);
   }
 
   @Override
@@ -85,14 +83,24 @@ public final class TextTimeline implements Trace {
   }
 
   private void addLine(long timeNanos, String description) {
-    lines.add("%8.3f s  %s".formatted(timeNanos / NANOS_PER_SECOND, description));
+    lines.add(line(timeNanos, description));
   }
 
-  private void appendOutcome(Packet packet, String outcome) {
-    Integer index = lineIndexByMessageId.remove(packet.id());
-    if (index != null) {
-      lines.set(index, lines.get(index) + ", " + outcome);
+  private void setOutcome(Packet packet, String outcome) {
+    Sending sending = sendingsByMessageId.remove(packet.id());
+    if (sending != null) {
+      lines.set(sending.lineIndex, line(sending.timeNanos, describe(packet, outcome)));
     }
+  }
+
+  private static String line(long timeNanos, String description) {
+    return "%8.3f s  %s".formatted(timeNanos / NANOS_PER_SECOND, description);
+  }
+
+  /** Puts the outcome before the body, which may fill several lines of a terminal. */
+  private static String describe(Packet packet, String outcome) {
+    return "%s to %s (%s): %s"
+        .formatted(packet.src(), packet.dest(), outcome, truncate(packet.body()));
   }
 
   private static String clientPrefix(Operation operation) {
@@ -100,6 +108,10 @@ public final class TextTimeline implements Trace {
   }
 
   private static String truncate(String body) {
-    return body.length() <= MAX_BODY_LENGTH ? body : body.substring(0, MAX_BODY_LENGTH) + "\u2026";
+    if (body.length() <= MAX_BODY_LENGTH) {
+      return body;
+    }
+    int lastComma = body.lastIndexOf(',', MAX_BODY_LENGTH);
+    return body.substring(0, lastComma > 0 ? lastComma + 1 : MAX_BODY_LENGTH) + "\u2026";
   }
 }

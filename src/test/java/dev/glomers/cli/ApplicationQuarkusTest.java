@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.main.Launch;
@@ -39,12 +40,20 @@ class ApplicationQuarkusTest {
   }
 
   @Test
+  @Launch({"simulate", "4", "--solution", "textbook", "--rate", "5", "--seed", "1"})
+  void partitionsWithoutEffectAreExplainedIfTheNodesUseOnlyServices(LaunchResult result) {
+    assertThat(unwrapped(result.getOutput()))
+        .contains("partition: no messages between nodes")
+        .doesNotContain("proves nothing");
+  }
+
+  @Test
   @Launch(
       value = {"simulate", "1", "-Dglomers.challenge=txn", "--shrink", "0s"},
       exitCode = 1)
   void commandThatReproducesAFailureRepeatsThePropertyOptions(LaunchResult result) {
-    assertThat(result.getOutputStream())
-        .anyMatch(line -> line.matches(".*to reproduce: .*-Dglomers.challenge=txn.*"));
+    assertThat(unwrapped(result.getOutput()))
+        .containsPattern("to reproduce: .*-Dglomers.challenge=txn");
   }
 
   @Test

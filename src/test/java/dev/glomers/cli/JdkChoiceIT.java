@@ -103,7 +103,7 @@ class JdkChoiceIT {
   void jdkOlderThan17IsReportedWithStatus2() throws Exception {
     variables.put("SELECTED_JDK", fakeJdk("old", "11.0.2").toString());
     Result result = glomers("parts");
-    assertThat(result.err()).contains("too old", "Java 17").hasLineCount(1);
+    assertThat(result.err()).contains("too old", "Java 17").hasLineCount(2);
     assertThat(result.status()).isEqualTo(2);
   }
 

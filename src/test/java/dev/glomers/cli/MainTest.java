@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.main.Launch;
@@ -29,9 +30,7 @@ class MainTest {
       value = {"node", "7"},
       exitCode = 2)
   void nodeCommandListsTheKnownPartsForAnUnknownPart(LaunchResult result) {
-    assertThat(result.getErrorStream())
-        .singleElement()
-        .asString()
+    assertThat(unwrapped(result.getErrorOutput()))
         .startsWith("glomers: unknown part: 7; the parts are 1-echo 2-unique-ids");
   }
 
@@ -40,19 +39,14 @@ class MainTest {
       value = {"node", "1-echo", "surplus"},
       exitCode = 2)
   void nodeCommandRejectsAnExtraArgument(LaunchResult result) {
-    assertThat(result.getErrorStream())
-        .singleElement()
-        .asString()
+    assertThat(unwrapped(result.getErrorOutput()))
         .contains("unexpected argument: surplus", "see glomers node --help");
   }
 
   @Test
   @Launch(value = "frobnicate", exitCode = 2)
   void unknownCommandIsRejected(LaunchResult result) {
-    assertThat(result.getErrorStream())
-        .singleElement()
-        .asString()
-        .contains("frobnicate", "see glomers --help");
+    assertThat(unwrapped(result.getErrorOutput())).contains("frobnicate", "see glomers --help");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -56,7 +57,7 @@ class MergeCommandTest {
     Path firstShard = runShard(launcher, "0/2");
     Path secondShard = runShard(launcher, "1/2");
     LaunchResult merged = launcher.launch("merge", secondShard.toString(), firstShard.toString());
-    assertThat(unsharded.getOutput()).contains("invalid", "6 seeds", "to reproduce: ");
+    assertThat(unsharded.getOutput()).contains("invalid", "6 seeds", "to reproduce:");
     // A merged report has no diagnosis, which would require rerunning a seed, so compare the rest.
     assertThat(verdicts(merged)).isEqualTo(verdicts(unsharded));
     assertThat(merged.exitCode()).isEqualTo(unsharded.exitCode()).isEqualTo(1);
@@ -66,7 +67,7 @@ class MergeCommandTest {
   private static List<String> verdicts(LaunchResult result) {
     return result.getOutputStream().stream()
         .dropWhile(line -> !line.startsWith("part "))
-        .filter(line -> line.startsWith("4-g-counter") || line.contains("to reproduce: "))
+        .filter(line -> line.startsWith("4-g-counter") || line.contains("--seed "))
         .toList();
   }
 
@@ -116,7 +117,7 @@ class MergeCommandTest {
             .replace("\"server_messages\":0", "\"server_messages\":239")
             .replace("null", latency);
     assertThat(merge(costly)).isZero();
-    assertThat(output.toString())
+    assertThat(unwrapped(output.toString()))
         .contains("limits apply only to the unchanged official test")
         .contains("23.9 msgs/op, limit 20", "1500 median ms, limit 1000");
   }
@@ -167,6 +168,26 @@ class MergeCommandTest {
     assertThatThrownBy(() -> merge(""))
         .isInstanceOf(UserError.class)
         .hasMessageContaining("no results");
+  }
+
+  @Test
+  void unreachedCoveragePointsAreNamedOnlyAfterSwarmTesting() throws IOException {
+    String line =
+        VALID_LINE.replace("\"situations\":{}", "\"situations\":{\"a rare state\":false}");
+    merge(line);
+    assertThat(output.toString()).doesNotContain("a rare state");
+    merge(line.replace(" --seed", " --swarm --seed"));
+    assertThat(output.toString()).contains("coverage point never reached: a rare state");
+  }
+
+  @Test
+  void emptyFileAmongOthersCausesOnlyAWarning(QuarkusMainLauncher launcher) throws IOException {
+    Path empty = Files.createFile(directory.resolve("empty"));
+    Path valid = Files.writeString(directory.resolve("valid"), VALID_LINE);
+    LaunchResult result = launcher.launch("merge", empty.toString(), valid.toString());
+    assertThat(result.getErrorOutput()).contains(empty + ": contains no results");
+    assertThat(result.getOutput()).containsPattern("1-echo +valid");
+    assertThat(result.exitCode()).isZero();
   }
 
   @Test

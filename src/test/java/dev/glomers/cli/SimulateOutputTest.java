@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -77,16 +78,28 @@ class SimulateOutputTest {
       value = {"simulate", "4", "--nemesis", "loss", "--recovery", "0", "--rate", "20"},
       exitCode = 1)
   void invalidRunIsReportedWithTheCommandThatReproducesIt(LaunchResult result) {
-    assertThat(result.getOutput())
+    assertThat(unwrapped(result.getOutput()))
         .contains("invalid", "4-g-counter, seed 1")
         .contains(
             "to reproduce: glomers simulate 4-g-counter --nemesis loss --recovery 0 --rate 20");
   }
 
   @Test
-  @Launch({"simulate", "2", "--rate", "10", "--nemesis", "service-loss", "--seed", "1"})
+  @Launch({"simulate", "3b", "--rate", "10", "--nemesis", "service-loss", "--seed", "1"})
   void reportWarnsWhenTheFaultsHadNoEffect(LaunchResult result) {
-    assertThat(result.getOutput()).contains("proves nothing");
+    assertThat(unwrapped(result.getOutput())).contains("proves nothing");
+  }
+
+  @Test
+  @Launch({"simulate", "2", "--rate", "10", "--nemesis", "loss", "--seed", "1"})
+  void faultsWithoutEffectCauseNoWarningIfTheNodesNeedNoPeers(LaunchResult result) {
+    assertThat(unwrapped(result.getOutput())).contains("did nothing").doesNotContain("proves");
+  }
+
+  @Test
+  @Launch({"simulate", "3b", "--time-limit", "2"})
+  void passingRunPrintsNothingButTheTable(LaunchResult result) {
+    assertThat(result.getOutputStream()).hasSize(2).last().asString().contains(" valid ");
   }
 
   @Test
@@ -102,7 +115,7 @@ class SimulateOutputTest {
   void simulatingAllPartsPrintsProgressACompactTableAndATotal(LaunchResult result) {
     assertThat(result.getErrorOutput()).containsPattern("test 1 of \\d+: 1-echo");
     assertThat(result.getOutputStream())
-        .allMatch(line -> line.length() <= 100 && !line.contains("proves nothing"))
+        .allMatch(line -> line.length() <= 80 && !line.contains("proves nothing"))
         .last()
         .asString()
         .matches("(\\d+) of \\1 valid, in \\d+ s");
@@ -137,7 +150,7 @@ class SimulateOutputTest {
   @Test
   @Launch({"simulate", "1", "--nemesis", "pause", "--time-limit", "60", "--log-stderr"})
   void logOfAValidRunIsMentionedAndPrintedOnRequest(LaunchResult result) {
-    assertThat(result.getOutput()).contains("--log-stderr prints all lines");
+    assertThat(unwrapped(result.getOutput())).contains("--log-stderr prints all lines");
     assertThat(result.getErrorOutput()).containsPattern("\\d s: n0: withheld a reply");
   }
 }

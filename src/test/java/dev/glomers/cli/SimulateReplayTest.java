@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.main.Launch;
@@ -32,7 +33,7 @@ class SimulateReplayTest {
             .toArray(String[]::new);
     LaunchResult original = launcher.launch(arguments);
     assertThat(original.exitCode()).isEqualTo(1);
-    assertThat(original.getOutput())
+    assertThat(unwrapped(original.getOutput()))
         .contains("Cause: ", "shrunk", "faults 1, operations 1")
         .contains("glomers simulate --replay '%s'".formatted(file))
         .contains("glomers watch --replay '%s'".formatted(file));
@@ -50,7 +51,8 @@ class SimulateReplayTest {
     LaunchResult original = launcher.launch((command + " --save " + file).split(" "));
     assertThat(original.getOutput()).contains("shrunk");
     LaunchResult replayed = launcher.launch("simulate", "--replay", file.toString());
-    assertThat(replayed.getOutput()).contains("of the operations succeeded", requirements);
+    assertThat(unwrapped(replayed.getOutput()))
+        .contains("of the operations succeeded", requirements);
     assertThat(replayed.exitCode()).isEqualTo(1);
   }
 

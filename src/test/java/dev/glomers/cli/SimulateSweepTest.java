@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;
+import io.quarkus.test.junit.main.QuarkusMainLauncher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -31,6 +32,14 @@ class SimulateSweepTest {
   void untilMarkedStopsOnceEveryCoveragePointIsReached(LaunchResult result) {
     assertThat(result.getOutput()).contains("valid").doesNotContain("never reached");
     assertThat(result.getErrorStream()).singleElement().asString().contains("was reached");
+  }
+
+  @Test
+  void onlyASearchForRareStatesNamesTheUnreachedCoveragePoints(QuarkusMainLauncher launcher) {
+    String sweep = "simulate 3b --time-limit 1 --seeds 2";
+    assertThat(launcher.launch(sweep.split(" ")).getOutput()).doesNotContain("coverage point");
+    assertThat(launcher.launch((sweep + " --until-marked").split(" ")).getOutput())
+        .contains("coverage point never reached");
   }
 
   @Test

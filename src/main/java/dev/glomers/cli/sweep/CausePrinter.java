@@ -2,51 +2,45 @@ package dev.glomers.cli.sweep;
 
 import dev.glomers.simulation.diagnosis.Cause;
 import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi.Style;
 
-/** Prints the diagnosis of a failure: paragraphs wrapped to 80 columns, and then the evidence. */
+/** Prints the diagnosis of a failure: what happened, what to do next, and the evidence. */
 public final class CausePrinter {
-  private static final int MAX_LINE_LENGTH = 79;
-  private static final int MAX_EVIDENCE_LENGTH = 400;
+  /** The paragraphs begin in this column, whatever their labels are. */
+  private static final int LABEL_WIDTH = 7;
 
   private CausePrinter() {}
 
-  static void print(Cause cause, PrintWriter out) {
-    printParagraph("Cause: ", cause.observation(), out);
-    if (!cause.remedy().isEmpty()) {
-      printParagraph("Next:  ", cause.remedy(), out);
+  /** Prints a cause. Its observation is bold, so that the eye finds it first. */
+  static void print(Cause cause, CommandLine command) {
+    StyledOutput styled = new StyledOutput(command);
+    PrintWriter out = command.getOut();
+    for (String line : paragraph("Cause:", cause.observation())) {
+      String label = line.substring(0, Math.min(LABEL_WIDTH, line.length()));
+      String text = line.substring(label.length());
+      styled.println(
+          styled.style(label, Style.bold, Style.fg_red) + styled.style(text, Style.bold));
     }
-    printEvidence(cause, out);
+    if (!cause.remedy().isEmpty()) {
+      paragraph("Next:", cause.remedy()).forEach(out::println);
+    }
+    if (!cause.evidence().isEmpty()) {
+      out.println();
+      printEvidence(cause, out);
+    }
     out.println();
   }
 
-  /** Prints each piece of evidence on one indented line, and truncates very long lines. */
+  /** Prints each piece of evidence as an indented item. */
   public static void printEvidence(Cause cause, PrintWriter out) {
     for (String line : cause.evidence()) {
-      boolean fits = line.length() <= MAX_EVIDENCE_LENGTH;
-      String shown = fits ? line : line.substring(0, MAX_EVIDENCE_LENGTH) + "...";
-      out.println("  " + escapeLineBreaks(shown));
+      Layout.current().item("  " + line).forEach(out::println);
     }
   }
 
-  /**
-   * Prints a label and a text with a hanging indent. Lines break only at spaces, so that the user
-   * can search for any token that the text quotes from a node's output.
-   */
-  public static void printParagraph(String label, String text, PrintWriter out) {
-    StringBuilder line = new StringBuilder(label);
-    for (String token : escapeLineBreaks(text).split(" ", -1)) {
-      boolean lineHasText = line.length() > label.length();
-      if (lineHasText && line.length() + token.length() > MAX_LINE_LENGTH) {
-        out.println(line.toString().stripTrailing());
-        line = new StringBuilder(" ".repeat(label.length()));
-      }
-      line.append(token).append(' ');
-    }
-    out.println(line.toString().stripTrailing());
-  }
-
-  /** Escapes line breaks as JSON does, so that text from a node cannot break the layout. */
-  private static String escapeLineBreaks(String text) {
-    return text.replace("\n", "\\n");
+  private static List<String> paragraph(String label, String text) {
+    return Layout.current().paragraph(label + " ".repeat(LABEL_WIDTH - label.length()), text);
   }
 }

@@ -66,6 +66,12 @@ public final class MergedSweeps {
     return List.copyOf(sweepsByTest.values());
   }
 
+  /** Returns whether any sweep ran with {@code --swarm}, which only its replay command records. */
+  public boolean usedSwarmTesting() {
+    return sweepsByTest.values().stream()
+        .anyMatch(sweep -> sweep.replayCommand(sweep.representativeSeed()).contains(" --swarm"));
+  }
+
   /** Returns the names of the tests that the shards were supposed to run but have no line for. */
   public List<String> missingTests() {
     return plannedTests.stream().filter(test -> !sweepsByTest.containsKey(test)).toList();

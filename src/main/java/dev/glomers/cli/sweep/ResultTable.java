@@ -2,132 +2,220 @@ package dev.glomers.cli.sweep;
 
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
-import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi.Style;
 
 /**
- * The table of results, with one row for each test. Each measurement stands beside its official
- * limit and this project's own goal. Columns without any value are omitted.
+ * The table of results, with one row for each test. The official limits and this project's own
+ * goals stand in rows of their own, under the measurements that they apply to.
  *
- * <p>If the rows belong to several parts, the table is compact and fits 100 characters: it shows
- * only the measurements that the challenges limit, and no goals.
+ * <pre>
+ * part          verdict  msgs/op  median ms  max ms  all msgs/op  available
+ * 3d-broadcast  valid       1.16        219     445         3.21     1.0000
+ *   limit                     30        400     600
+ * </pre>
+ *
+ * <p>The figures and faults that do not fit beside a row are printed under it. An overview of
+ * several parts instead omits the minor figures that do not fit, and it shows no goals.
  */
 public final class ResultTable {
-  private static final int COMPACT_WIDTH = 100;
-  private static final List<Figure> COMPACT_FIGURES =
+  /** The figures that the challenges limit, which even a narrow overview shows. */
+  private static final List<Figure> MAJOR_FIGURES =
       List.of(Figure.MSGS_PER_OP, Figure.LATENCY_MEDIAN, Figure.LATENCY_MAX);
+
   private static final String GAP = "  ";
 
-  /** Matches the longest prefix of a list of faults that fits an indented line. */
-  private static final String FAULTS_PER_LINE =
-      "(.{1," + (COMPACT_WIDTH - GAP.length()) + "})(; |$)";
+  /** A narrower column would break a description of faults after almost every word. */
+  private static final int MIN_FAULTS_WIDTH = 20;
 
-  /** The content of a column: numbers align right, text aligns left, and verdicts have colors. */
-  private enum Style {
-    TEXT,
-    VERDICT,
-    NUMBER
-  }
-
-  private record Column(String header, Style style, List<String> cells) {
-    int width() {
-      return Math.max(header.length(), cells.stream().mapToInt(String::length).max().orElse(0));
-    }
-
-    String pad(String text) {
-      // A cell may come from a merged file, so it must not be able to open picocli's color markup.
-      String safe = text.replace("@|", "@?");
-      String padding = " ".repeat(width() - safe.length());
-      return style == Style.NUMBER ? padding + safe : safe + padding;
+  /**
+   * A result with all its numbers as text. A figure without a value is absent from a map.
+   *
+   * @param name the name of the test, which may come from a merged file and is made printable
+   */
+  private record Entry(
+      String name,
+      ResultRow row,
+      Map<Figure, String> measured,
+      Map<Figure, String> limits,
+      Map<Figure, String> goals) {
+    Stream<String> cells(Figure figure) {
+      return Stream.of(measured, limits, goals)
+          .filter(values -> values.containsKey(figure))
+          .map(values -> values.getOrDefault(figure, ""));
     }
   }
 
-  private final List<ResultRow> rows;
-  private final List<Column> columns = new ArrayList<>();
+  private final Layout layout = Layout.current();
+  private final StyledOutput out;
+  private final List<Entry> entries;
+  private final int nameWidth;
+  private final int verdictWidth;
 
-  /** Whether the faults are too long for a column, and are printed under each row instead. */
-  private final boolean faultsUnderRows;
+  /** The figures that have a column, with the widths of the columns. */
+  private final Map<Figure, Integer> figureColumns = new EnumMap<>(Figure.class);
 
-  private ResultTable(List<ResultRow> rows) {
-    this.rows = rows;
-    boolean compact = rows.stream().map(row -> row.testCase().part().name()).distinct().count() > 1;
-    addColumn("part", Style.TEXT, rows, row -> row.testCase().name());
-    addColumn("verdict", Style.VERDICT, rows, ResultRow::verdict);
-    addFigureColumns(compact);
-    int usedWidth = columns.stream().mapToInt(column -> column.width() + GAP.length()).sum();
-    faultsUnderRows =
-        compact && rows.stream().anyMatch(row -> usedWidth + row.faults().length() > COMPACT_WIDTH);
-    if (!faultsUnderRows) {
-      addColumn("faults", Style.TEXT, rows, ResultRow::faults);
-    }
+  /** The figures for whose columns the terminal is too narrow. */
+  private final List<Figure> figuresUnderRows = new ArrayList<>();
+
+  private ResultTable(List<ResultRow> rows, boolean showsGoals, CommandLine command) {
+    out = new StyledOutput(command);
+    boolean overview =
+        rows.stream().map(row -> row.testCase().part().name()).distinct().count() > 1;
+    entries = rows.stream().map(row -> toEntry(row, showsGoals && !overview, overview)).toList();
+    nameWidth = width("  limit", entries.stream().map(Entry::name));
+    verdictWidth = width("verdict", rows.stream().map(ResultRow::verdict));
+    chooseFigureColumns(overview);
   }
 
-  /** Prints the rows as a table on the command's stdout. */
-  public static void print(List<ResultRow> rows, CommandLine command) {
-    new ResultTable(rows).printOn(command);
+  /**
+   * Prints the rows as a table on the command's stdout.
+   *
+   * @param showsGoals whether the results are those of our own solutions, to which the goals apply
+   */
+  public static void print(List<ResultRow> rows, boolean showsGoals, CommandLine command) {
+    new ResultTable(rows, showsGoals, command).printRows();
+    command.getOut().flush();
   }
 
-  private void addFigureColumns(boolean compact) {
-    // Each call of limit() or goal() reads the part's whole configuration, so call them only once.
-    List<Figures> limits = rows.stream().map(row -> row.testCase().part().limit()).toList();
-    List<Figures> goals =
-        compact ? List.of() : rows.stream().map(row -> row.testCase().part().goal()).toList();
-    for (Figure figure : compact ? COMPACT_FIGURES : List.of(Figure.values())) {
-      String header = compact && figure == Figure.LATENCY_MEDIAN ? "p50 ms" : figure.toString();
-      addColumn(header, Style.NUMBER, rows, row -> row.figures().format(figure));
-      addColumn("limit", Style.NUMBER, limits, limit -> limit.format(figure));
-      addColumn("goal", Style.NUMBER, goals, goal -> goal.format(figure));
+  private static Entry toEntry(ResultRow row, boolean showsGoals, boolean overview) {
+    TestCase testCase = row.testCase();
+    Map<Figure, String> limits = format(testCase.part().limit());
+    if (!overview) {
+      // The limit on availability is an option of the test, not of the part.
+      testCase.test().availability().ifPresent(limit -> limits.put(Figure.AVAILABILITY, limit));
     }
-    if (!compact) {
-      // Availability is the last figure. Its limit is an option of the test, not of the part.
-      addColumn(
-          "limit", Style.NUMBER, rows, row -> row.testCase().test().availability().orElse(""));
-    }
+    Map<Figure, String> goals = format(showsGoals ? testCase.part().goal() : Figures.NONE);
+    return new Entry(Layout.printable(testCase.name()), row, format(row.figures()), limits, goals);
   }
 
-  /** Adds a column with one cell for each value, unless all of its cells are empty. */
-  private <T> void addColumn(
-      String header, Style style, List<T> values, Function<T, String> toCell) {
-    List<String> cells = values.stream().map(toCell).toList();
-    if (!cells.stream().allMatch(String::isEmpty)) {
-      columns.add(new Column(header, style, cells));
-    }
+  private static Map<Figure, String> format(Figures figures) {
+    Map<Figure, String> texts = new EnumMap<>(Figure.class);
+    figures.values().keySet().forEach(figure -> texts.put(figure, figures.format(figure)));
+    return texts;
   }
 
-  private void printOn(CommandLine command) {
-    PrintWriter out = command.getOut();
-    Terminal.printStyled(headerMarkup(), command);
-    for (int i = 0; i < rows.size(); i++) {
-      Terminal.printStyled(rowMarkup(i), command);
-      if (faultsUnderRows) {
-        out.print(rows.get(i).faults().replaceAll(FAULTS_PER_LINE, GAP + "$1\n"));
+  private static int width(String header, Stream<String> cells) {
+    return Math.max(header.length(), cells.mapToInt(Layout::columns).max().orElse(0));
+  }
+
+  /** Gives a column to each figure that has a value, from left to right, while there is room. */
+  private void chooseFigureColumns(boolean overview) {
+    for (Figure figure : Figure.values()) {
+      List<String> cells = entries.stream().flatMap(entry -> entry.cells(figure)).toList();
+      if (cells.isEmpty()) {
+        continue;
+      }
+      int width = width(figure.toString(), cells.stream());
+      if (figuresUnderRows.isEmpty() && width <= remainingWidth()) {
+        figureColumns.put(figure, width);
+      } else {
+        figuresUnderRows.add(figure);
       }
     }
-    out.flush();
+    if (overview && (!figuresUnderRows.isEmpty() || !faultsFitIn(1))) {
+      figureColumns.keySet().retainAll(MAJOR_FIGURES);
+      figuresUnderRows.retainAll(MAJOR_FIGURES);
+    }
   }
 
-  private String headerMarkup() {
-    StringBuilder line = new StringBuilder();
-    for (Column column : columns) {
-      line.append(styled("bold", column.pad(column.header))).append(GAP);
+  /** Returns the width that is left for another column to the right of the figures. */
+  private int remainingWidth() {
+    int figuresWidth = figureColumns.values().stream().mapToInt(w -> w + GAP.length()).sum();
+    return layout.width() - nameWidth - verdictWidth - figuresWidth - 2 * GAP.length();
+  }
+
+  /** Returns whether the faults of every row fit into a column with at most this many lines. */
+  private boolean faultsFitIn(int lineCount) {
+    return entries.stream()
+        .filter(entry -> !entry.row.faults().isEmpty())
+        .allMatch(
+            entry -> remainingWidth() >= MIN_FAULTS_WIDTH && faultsCell(entry).size() <= lineCount);
+  }
+
+  private List<String> faultsCell(Entry entry) {
+    return new Layout(remainingWidth()).wrap("", GAP.length(), entry.row.faults());
+  }
+
+  private void printRows() {
+    boolean hasFaults = entries.stream().anyMatch(entry -> !entry.row.faults().isEmpty());
+    boolean faultsColumn = hasFaults && faultsFitIn(2);
+    String header = line("part", padRight("verdict", verdictWidth), Figure::toString);
+    out.println(out.style(faultsColumn ? header + "faults" : header.stripTrailing(), Style.bold));
+    for (Entry entry : entries) {
+      printMeasurements(entry, faultsColumn ? faultsCell(entry) : List.of(""));
+      printBounds("limit", entry.limits);
+      printBounds("goal", entry.goals);
+      printUnderRow(describeFiguresUnderRow(entry));
+      if (!faultsColumn && !entry.row.faults().isEmpty()) {
+        layout.wrap("  faults: ", "  faults: ".length(), entry.row.faults()).forEach(out::println);
+      }
     }
+  }
+
+  private void printMeasurements(Entry entry, List<String> faultsCell) {
+    String verdict = padRight(entry.row.verdict(), verdictWidth);
+    String styledVerdict =
+        entry.row.passed()
+            ? out.style(verdict, Style.fg_green)
+            : out.style(verdict, Style.bold, Style.fg_red);
+    String line =
+        line(entry.name, styledVerdict, figure -> entry.measured.getOrDefault(figure, ""));
+    out.println((line + faultsCell.get(0)).stripTrailing());
+    for (String rest : faultsCell.subList(1, faultsCell.size())) {
+      out.println(" ".repeat(layout.width() - remainingWidth()) + rest);
+    }
+  }
+
+  private void printBounds(String label, Map<Figure, String> bounds) {
+    if (bounds.keySet().stream().anyMatch(figureColumns::containsKey)) {
+      String line =
+          line("  " + label, " ".repeat(verdictWidth), figure -> bounds.getOrDefault(figure, ""));
+      out.println(out.style(line.stripTrailing(), Style.faint));
+    }
+  }
+
+  /** Lists figures with their bounds, as in {@code lag ms: 5 (goal 90); available: 1.0000}. */
+  private String describeFiguresUnderRow(Entry entry) {
+    List<String> descriptions = new ArrayList<>();
+    for (Figure figure : figuresUnderRows) {
+      if (entry.measured.containsKey(figure)) {
+        String limit = describeBound("limit", entry.limits, figure);
+        String goal = describeBound("goal", entry.goals, figure);
+        descriptions.add(figure + ": " + entry.measured.get(figure) + limit + goal);
+      }
+    }
+    return String.join("; ", descriptions);
+  }
+
+  private static String describeBound(String label, Map<Figure, String> bounds, Figure figure) {
+    return bounds.containsKey(figure) ? " (" + label + " " + bounds.get(figure) + ")" : "";
+  }
+
+  private void printUnderRow(String text) {
+    if (!text.isEmpty()) {
+      layout.item("  " + text).forEach(out::println);
+    }
+  }
+
+  /** Returns a line up to the start of the column of faults. Numbers align right. */
+  private String line(String name, String paddedVerdict, Function<Figure, String> toCell) {
+    StringBuilder line = new StringBuilder(padRight(name, nameWidth) + GAP + paddedVerdict + GAP);
+    figureColumns.forEach(
+        (figure, width) -> {
+          String cell = toCell.apply(figure);
+          line.append(" ".repeat(width - Layout.columns(cell))).append(cell).append(GAP);
+        });
     return line.toString();
   }
 
-  private String rowMarkup(int rowIndex) {
-    String verdictStyle = rows.get(rowIndex).passed() ? "green" : "bold,red";
-    StringBuilder line = new StringBuilder();
-    for (Column column : columns) {
-      String cell = column.pad(column.cells.get(rowIndex));
-      line.append(column.style == Style.VERDICT ? styled(verdictStyle, cell) : cell).append(GAP);
-    }
-    return line.toString();
-  }
-
-  private static String styled(String picocliStyle, String text) {
-    return "@|" + picocliStyle + " " + text + "|@";
+  private static String padRight(String text, int width) {
+    return text + " ".repeat(width - Layout.columns(text));
   }
 }

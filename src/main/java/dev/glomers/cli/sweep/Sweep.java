@@ -6,6 +6,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.diagnosis.Cause;
 import dev.glomers.simulation.diagnosis.Diagnosis;
+import dev.glomers.simulation.diagnosis.PeerTraffic;
 import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.SkippedCheck;
@@ -58,6 +59,7 @@ public final class Sweep {
   private final Map<String, Boolean> coveragePoints = new TreeMap<>();
 
   private List<Cause> causes = List.of();
+  private PeerTraffic peerTraffic = PeerTraffic.UNKNOWN;
 
   /**
    * Creates a sweep without any runs.
@@ -102,6 +104,19 @@ public final class Sweep {
    */
   public void diagnose(Run run, Transcript transcript) {
     causes = Diagnosis.findCauses(run, transcript, limits);
+    recordPeerTraffic(transcript);
+  }
+
+  /** Returns whether the runs had faults, none of which had an effect. */
+  public boolean faultsHadNoEffect() {
+    return faultEffects.provesNothing();
+  }
+
+  /** Notes whether the nodes of a run needed each other, which explains faults without effect. */
+  public void recordPeerTraffic(Transcript transcript) {
+    if (peerTraffic != PeerTraffic.SOME) {
+      peerTraffic = PeerTraffic.of(transcript);
+    }
   }
 
   /** Returns the causes that the last call of {@link #diagnose} found; empty before any call. */
@@ -208,9 +223,14 @@ public final class Sweep {
 
   private String describeFaults() {
     // A partition cannot affect nodes that never send messages to each other.
-    boolean nodesAreSilent = worstFigures.find(Figure.MSGS_PER_OP).orElse(1.0) == 0;
-    return faultEffects.onlyHarmlessPartitions() && nodesAreSilent
-        ? "partition: no messages"
-        : faultEffects.toString();
+    if (faultEffects.onlyHarmlessPartitions()) {
+      if (worstFigures.find(Figure.MSGS_PER_OP).orElse(1.0) == 0) {
+        return "partition: no messages";
+      } else if (peerTraffic == PeerTraffic.NONE) {
+        return "partition: no messages between nodes";
+      }
+    }
+    // Only nodes that depend on their peers need the warning that their faults prove nothing.
+    return peerTraffic == PeerTraffic.SOME ? faultEffects.toString() : faultEffects.describe();
   }
 }

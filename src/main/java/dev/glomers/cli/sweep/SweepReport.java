@@ -1,71 +1,88 @@
 package dev.glomers.cli.sweep;
 
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Prints the results of a command's sweeps for people: the diagnosed causes of failures, the table
- * of results, and then the notes and the invalid runs of each test.
+ * of results, the notes on each test, and then the invalid runs.
  */
 public final class SweepReport {
-  private static final int MAX_ANOMALIES_PER_RUN = 5;
   private static final int MAX_LOG_LINES_PER_RUN = 5;
 
+  private final Layout layout = Layout.current();
   private final Collection<Sweep> sweeps;
+  private final CommandLine command;
   private final PrintWriter out;
 
   /** Whether all sweeps test the same part. A report on several parts omits some details. */
   private final boolean singlePart;
 
-  private SweepReport(Collection<Sweep> sweeps, PrintWriter out) {
+  /** Whether the report names the coverage points that no run has reached. */
+  private final boolean showsCoverage;
+
+  private SweepReport(Collection<Sweep> sweeps, boolean showsCoverage, CommandLine command) {
     this.sweeps = sweeps;
-    this.out = out;
+    this.showsCoverage = showsCoverage;
+    this.command = command;
+    out = command.getOut();
     singlePart =
         sweeps.stream().map(sweep -> sweep.testCase().part().name()).distinct().count() == 1;
   }
 
   /** Prints the report on the command's stdout. */
   public static void print(Collection<Sweep> sweeps, CommandLine command) {
-    SweepReport report = new SweepReport(sweeps, command.getOut());
-    report.printDisagreementWithMaelstrom();
-    sweeps.forEach(report::printCauses);
-    ResultTable.print(sweeps.stream().map(Sweep::toRow).toList(), command);
-    sweeps.forEach(report::printDetails);
-    command.getOut().flush();
+    new SweepReport(sweeps, /* showsCoverage= */ false, command).printAll();
   }
 
-  private void printDisagreementWithMaelstrom() {
-    String tests =
-        sweeps.stream()
-            .filter(Sweep::failsOnlyOurChecks)
-            .map(sweep -> sweep.testCase().name())
-            .collect(Collectors.joining("; "));
-    if (!tests.isEmpty()) {
-      out.println("Maelstrom would pass this, but our stricter checks found anomalies: " + tests);
+  /**
+   * Prints the report on a search for rare states, which names the states that it never reached.
+   */
+  public static void printWithCoverage(Collection<Sweep> sweeps, CommandLine command) {
+    new SweepReport(sweeps, /* showsCoverage= */ true, command).printAll();
+  }
+
+  private void printAll() {
+    sweeps.forEach(this::printCauses);
+    ResultTable.print(sweeps.stream().map(Sweep::toRow).toList(), testsOurSolutions(), command);
+    printNotes();
+    for (Sweep sweep : sweeps) {
+      sweep.keptInvalidRuns().forEach(run -> printInvalidRun(sweep, run));
     }
+    out.flush();
+  }
+
+  private boolean testsOurSolutions() {
+    OptionSpec program = command.getCommandSpec().findOption("--bin");
+    return program == null || program.getValue() == null;
   }
 
   private void printCauses(Sweep sweep) {
     boolean severalRuns = sweeps.size() > 1 || sweep.runCount() > 1;
     if (severalRuns && !sweep.causes().isEmpty()) {
       String seed = sweep.invalidCount() > 0 ? ", seed " + sweep.representativeSeed() : "";
-      out.println(sweep.testCase().name() + seed);
+      printItem(sweep.testCase().name() + seed);
     }
-    sweep.causes().forEach(cause -> CausePrinter.print(cause, out));
+    sweep.causes().forEach(cause -> CausePrinter.print(cause, command));
   }
 
-  private void printDetails(Sweep sweep) {
-    notes(sweep).forEach(note -> out.println(sweep.testCase().name() + ": " + note));
-    sweep.keptInvalidRuns().forEach(run -> printInvalidRun(sweep, run));
+  private void printNotes() {
+    List<String> lines = new ArrayList<>();
+    for (Sweep sweep : sweeps) {
+      for (String note : notes(sweep)) {
+        lines.addAll(layout.forProse().item(sweep.testCase().name() + ": " + note));
+      }
+    }
+    if (!lines.isEmpty()) {
+      out.println();
+      lines.forEach(out::println);
+    }
   }
 
   /** Returns the facts that the table has no column for, such as the checks that were skipped. */
@@ -77,10 +94,10 @@ public final class SweepReport {
           .remarkOnUnenforcedLimits(sweep.testCase().part().limit())
           .ifPresent(notes::add);
     }
-    notes.addAll(sweep.maelstromObjections());
-    if (singlePart && sweep.runCount() == 1 && !sweep.firstRun().figures().isEmpty()) {
-      notes.add(sweep.firstRun().counted());
+    if (sweep.failsOnlyOurChecks()) {
+      notes.add("Maelstrom would pass this, but our checks are stricter");
     }
+    notes.addAll(sweep.maelstromObjections());
     if (singlePart && sweep.runCount() == 1 && sweep.invalidCount() == 0) {
       sweep.firstRun().log().stream()
           .findFirst()
@@ -92,8 +109,10 @@ public final class SweepReport {
         notes.add("not checked: " + check.description());
       }
     }
-    for (String point : sweep.unreachedCoveragePoints()) {
-      notes.add("coverage point never reached: " + point);
+    if (showsCoverage) {
+      for (String point : sweep.unreachedCoveragePoints()) {
+        notes.add("coverage point never reached: " + point);
+      }
     }
     return notes;
   }
@@ -101,31 +120,29 @@ public final class SweepReport {
   private void printInvalidRun(Sweep sweep, Run run) {
     int count = run.anomalies().size();
     String anomalyCount = count == 1 ? "one anomaly" : count + " anomalies";
-    out.printf("%n%s, seed %d, %s%n", sweep.testCase().name(), run.seed(), anomalyCount);
-    // If a cause has already explained the failure, a summary of the anomalies is enough.
-    List<String> anomalies =
-        sweep.causes().isEmpty()
-            ? run.anomalies().stream().limit(MAX_ANOMALIES_PER_RUN).map(Anomaly::toString).toList()
-            : summarizeByKind(run.anomalies());
-    anomalies.forEach(anomaly -> out.println("  " + anomaly));
-    run.log().stream()
-        .limit(MAX_LOG_LINES_PER_RUN)
-        .forEach(line -> out.println("  logged at " + line));
+    out.println();
+    printItem("%s, seed %d, %s".formatted(sweep.testCase().name(), run.seed(), anomalyCount));
+    if (sweep.causes().isEmpty()) {
+      AnomalyPrinter.printFirst(run.anomalies(), out);
+    } else {
+      AnomalyPrinter.printAfterCauses(run.anomalies(), sweep.causes(), out);
+    }
+    run.log().stream().limit(MAX_LOG_LINES_PER_RUN).forEach(this::printLogEntry);
     if (run.log().size() > MAX_LOG_LINES_PER_RUN) {
       out.println("  the nodes logged more lines, which --log-stderr prints");
     }
-    out.println("  to reproduce: " + sweep.replayCommand(run.seed()));
+    CommandLayout.labeled("to reproduce:", sweep.replayCommand(run.seed()), layout)
+        .forEach(out::println);
   }
 
-  /** Returns the first line of the first anomaly of each kind, for a limited number of kinds. */
-  private static List<String> summarizeByKind(List<Anomaly> anomalies) {
-    Set<String> seenKinds = new HashSet<>();
-    List<String> lines = new ArrayList<>();
-    for (Anomaly anomaly : anomalies) {
-      if (lines.size() < MAX_ANOMALIES_PER_RUN && seenKinds.add(anomaly.kind())) {
-        lines.add(anomaly.toString().split("\n", 2)[0]);
-      }
-    }
-    return lines;
+  /** Prints an entry of a log, which has several lines if it includes a stack trace. */
+  private void printLogEntry(String entry) {
+    List<String> lines = ("logged at " + entry).lines().toList();
+    printItem("  " + lines.get(0));
+    lines.stream().skip(1).forEach(line -> printItem("    " + line));
+  }
+
+  private void printItem(String text) {
+    layout.item(text).forEach(out::println);
   }
 }

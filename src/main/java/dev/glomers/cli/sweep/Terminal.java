@@ -1,14 +1,10 @@
 package dev.glomers.cli.sweep;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.simulation.logging.NodeLog;
+import java.io.OutputStream;
 import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.util.regex.Pattern;
-import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi;
 
 /**
  * Keeps control characters away from the terminal. Our output quotes text from nodes and files, and
@@ -19,13 +15,10 @@ import picocli.CommandLine.Help.Ansi;
  * Lines of JSON therefore keep their meaning. Our own colors and the progress bar must bypass the
  * filter through {@link #unfiltered}.
  *
- * <p>Text that a simulated node prints goes to that node's log instead of the terminal.
+ * <p>Text that a simulated node prints goes to that node's log instead of the terminal. Errors and
+ * warnings on stderr pass through a {@link MessageWrapper}.
  */
 public final class Terminal implements AutoCloseable {
-  /** Matches the UTF-8 bytes of a control character: C0, DEL, or the two bytes of C1. */
-  private static final Pattern CONTROL =
-      Pattern.compile("(?!\\t|\\r?\\n)[\\x00-\\x1f\\x7f]|\\xc2[\\x80-\\x9f]");
-
   private final PrintStream originalOut = System.out;
   private final PrintStream originalErr = System.err;
 
@@ -34,8 +27,9 @@ public final class Terminal implements AutoCloseable {
   /** Filters {@code System.out} and {@code System.err} until the returned object is closed. */
   public static Terminal installFilter() {
     Terminal terminal = new Terminal();
-    System.setOut(new FilteredStream(terminal.originalOut));
-    System.setErr(new FilteredStream(terminal.originalErr));
+    System.setOut(new FilteredStream(terminal.originalOut, terminal.originalOut));
+    System.setErr(
+        new FilteredStream(terminal.originalErr, new MessageWrapper(terminal.originalErr)));
     return terminal;
   }
 
@@ -53,35 +47,9 @@ public final class Terminal implements AutoCloseable {
     return stream instanceof FilteredStream filtered ? filtered.target : stream;
   }
 
-  /** Prints a line that contains picocli's color markup on the command's stdout. */
-  static void printStyled(String markup, CommandLine command) {
-    Ansi ansi = command.getColorScheme().ansi();
-    String line = ansi.string(escape(markup)).stripTrailing();
-    PrintWriter out = command.getOut();
-    if (ansi.enabled()) {
-      out.flush();
-      unfiltered(System.out).println(line);
-    } else {
-      out.println(line);
-    }
-  }
-
   /** Replaces the control characters in a text, except tabs and line ends, with JSON escapes. */
   static String escape(String text) {
-    byte[] utf8 = text.getBytes(UTF_8);
-    return new String(escape(utf8, 0, utf8.length), UTF_8);
-  }
-
-  private static byte[] escape(byte[] utf8, int offset, int length) {
-    // Latin-1 maps each byte to one character and back, so all other bytes pass unchanged.
-    return CONTROL
-        .matcher(new String(utf8, offset, length, ISO_8859_1))
-        .replaceAll(
-            control -> {
-              int codePoint = utf8[offset + control.end() - 1] & 0xff;
-              return "\\\\u%04x".formatted(codePoint);
-            })
-        .getBytes(ISO_8859_1);
+    return ControlCharacters.escape(text);
   }
 
   /**
@@ -91,8 +59,9 @@ public final class Terminal implements AutoCloseable {
   private static final class FilteredStream extends PrintStream {
     private final PrintStream target;
 
-    FilteredStream(PrintStream target) {
-      super(target, true, UTF_8);
+    /** Creates a stream whose text reaches the target through {@code next}. */
+    FilteredStream(PrintStream target, OutputStream next) {
+      super(next, true, UTF_8);
       this.target = target;
     }
 
@@ -108,7 +77,7 @@ public final class Terminal implements AutoCloseable {
         nodeLog.print(bytes, offset, length);
         return;
       }
-      byte[] escaped = escape(bytes, offset, length);
+      byte[] escaped = ControlCharacters.escape(bytes, offset, length);
       super.write(escaped, 0, escaped.length);
     }
   }

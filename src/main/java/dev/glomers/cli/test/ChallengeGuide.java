@@ -1,6 +1,6 @@
 package dev.glomers.cli.test;
 
-import dev.glomers.cli.sweep.CausePrinter;
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -112,11 +112,13 @@ public final class ChallengeGuide {
       String name = parts.get(i).name();
       Lesson lesson = LESSONS_BY_PART.get(name);
       String goal = lesson == null ? "" : ": " + lesson.goal;
-      out.printf("%-7s  %s%s%n", status(i, passedCount), name, goal);
+      String status = "%-7s  ".formatted(status(i, passedCount));
+      Layout.current().paragraph(status, name + goal).forEach(out::println);
     }
     Lesson lastLesson = LESSONS_BY_PART.get(lastPart.name());
     if (!lastSweep.passed() && lastLesson != null) {
-      CausePrinter.printParagraph("Hint: ", lastLesson.hint, out);
+      out.println();
+      Layout.current().paragraph("Hint:  ", lastLesson.hint).forEach(out::println);
     }
   }
 

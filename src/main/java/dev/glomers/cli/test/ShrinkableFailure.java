@@ -1,6 +1,8 @@
 package dev.glomers.cli.test;
 
 import dev.glomers.cli.sweep.CausePrinter;
+import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.test.ProcessShrinker.Reproduction;
@@ -34,9 +36,12 @@ public record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, 
   /** Searches for a smaller test that fails in the same way, and prints the result. */
   public void shrinkAndPrint(Duration budget, ReplayCommand replayCommand, PrintWriter out)
       throws InterruptedException, ExecutionException {
-    out.printf(
-        "%nLooking for a smaller failing test for up to about %d s (--shrink 0s skips this)%n",
-        budget.toSeconds());
+    Layout layout = Layout.current();
+    String announcement =
+        "Looking for a smaller failing test for about %d s (--shrink 0s skips this)"
+            .formatted(budget.toSeconds());
+    out.println();
+    layout.paragraph("", announcement).forEach(out::println);
     out.flush();
     List<Reproduction> reproductions =
         ProcessShrinker.shrink(program, testCase.test(), run.seed(), cause, budget);
@@ -45,16 +50,22 @@ public record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, 
       return;
     }
     Reproduction shrunk = reproductions.get(0);
-    out.println("  from " + TestText.describeSize(testCase.test(), run));
-    out.println("  to " + TestText.describeSize(shrunk.test(), shrunk.run()));
+    layout.paragraph("  from ", TestText.describeSize(testCase.test(), run)).forEach(out::println);
+    layout
+        .paragraph("  to   ", TestText.describeSize(shrunk.test(), shrunk.run()))
+        .forEach(out::println);
     out.printf(
-        "  which fails in %d of %d runs:%n",
+        "  which fails in %d of %d runs:%n%n",
         reproductions.size(), ProcessShrinker.CONFIRMATION_RUNS);
-    CausePrinter.printParagraph("  ", shrunk.cause().observation(), out);
-    CausePrinter.printEvidence(shrunk.cause(), out);
+    layout.paragraph("  ", shrunk.cause().observation()).forEach(out::println);
+    out.println();
+    if (!shrunk.cause().evidence().isEmpty()) {
+      CausePrinter.printEvidence(shrunk.cause(), out);
+      out.println();
+    }
     String options = optionsDifferingFromPart(shrunk.test()) + " --shrink 0s";
-    out.println(
-        "  to reproduce: " + replayCommand.format(testCase.part(), options, shrunk.run().seed()));
+    String command = replayCommand.format(testCase.part(), options, shrunk.run().seed());
+    CommandLayout.labeled("to reproduce:", command, layout).forEach(out::println);
   }
 
   /** Returns the options that turn the part's official tests into this test, each after a space. */

@@ -44,8 +44,7 @@ public final class FaultEffects {
    * Lists each fault with how often it started and what it did, as in {@code kill 1: killed 3;
    * partition 2: dropped 310}. The text is empty if there were no faults.
    */
-  @Override
-  public String toString() {
+  public String describe() {
     StringJoiner text = new StringJoiner("; ");
     effectsByFault()
         .forEach(
@@ -55,7 +54,13 @@ public final class FaultEffects {
               String outcome = effects.isEmpty() ? "did nothing" : String.join(", ", effects);
               text.add(label + SEPARATOR + outcome);
             });
-    return text + (provesNothing() ? "; so this proves nothing" : "");
+    return text.toString();
+  }
+
+  /** Returns the {@linkplain #describe description}, with a warning if no fault had an effect. */
+  @Override
+  public String toString() {
+    return describe() + (provesNothing() ? "; so this proves nothing" : "");
   }
 
   /** Maps the name of each fault to its effects with their counts, such as {@code dropped 310}. */
