@@ -192,6 +192,7 @@ class MaelstromCommandIT {
             .redirectOutput(directory.resolve("out").toFile())
             .redirectError(directory.resolve("err").toFile());
     builder.environment().put("MAELSTROM", directory.toString());
+    builder.environment().put("COLUMNS", "1000"); // No message is wrapped.
     builder.environment().putAll(environment);
     return builder.start();
   }

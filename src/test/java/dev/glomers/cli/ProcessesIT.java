@@ -41,7 +41,7 @@ class ProcessesIT {
   @Test
   void nodeThatCrashesIsInvalidAndItsStderrIsShown() throws Exception {
     Process process = start(Behavior.EXITS, "--time-limit", "1", "--seed", "5");
-    assertThat(output(process))
+    assertThat(InProcess.unwrapped(output(process)))
         .contains("n0 exited by itself with exit status 3", "out of \\u001b[31mmemory")
         .contains("to reproduce: glomers test -w echo", "--seed 5 -- ");
     assertThat(process.waitFor()).isEqualTo(1);
