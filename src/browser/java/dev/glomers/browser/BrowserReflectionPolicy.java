@@ -71,10 +71,7 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
    * their subtypes.
    */
   private boolean isInternal(IntrospectClass<?> type) {
-    if (extending(Cause.class)
-        .or(extending(Tuple.class))
-        .or(extending(JepsenForm.class))
-        .test(type)) {
+    if (extending(Tuple.class).or(extending(JepsenForm.class)).test(type)) {
       return false;
     }
     return inPackage(Cause.class.getPackageName()).test(type)

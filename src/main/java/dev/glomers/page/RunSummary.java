@@ -4,6 +4,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.diagnosis.Cause;
 import dev.glomers.simulation.diagnosis.Diagnosis;
 import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
@@ -49,7 +50,8 @@ record RunSummary(Part part, boolean official, Run run) {
     fields.put(
         "history_skipped", run.skippedChecks().contains(SkippedCheck.Simple.MANUAL_REQUESTS));
     fields.put("sentences", remarks());
-    fields.put("causes", Diagnosis.findCauses(run, transcript, applicableLimits()));
+    List<Cause> causes = Diagnosis.findCauses(run, transcript, applicableLimits());
+    fields.put("causes", causes.stream().map(RunSummary::toJsonFields).toList());
     fields.put(
         "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
     operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
@@ -57,7 +59,17 @@ record RunSummary(Part part, boolean official, Run run) {
     fields.put("operations", run.operations());
     fields.put("messages", run.serverMessages());
     fields.put("counted", run.counted());
-    fields.put("effects", new FaultEffects().add(run.effects()).toString());
+    FaultEffects effects = new FaultEffects().add(run.effects());
+    fields.put("effects", run.serverMessages() > 0 ? effects.toString() : effects.describe());
+    return fields;
+  }
+
+  private static Map<String, Object> toJsonFields(Cause cause) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("kind", cause.kind());
+    fields.put("what", cause.observation());
+    fields.put("remedy", cause.isProven() ? cause.remedy() : "The run does not prove why.");
+    fields.put("evidence", cause.evidence());
     return fields;
   }
 

@@ -38,6 +38,9 @@ final class ChildProcess {
   /** How long a process may take to exit once it has closed its stdout. */
   private static final Duration GRACE_AFTER_STDOUT_CLOSED = Duration.ofSeconds(1);
 
+  /** A process that logs errors in a loop must not flood the simulation's thread with them. */
+  private static final int MAX_REPORTED_ERRORS = 10_000;
+
   /** Guards the two flags below, so that no process starts after the shutdown hook has run. */
   private static final Object START_LOCK = new Object();
 
@@ -57,6 +60,10 @@ final class ChildProcess {
   private final ByteArrayOutputStream currentStdoutLine = new ByteArrayOutputStream();
 
   private final StderrBuffer stderr = new StderrBuffer();
+  private final StderrErrors stderrErrors = new StderrErrors();
+
+  /** The number of errors on stderr so far. Only the thread that reads stderr uses it. */
+  private long errorCount;
 
   /** Completes when the latest signal has been sent. Signals are chained to keep their order. */
   private CompletableFuture<?> lastSignal = process;
@@ -71,6 +78,9 @@ final class ChildProcess {
   interface Listener {
     /** Reports a line that the process wrote to stdout. */
     void onLine(ChildProcess child, StdoutLine line);
+
+    /** Reports an exception or a panic that the process wrote to stderr. */
+    void onError(StderrErrors.Report error);
 
     /**
      * Reports that the process has exited or has closed its stdout. After the grace period, {@link
@@ -212,6 +222,10 @@ final class ChildProcess {
       System.err.println(nodeId + ": " + line);
     }
     stderr.add(line);
+    stderrErrors
+        .accept(line)
+        .filter(error -> ++errorCount <= MAX_REPORTED_ERRORS)
+        .ifPresent(error -> simulationThread.execute(() -> listener.onError(error)));
   }
 
   StderrBuffer stderr() {

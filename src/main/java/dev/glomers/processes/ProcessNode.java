@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A node that runs as an operating-system process. Each incarnation is a new process. */
 final class ProcessNode extends ServerNode implements ChildProcess.Listener {
+  /** How long the frames of a stack trace may take to follow the error that they belong to. */
+  private static final Duration STACK_TRACE_DELAY = Duration.ofMillis(100);
+
   /** If more bytes than this wait for stdin, the process counts as not reading it. */
   private final long maxUnreadBytes = Runtime.getRuntime().maxMemory() / 8;
 
@@ -70,6 +73,14 @@ final class ProcessNode extends ServerNode implements ChildProcess.Listener {
                     () -> silence(new ProtocolViolation.ClosedStdout(id(), lastStderrLines())));
           }
         });
+  }
+
+  @Override
+  public void onError(StderrErrors.Report error) {
+    long timeNanos = world.nowNanos();
+    world.clock.after(
+        STACK_TRACE_DELAY.toNanos(),
+        () -> world.trace().raised(timeNanos, id(), error.headline(), error.frames()));
   }
 
   private boolean isCurrent(ChildProcess incarnation) {

@@ -10,16 +10,6 @@ import java.util.regex.Pattern;
  * panic or, without a panic, the last lines.
  */
 final class StderrBuffer {
-  /** The first line of a crash in Go, Rust, Java, .NET or C++. Later crashes are consequences. */
-  private static final Pattern PANIC =
-      Pattern.compile(
-          "panic: |fatal error: |thread .* panicked at |Exception in thread |Unhandled"
-              + " exception|terminate called");
-
-  /** An error in Node.js, Python or Ruby. A program may also log such a line and keep running. */
-  private static final Pattern ERROR =
-      Pattern.compile("[\\w.]*(Error|Exception)( \\[\\w+])?(: |$)|\\S+:\\d+:in .*Error\\)$");
-
   /** Stack frames of Go's and Rust's runtimes, which would crowd out the program's own frames. */
   private static final Pattern RUNTIME_FRAME =
       Pattern.compile(
@@ -34,7 +24,7 @@ final class StderrBuffer {
 
   synchronized void add(String line) {
     String text = StdoutLine.abbreviate(line);
-    if (!panicked && PANIC.matcher(text).lookingAt()) {
+    if (!panicked && StderrErrors.PANIC.matcher(text).lookingAt()) {
       panicked = true;
       lines.clear();
     }
@@ -62,7 +52,7 @@ final class StderrBuffer {
     }
     int last = lines.size() - 1;
     for (int i = last; i >= 0; i--) {
-      if (ERROR.matcher(lines.get(i)).lookingAt()) {
+      if (StderrErrors.ERROR.matcher(lines.get(i)).lookingAt()) {
         // Python prints the stack trace before the error, the other languages after it.
         List<String> trace =
             i == last ? slice(i - MAX_SHOWN_LINES, i) : slice(i + 1, i + MAX_SHOWN_LINES);

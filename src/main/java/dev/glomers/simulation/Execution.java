@@ -50,10 +50,13 @@ final class Execution {
   private static final long LAG_WARNING_MILLIS = 100;
 
   /**
-   * How long a run that ends early goes on without new operations. The diagnosis needs the replies
-   * and the messages between nodes that follow the violation.
+   * How long the clients go on after a certain violation. The diagnosis needs more than one example
+   * to recognize a pattern, and the first anomaly is not always the one that shows the mistake.
    */
-  private static final long WIND_DOWN_NANOS = NANOS_PER_SECOND;
+  private static final long GATHERING_NANOS = NANOS_PER_SECOND;
+
+  /** How long a run that ends early then waits for the operations in flight. */
+  private static final long WIND_DOWN_NANOS = NANOS_PER_SECOND / 2;
 
   private final OfficialTest test;
   private final Clock clock;
@@ -122,9 +125,9 @@ final class Execution {
       return; // The checker does not know these requests, so its findings prove nothing.
     }
     earlyEnd = new EarlyEnd(violation, clock.nowNanos());
-    clients.stop();
     nemesis.freeze();
-    stopAfter(clock.nowNanos() + WIND_DOWN_NANOS);
+    clock.after(GATHERING_NANOS, clients::stop);
+    stopAfter(clock.nowNanos() + GATHERING_NANOS + WIND_DOWN_NANOS);
   }
 
   /** Schedules an intervention to take effect after all other events that have the same time. */

@@ -13,11 +13,15 @@ public final class CausePrinter {
 
   private CausePrinter() {}
 
-  /** Prints a cause. Its observation is bold, so that the eye finds it first. */
+  /**
+   * Prints a cause, or a symptom if the run proves no cause. Its observation is bold, so that the
+   * eye finds it first.
+   */
   static void print(Cause cause, CommandLine command) {
     StyledOutput styled = new StyledOutput(command);
     PrintWriter out = command.getOut();
-    for (String line : paragraph("Cause:", cause.observation())) {
+    String heading = cause.isProven() ? "Cause:" : "Seen:";
+    for (String line : paragraph(heading, cause.observation())) {
       String label = line.substring(0, Math.min(LABEL_WIDTH, line.length()));
       String text = line.substring(label.length());
       styled.println(

@@ -322,10 +322,12 @@ public final class ProcessShrinker {
         .map(cause -> new Reproduction(candidate.test, run, cause));
   }
 
-  /** Compares remedies too, because one kind of anomaly can result from several different bugs. */
+  /**
+   * Compares the mistakes too, because one kind of anomaly can result from several different bugs.
+   */
   private boolean matchesOriginalCause(Cause cause) {
     return normalizedKind(cause).equals(normalizedKind(originalCause))
-        && cause.remedy().equals(originalCause.remedy());
+        && cause.mistake() == originalCause.mistake();
   }
 
   /**

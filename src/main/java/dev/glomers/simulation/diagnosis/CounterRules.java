@@ -1,111 +1,107 @@
 package dev.glomers.simulation.diagnosis;
 
-import dev.glomers.simulation.workload.History.Clue;
-import dev.glomers.simulation.workload.JepsenForm;
-import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.Anomaly;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * Explains why a counter returned a wrong sum. An add carries no unique value that a {@link
- * Propagation} could trace, so these rules look at all messages that were sent to the reading node.
- *
- * @param clue its second operation is the wrong read, and its value is the expected sum
+ * Propagation} could follow, so the rules for counters do arithmetic instead: a mistake is proven
+ * when it accounts for the numbers in the run's messages.
  */
-record CounterRules(Clue clue, Transcript transcript) {
-  Cause explain() {
-    Operation read = clue.conflictingOperation();
-    long sum = returnedSum(read);
+record CounterRules(RunRecord record) implements DataRules {
+  @Override
+  public Optional<Finding> findMistake(Anomaly anomaly) {
+    return anomaly.evidence().operations().stream()
+        .findFirst()
+        .flatMap(record::firstCallOf)
+        .filter(read -> !anomaly.kind().equals("diverged") || isBelowSum(read))
+        .flatMap(read -> explain(anomaly, read));
+  }
+
+  private boolean isBelowSum(ClientCall read) {
+    return CounterHistory.valueOf(read) < new CounterHistory(record).acknowledgedSumBefore(read);
+  }
+
+  private Optional<Finding> explain(Anomaly anomaly, ClientCall read) {
+    CounterHistory history = new CounterHistory(record);
     String symptom =
-        clue.kind().equals("went-back")
-            ? "%s read %d after it had read %d.".formatted(read.node(), sum, clue.value())
-            : "%s read %d at the end, but the acknowledged adds sum to %d."
-                .formatted(read.node(), sum, clue.value());
-    StoreRules storeRules = new StoreRules(clue.kind(), transcript);
-    boolean tooLow = sum < clue.value();
-    Cause cause =
-        storeRules
-            .findCarelessWrite()
-            .or(() -> tooLow ? storeRules.findStaleRead(read) : Optional.empty())
-            .orElseGet(() -> tooLow ? explainLowSum(read) : explainHighSum());
-    String observation = (symptom + " " + cause.observation()).strip();
-    return new Cause(clue.kind(), observation, cause.remedy(), cause.evidence());
+        anomaly.kind().equals("went-back")
+            ? "%s read %d after it had read %d."
+                .formatted(
+                    read.node(),
+                    CounterHistory.valueOf(read),
+                    record.clues("went-back").get(0).value())
+            : "%s read %d when the acknowledged adds summed to %d."
+                .formatted(
+                    read.node(), CounterHistory.valueOf(read), history.acknowledgedSumBefore(read));
+
+    return Finding.first(
+            () -> findKill(history, read),
+            () -> new StoredCounterRules(history, read).find(),
+            () -> new ReplicatedCounterRules(history, read).find())
+        .map(finding -> finding.after(symptom));
   }
 
-  private static long returnedSum(Operation read) {
-    Object sum = ((JepsenForm) read.request()).completionValue(read.result(Object.class));
-    return ((Number) Objects.requireNonNull(sum)).longValue();
-  }
-
-  private Cause explainHighSum() {
-    return new Cause(
-        clue.kind(),
-        "",
-        "Is an add counted twice when a message is repeated or passed on, or is a negative add left"
-            + " out?");
-  }
-
-  private Cause explainLowSum(Operation read) {
-    String node = read.node();
-    long sinceNanos = clue.originOperation().invokedAtNanos();
-    Optional<Long> killNanos = transcript.firstKillNanos(node, sinceNanos, read.invokedAtNanos());
-    if (killNanos.isPresent()) {
-      String observation = "It was killed at " + Phrases.time(killNanos.get()) + ".";
-      return new Cause(clue.kind(), observation, MissingValueRules.PERSIST_REMEDY);
+  /** Finds that a read lacks exactly the adds that were only in the memory of killed nodes. */
+  private Optional<Finding> findKill(CounterHistory history, ClientCall read) {
+    long deficit = history.acknowledgedSumBefore(read) - CounterHistory.valueOf(read);
+    long uncertain =
+        history.adds().stream()
+            .filter(add -> !(add.isOk() && add.precedes(read)) && !read.precedes(add))
+            .mapToLong(add -> Math.abs(CounterHistory.deltaOf(add)))
+            .sum();
+    Map<ClientCall, Event.Kill> unsaved = new LinkedHashMap<>();
+    for (Event.Kill kill : record.transcript().kills()) {
+      if (kill.timeNanos() < read.startNanos()) {
+        long savedNanos = lastSaveNanos(kill);
+        history.acknowledgedAt(kill.node()).stream()
+            .filter(add -> add.startNanos() > savedNanos && add.endNanos() <= kill.timeNanos())
+            .filter(add -> CounterHistory.deltaOf(add) != 0)
+            .forEach(add -> unsaved.putIfAbsent(add, kill));
+      }
     }
-
-    List<TracedMessage> incoming =
-        transcript.messagesBetweenServers().filter(message -> message.dest().equals(node)).toList();
-    if (incoming.isEmpty() && anotherNodeReceivedAdds(node)) {
-      String observation = "No node and no store ever sent it a message.";
-      return new Cause(clue.kind(), observation, MissingValueRules.REPLICATE_REMEDY);
+    long lost = CounterHistory.sumOf(List.copyOf(unsaved.keySet()));
+    // Adds with an unknown outcome may have taken effect, and so may hide a part of the loss.
+    boolean accountsForDeficit =
+        deficit == lost
+            || (history.onlyGrows()
+                && deficit < lost
+                && lost <= deficit + Math.min(uncertain, deficit));
+    if (unsaved.isEmpty()
+        || deficit == 0
+        || !accountsForDeficit
+        || record.nodesNeverCommunicated()) {
+      return Optional.empty();
     }
-
-    List<TracedMessage> dropped =
-        incoming.stream()
-            .filter(TracedMessage::wasDropped)
-            .filter(message -> message.sentNanos() >= sinceNanos)
-            .filter(message -> message.sentNanos() < read.completedAtNanos())
-            .toList();
-    // If only replies were dropped, the node knew that it lacked something and replied anyway.
-    return dropped.stream().allMatch(TracedMessage::isReply)
-        ? outdatedCopy(read, incoming)
-        : lostUpdates(dropped);
+    Map.Entry<ClientCall, Event.Kill> first = unsaved.entrySet().iterator().next();
+    String others =
+        unsaved.size() == 1
+            ? ""
+            : "In all, %d adds with a sum of %d were lost in this way."
+                .formatted(unsaved.size(), lost);
+    return Optional.of(
+        Finding.of(
+                Mistake.LOST_IN_KILL,
+                "%s acknowledged an add of %d, and was killed before the add had reached a store or another node."
+                    .formatted(first.getKey().node(), CounterHistory.deltaOf(first.getKey())))
+            .and(others)
+            .withRemedy(Remedies.PERSIST)
+            .citing(first.getKey().messages())
+            .citing(first.getValue()));
   }
 
-  private boolean anotherNodeReceivedAdds(String node) {
-    return transcript
-        .messages()
-        .anyMatch(message -> message.hasType("add") && !message.dest().equals(node));
-  }
-
-  private Cause outdatedCopy(Operation read, List<TracedMessage> incoming) {
-    String remedy =
-        "Does the node reply from an old copy, leave out a node that it cannot reach, or let one"
-            + " node's total replace another's?";
-    List<TracedMessage> received =
-        incoming.stream()
-            .filter(message -> message.arrivedNanos() <= read.completedAtNanos())
-            .toList();
-    if (received.isEmpty()) {
-      return new Cause(clue.kind(), "", remedy);
-    }
-    TracedMessage last = received.get(received.size() - 1);
-    String observation =
-        "The last message that it received came from %s at %s."
-            .formatted(last.src(), Phrases.time(last.arrivedNanos()));
-    return new Cause(clue.kind(), observation, remedy, last);
-  }
-
-  private Cause lostUpdates(List<TracedMessage> dropped) {
-    return new Cause(
-        clue.kind(),
-        "Before that, %s dropped %s to it."
-            .formatted(dropped.get(0).droppedBy(), Phrases.count(dropped.size(), "message")),
-        "Does a later message make up for each lost one? Send each message again until it is"
-            + " acknowledged, or send each node's own total again and again.",
-        dropped.get(0),
-        dropped.get(dropped.size() - 1));
+  /** Returns when a node last sent, before its kill, a message that may have saved its adds. */
+  private long lastSaveNanos(Event.Kill kill) {
+    return record.serverMessages().stream()
+        .filter(message -> message.src().equals(kill.node()) && message.hasArrived())
+        .filter(message -> message.timeNanos() <= kill.timeNanos())
+        .filter(
+            message -> !message.isToStore() || !(message.hasType("read") || message.wasRefused()))
+        .mapToLong(TracedMessage::timeNanos)
+        .max()
+        .orElse(-1);
   }
 }

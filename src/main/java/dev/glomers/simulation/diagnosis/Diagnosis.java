@@ -4,11 +4,12 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -21,14 +22,14 @@ import java.util.Set;
  * List<Cause> causes = Diagnosis.findCauses(run, transcript, part.limit());
  * }</pre>
  *
- * <p>One mistake usually produces many anomalies of several kinds, so only the likely roots are
- * explained. The first of these steps that applies gives the result:
+ * <p>One mistake usually produces many anomalies of several kinds, so only the roots are explained.
+ * The first of these steps that applies gives the result:
  *
  * <ol>
- *   <li>If a node broke the protocol, everything else may be a consequence of that.
+ *   <li>If a node broke the protocol, everything after that may be a consequence.
  *   <li>If the nodes flooded the network, everything else may be a consequence of the flood.
- *   <li>Otherwise at most two anomalies are explained: one about failed operations, and one about
- *       wrong data.
+ *   <li>Otherwise the diagnosis explains the failed operations and the wrong data. Data that is
+ *       merely missing counts as a consequence of operations that failed earlier.
  * </ol>
  */
 public final class Diagnosis {
@@ -50,32 +51,36 @@ public final class Diagnosis {
   private static final List<String> AVAILABILITY_KINDS =
       List.of("late-answer", "never-ok", "availability", "unanswered");
 
-  /**
-   * Kinds of anomalies that indicate a garbled reply. They are explained first, because a garbled
-   * reply also seems to lack values.
-   */
-  private static final Set<String> GARBLED_REPLY_KINDS = Set.of("phantom", "int-nonmonotonic-poll");
+  /** Kinds of anomalies that a node also causes by being stuck or by failing operations. */
+  private static final Set<String> MISSING_DATA_KINDS =
+      Set.of(
+          "lost",
+          "missing",
+          "lost-add",
+          "diverged",
+          "lost-write",
+          "unseen",
+          "unreached",
+          "lost-commit",
+          "lost-append");
 
   /** Kinds of causes, apart from protocol violations, that a smaller run would not make clearer. */
   private static final Set<String> SELF_EVIDENT_KINDS =
-      Set.of("never-ok", "wrong-echo", Cause.OVERLOAD, Cause.TOO_MANY_MESSAGES, Clue.SLOWEST);
+      Set.of("never-ok", "wrong-echo", Cause.TOO_MANY_MESSAGES, Clue.SLOWEST);
 
-  /**
-   * A run counts as a flood only if its messages between servers exceed both this number for each
-   * operation and {@link #FLOOD_MESSAGES} in total.
-   */
-  private static final int FLOOD_MESSAGES_PER_OPERATION = 1000;
-
-  private static final int FLOOD_MESSAGES = 10_000;
+  /** A finding, and the kind of anomaly that it explains. */
+  private record Explanation(String kind, Finding finding) {
+    Cause toCause() {
+      return finding.toCause(kind);
+    }
+  }
 
   private final Run run;
-  private final History history;
-  private final Transcript transcript;
+  private final RunRecord record;
 
   private Diagnosis(Run run, Transcript transcript) {
     this.run = run;
-    this.history = run.history().orElseGet(History::new);
-    this.transcript = transcript;
+    this.record = new RunRecord(run, transcript);
   }
 
   /**
@@ -86,8 +91,18 @@ public final class Diagnosis {
    * @param transcript the messages of that run
    */
   public static List<Cause> findCauses(Run run, Transcript transcript, Figures limits) {
-    Diagnosis causes = new Diagnosis(run, transcript);
-    return run.valid() ? causes.explainExceededLimits(limits) : causes.explainAnomalies();
+    boolean tooManyMessages = exceeds(run, limits, Figure.MSGS_PER_OP);
+    boolean tooSlow =
+        exceeds(run, limits, Figure.LATENCY_MEDIAN) || exceeds(run, limits, Figure.LATENCY_MAX);
+    if (run.valid() && !tooManyMessages && !tooSlow) {
+      return List.of();
+    }
+    Diagnosis diagnosis = new Diagnosis(run, transcript);
+    List<Explanation> explanations =
+        run.valid()
+            ? diagnosis.explainExceededLimits(tooManyMessages, tooSlow)
+            : diagnosis.explainAnomalies();
+    return explanations.stream().map(Explanation::toCause).toList();
   }
 
   /** Returns whether a line or two show the whole cause, so that shrinking would add nothing. */
@@ -95,84 +110,110 @@ public final class Diagnosis {
     return PROTOCOL_KINDS.contains(cause.kind()) || SELF_EVIDENT_KINDS.contains(cause.kind());
   }
 
-  private List<Cause> explainExceededLimits(Figures limits) {
-    boolean tooManyMessages = exceeds(limits, Figure.MSGS_PER_OP);
-    boolean tooSlow = exceeds(limits, Figure.LATENCY_MEDIAN) || exceeds(limits, Figure.LATENCY_MAX);
-    if (!tooManyMessages && !tooSlow) {
-      return List.of();
-    }
-    transcript.linkReplies();
-    LimitRules rules = new LimitRules(run, history, transcript);
-    List<Cause> causes = new ArrayList<>();
-    if (tooManyMessages) {
-      causes.add(rules.explainMessageCount());
-    }
-    if (tooSlow) {
-      history.clues().stream()
-          .filter(clue -> clue.kind().equals(Clue.SLOWEST))
-          .findFirst()
-          .ifPresent(slowest -> causes.add(rules.explainLatency(slowest)));
-    }
-    return List.copyOf(causes);
-  }
-
-  private boolean exceeds(Figures limits, Figure figure) {
+  private static boolean exceeds(Run run, Figures limits, Figure figure) {
     return run.measured().find(figure).orElse(0.0) >= limits.find(figure).orElse(Double.MAX_VALUE);
   }
 
-  private List<Cause> explainAnomalies() {
-    transcript.linkReplies();
-    for (Anomaly anomaly : run.anomalies()) {
-      if (PROTOCOL_KINDS.contains(anomaly.kind())) {
-        return List.of(explainProtocolViolation(anomaly));
-      }
+  private List<Explanation> explainExceededLimits(boolean tooManyMessages, boolean tooSlow) {
+    List<Explanation> explanations = new ArrayList<>();
+    if (tooManyMessages) {
+      Finding finding = new TrafficRules(record).explainMessageCount();
+      explanations.add(new Explanation(Cause.TOO_MANY_MESSAGES, finding));
     }
-    if (isFlood()) {
-      return List.of(new LimitRules(run, history, transcript).explainMessageCount());
+    List<Clue> slowest = record.clues(Clue.SLOWEST);
+    if (tooSlow && !slowest.isEmpty()) {
+      explanations.add(new Explanation(Clue.SLOWEST, LatencyRule.explain(slowest.get(0), record)));
     }
-
-    List<Cause> causes = new ArrayList<>();
-    run.anomalies().stream()
-        .filter(anomaly -> AVAILABILITY_KINDS.contains(anomaly.kind()))
-        .min(Comparator.comparingInt(anomaly -> AVAILABILITY_KINDS.indexOf(anomaly.kind())))
-        .map(new AvailabilityRules(run, history, transcript)::explain)
-        .ifPresent(causes::add);
-    // A late reply silences its node, and that alone accounts for any missing data.
-    if (!run.anomalies().get(0).kind().equals("late-answer")) {
-      chooseConsistencyAnomaly()
-          .map(new ConsistencyRules(run, history, transcript)::explain)
-          .ifPresent(causes::add);
-    }
-    return List.copyOf(causes);
+    return explanations;
   }
 
-  private Cause explainProtocolViolation(Anomaly anomaly) {
-    boolean failedSetUp = anomaly.kind().equals("no-init") || anomaly.kind().equals("no-set-up");
-    Optional<Cause> fromMessages =
-        failedSetUp
-            ? new ReplyRules(anomaly.kind(), transcript).explainFailedSetUp()
-            : Optional.empty();
-    return fromMessages.orElseGet(() -> GeneralAdvice.explain(anomaly));
+  private List<Explanation> explainAnomalies() {
+    for (Anomaly anomaly : run.anomalies()) {
+      if (PROTOCOL_KINDS.contains(anomaly.kind())) {
+        return explainProtocolViolation(anomaly);
+      }
+    }
+    List<Anomaly> failures =
+        run.anomalies().stream()
+            .filter(anomaly -> AVAILABILITY_KINDS.contains(anomaly.kind()))
+            .sorted(Comparator.comparingInt(anomaly -> AVAILABILITY_KINDS.indexOf(anomaly.kind())))
+            .toList();
+    List<Anomaly> wrongData = firstWrongDataOfEachKind();
+    boolean mayBeOverload =
+        !failures.isEmpty()
+            || wrongData.stream().allMatch(anomaly -> MISSING_DATA_KINDS.contains(anomaly.kind()));
+    Optional<Finding> flood =
+        mayBeOverload ? new TrafficRules(record).findFlood() : Optional.empty();
+    if (flood.isPresent()) {
+      return List.of(new Explanation(Cause.TOO_MANY_MESSAGES, flood.get()));
+    }
+    if (failures.isEmpty()) {
+      return explainWrongData(wrongData);
+    }
+
+    List<Explanation> explanations = new ArrayList<>();
+    explanations.add(
+        new Explanation(failures.get(0).kind(), new FailedCallRules(record).explain(failures)));
+    explainWrongData(
+            wrongData.stream()
+                .filter(anomaly -> !MISSING_DATA_KINDS.contains(anomaly.kind()))
+                .toList())
+        .stream()
+        .filter(explanation -> explanation.finding().isProven())
+        .limit(1)
+        .forEach(explanations::add);
+    explanations.sort(
+        Comparator.comparing((Explanation explanation) -> !explanation.finding().isProven())
+            .thenComparingLong(explanation -> explanation.finding().lastEventNanos()));
+    return explanations;
+  }
+
+  /** Explains a violation, and before it any reply that had already failed to reach its client. */
+  private List<Explanation> explainProtocolViolation(Anomaly anomaly) {
+    FailedCallRules rules = new FailedCallRules(record);
+    if (anomaly.kind().equals("no-init") || anomaly.kind().equals("no-set-up")) {
+      Finding finding = rules.explainFailedSetUp().orElseGet(() -> ProtocolRules.explain(anomaly));
+      return List.of(new Explanation(anomaly.kind(), finding));
+    }
+    Explanation violation = new Explanation(anomaly.kind(), ProtocolRules.explain(anomaly));
+    return rules
+        .findMisaddressedReply()
+        .map(earlier -> List.of(new Explanation(anomaly.kind(), earlier), violation))
+        .orElse(List.of(violation));
   }
 
   /**
-   * Returns whether the nodes sent each other more messages than any design can handle. Floods that
-   * involve a store are left to {@link ReplyRules}, which recognizes endless retries.
+   * Returns one anomaly of each kind that is about wrong data, those that Maelstrom finds first.
    */
-  private boolean isFlood() {
-    return run.serverMessagesPerOperation() > FLOOD_MESSAGES_PER_OPERATION
-        && run.serverMessages() > FLOOD_MESSAGES
-        && transcript.messagesBetweenServers().noneMatch(TracedMessage::isToStore);
+  private List<Anomaly> firstWrongDataOfEachKind() {
+    Map<String, Anomaly> firstByKind = new LinkedHashMap<>();
+    run.anomalies().stream()
+        .filter(anomaly -> !AVAILABILITY_KINDS.contains(anomaly.kind()))
+        .sorted(Comparator.comparing(Anomaly::beyondMaelstrom))
+        .forEachOrdered(anomaly -> firstByKind.putIfAbsent(anomaly.kind(), anomaly));
+    return List.copyOf(firstByKind.values());
   }
 
-  private Optional<Anomaly> chooseConsistencyAnomaly() {
-    List<Anomaly> candidates =
-        run.anomalies().stream()
-            .filter(anomaly -> !AVAILABILITY_KINDS.contains(anomaly.kind()))
-            .toList();
-    return candidates.stream()
-        .filter(anomaly -> GARBLED_REPLY_KINDS.contains(anomaly.kind()))
-        .findFirst()
-        .or(() -> candidates.stream().findFirst());
+  /**
+   * Returns the first proven mistake. The first anomaly is described instead if there is none, and
+   * in addition if Maelstrom would find that anomaly but not the explained one.
+   */
+  private List<Explanation> explainWrongData(List<Anomaly> anomalies) {
+    if (anomalies.isEmpty()) {
+      return List.of();
+    }
+    Anomaly first = anomalies.get(0);
+    DataRules rules = DataRules.forWorkloadOf(record);
+    for (Anomaly anomaly : anomalies) {
+      Optional<Finding> finding =
+          Symptoms.findSelfEvidentMistake(anomaly).or(() -> rules.findMistake(anomaly));
+      if (finding.isPresent()) {
+        Explanation proven = new Explanation(anomaly.kind(), finding.get());
+        return anomaly.beyondMaelstrom() == first.beyondMaelstrom()
+            ? List.of(proven)
+            : List.of(new Explanation(first.kind(), rules.describe(first)), proven);
+      }
+    }
+    return List.of(new Explanation(first.kind(), rules.describe(first)));
   }
 }

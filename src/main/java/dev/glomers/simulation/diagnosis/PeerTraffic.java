@@ -17,8 +17,7 @@ public enum PeerTraffic {
   /** Returns {@link #SOME} or {@link #NONE}, according to the messages of a run. */
   public static PeerTraffic of(Transcript transcript) {
     boolean found =
-        transcript
-            .messages()
+        transcript.messages().stream()
             .anyMatch(message -> Packet.isNode(message.src()) && Packet.isNode(message.dest()));
     return found ? SOME : NONE;
   }

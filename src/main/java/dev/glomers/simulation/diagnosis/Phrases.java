@@ -5,18 +5,13 @@ import java.util.Collection;
 /** Formats times, counts, lists of nodes and long texts for the sentences of a {@link Cause}. */
 final class Phrases {
   private static final int MAX_LISTED_NODES = 5;
-  private static final int MAX_QUOTED_CHARS = 100;
+  private static final int MAX_QUOTED_CHARS = 120;
 
   private Phrases() {}
 
   /** Formats a time since the start of the run, such as {@code 5.759 s}. */
   static String time(long nanos) {
     return "%.3f s".formatted(nanos / 1e9);
-  }
-
-  /** Formats one line of a timeline: the time in an aligned column, and then the event. */
-  static String timelineEntry(long nanos, String event) {
-    return "%8s  %s".formatted(time(nanos), event);
   }
 
   /** Formats a count with its noun, such as {@code 1 hop} or {@code 3 hops}. */

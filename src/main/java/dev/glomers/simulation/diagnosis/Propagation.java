@@ -2,7 +2,6 @@ package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.simulation.workload.History.Clue;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -16,17 +15,13 @@ import java.util.Set;
  * the value, and the <i>reader</i> is the node whose later read did not return the value.
  */
 final class Propagation {
-  /** The most messages, and also the most kills, that a timeline shows. */
-  private static final int MAX_TIMELINE_ENTRIES = 6;
+  /** The most messages that the evidence shows. */
+  private static final int MAX_SHOWN_MESSAGES = 5;
 
-  private record Event(long timeNanos, String line) {
-    static Event at(long timeNanos, String description) {
-      return new Event(timeNanos, Phrases.timelineEntry(timeNanos, description));
-    }
-  }
-
-  private final Clue clue;
-  private final Transcript transcript;
+  private final RunRecord record;
+  private final ClientValue value;
+  private final ClientCall write;
+  private final ClientCall read;
 
   /** The messages that carried the value, in the order in which they were sent. */
   private final List<TracedMessage> carriers = new ArrayList<>();
@@ -38,15 +33,30 @@ final class Propagation {
   private final Map<String, Long> lastReceivedNanos = new LinkedHashMap<>();
 
   /** Traces the value that the clue's first operation wrote and its second operation missed. */
-  Propagation(Clue clue, Transcript transcript) {
-    this.clue = clue;
-    this.transcript = transcript;
-    lastReceivedNanos.put(origin(), writeNanos());
-    ValueSearch.findCarriers(clue, transcript).forEach(this::addCarrier);
+  static Optional<Propagation> of(Clue clue, RunRecord record, ValueSearch search) {
+    return record
+        .firstCallOf(clue.conflictingOperation())
+        .flatMap(read -> of(ClientValue.of(clue), read, record, search));
+  }
+
+  /** Traces a value that a read missed. The result is empty if no client wrote the value. */
+  static Optional<Propagation> of(
+      ClientValue value, ClientCall read, RunRecord record, ValueSearch search) {
+    return search.writerOf(value).map(write -> new Propagation(value, write, read, record, search));
+  }
+
+  private Propagation(
+      ClientValue value, ClientCall write, ClientCall read, RunRecord record, ValueSearch search) {
+    this.record = record;
+    this.value = value;
+    this.write = write;
+    this.read = read;
+    lastReceivedNanos.put(origin(), write.startNanos());
+    search.carriersOf(value).forEachOrdered(this::addCarrier);
   }
 
   private void addCarrier(TracedMessage message) {
-    if (!couldKnowValue(message.src(), message.sentNanos())) {
+    if (!couldKnowValue(message.src(), message.timeNanos())) {
       // The search matched a number that means something else.
       return;
     }
@@ -57,7 +67,7 @@ final class Propagation {
           message,
           (known, next) -> next.arrivedNanos() < known.arrivedNanos() ? next : known);
     }
-    if (message.arrivedNanos() < readNanos()) {
+    if (message.arrivedNanos() <= read.endNanos()) {
       lastReceivedNanos.merge(message.dest(), message.arrivedNanos(), Math::max);
     }
   }
@@ -67,24 +77,24 @@ final class Propagation {
     return server.equals(origin()) || (delivery != null && delivery.arrivedNanos() <= timeNanos);
   }
 
-  Clue clue() {
-    return clue;
+  ClientValue value() {
+    return value;
+  }
+
+  ClientCall write() {
+    return write;
+  }
+
+  ClientCall read() {
+    return read;
   }
 
   String origin() {
-    return clue.originOperation().node();
+    return write.node();
   }
 
   String reader() {
-    return clue.conflictingOperation().node();
-  }
-
-  long writeNanos() {
-    return clue.originOperation().invokedAtNanos();
-  }
-
-  long readNanos() {
-    return clue.conflictingOperation().invokedAtNanos();
+    return read.node();
   }
 
   List<TracedMessage> carriers() {
@@ -103,13 +113,13 @@ final class Propagation {
 
   /** Returns whether the reader received the value before the read and was not killed since. */
   boolean readerHeldValue() {
-    return holders().contains(reader()) && killNanos(reader()).isEmpty();
+    return holders().contains(reader()) && killOf(reader()).isEmpty();
   }
 
-  /** Returns when a server was killed after it last received the value and before the read. */
-  Optional<Long> killNanos(String server) {
+  /** Returns a server's kill after it last received the value and before the read. */
+  Optional<Event.Kill> killOf(String server) {
     long receivedNanos = lastReceivedNanos.getOrDefault(server, TracedMessage.NEVER);
-    return transcript.firstKillNanos(server, receivedNanos, readNanos());
+    return record.firstKill(server, receivedNanos, read.startNanos());
   }
 
   /**
@@ -118,7 +128,7 @@ final class Propagation {
   List<TracedMessage> path() {
     List<TracedMessage> path = new ArrayList<>();
     TracedMessage hop = firstDeliveries.get(reader());
-    while (hop != null) {
+    while (hop != null && !path.contains(hop)) {
       path.add(0, hop);
       hop = firstDeliveries.get(hop.src());
     }
@@ -139,35 +149,19 @@ final class Propagation {
     return toReader.isEmpty() ? dropped : toReader;
   }
 
-  /** Counts all messages that the origin sent to other servers since the write. */
-  long messagesFromOrigin() {
-    return transcript
-        .messagesBetweenServers()
-        .filter(message -> message.src().equals(origin()) && message.sentNanos() >= writeNanos())
-        .count();
-  }
-
-  /** Returns the write, the most informative messages, the kills and the read, sorted by time. */
-  List<String> timeline() {
-    Set<TracedMessage> shown = mostInformativeCarriers();
-    List<Event> events = new ArrayList<>();
-    events.add(
-        Event.at(writeNanos(), "a client sends " + clue.describeValue() + " to " + origin()));
-    shown.forEach(message -> events.add(new Event(message.sentNanos(), message.toString())));
+  /** Returns the write, the most informative messages, the holders' kills and the read. */
+  List<Event> evidence() {
+    List<Event> events = new ArrayList<>(List.of(write.request()));
+    events.addAll(mostInformativeCarriers());
     holders().stream()
-        .flatMap(node -> killNanos(node).map(time -> Event.at(time, node + " is killed")).stream())
-        .limit(MAX_TIMELINE_ENTRIES)
+        .flatMap(node -> killOf(node).stream())
+        .limit(MAX_SHOWN_MESSAGES)
         .forEach(events::add);
-    String read =
-        reader() + " replies to a " + clue.conflictingOperation().name() + " without the value";
-    events.add(Event.at(readNanos(), read));
-    events.sort(Comparator.comparingLong(Event::timeNanos));
-
-    List<String> lines = new ArrayList<>(events.stream().map(Event::line).toList());
-    if (carriers.size() > shown.size()) {
-      lines.add("In all, " + Phrases.count(carriers.size(), "message") + " carried the value.");
-    }
-    return lines;
+    events.add(
+        new Event.Note(
+            read.deadlineNanos(),
+            "%s replies to a %s without the value".formatted(reader(), read.type())));
+    return events;
   }
 
   /**
@@ -184,7 +178,7 @@ final class Propagation {
       }
       carriers.stream()
           .filter(message -> message.equals(firstDeliveries.get(message.dest())))
-          .limit(MAX_TIMELINE_ENTRIES - chosen.size())
+          .limit(MAX_SHOWN_MESSAGES - chosen.size())
           .forEach(chosen::add);
     }
     return chosen;

@@ -1,22 +1,26 @@
 package dev.glomers.simulation.diagnosis;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
+import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
+import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Packet;
-import java.io.IOException;
+import dev.glomers.simulation.workload.Operation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A message that was sent in a run, with its fate: delivered or dropped, replied to or not. */
-final class TracedMessage {
+final class TracedMessage implements Event {
   /** The arrival time of a message that did not arrive. It is later than every real time. */
   static final long NEVER = Long.MAX_VALUE;
 
-  private static final JsonFactory JSON = new JsonFactory();
-
   private final Packet packet;
   private final long sentNanos;
+  private final @Nullable Operation operation;
+  private final @Nullable KvAccess access;
   private long arrivedNanos = NEVER;
 
   /** The network's reason for dropping the message, such as "partition"; null if it did not. */
@@ -25,10 +29,16 @@ final class TracedMessage {
   /** The first message whose {@code in_reply_to} names this message. */
   private @Nullable TracedMessage reply;
 
+  /** The message that this message replies to. */
+  private @Nullable TracedMessage request;
+
   /** The decoded packet. Decoding is lazy, because only failed runs are diagnosed. */
   private @Nullable Message decoded;
 
-  TracedMessage(Packet packet, long sentNanos) {
+  TracedMessage(
+      Packet packet, long sentNanos, @Nullable Operation operation, @Nullable KvAccess access) {
+    this.operation = operation;
+    this.access = access;
     this.packet = packet;
     this.sentNanos = sentNanos;
   }
@@ -43,6 +53,7 @@ final class TracedMessage {
 
   void setReply(TracedMessage reply) {
     this.reply = reply;
+    reply.request = this;
   }
 
   /** Returns the message's position among all messages of the run, in the order of sending. */
@@ -58,7 +69,9 @@ final class TracedMessage {
     return packet.dest();
   }
 
-  long sentNanos() {
+  /** Returns when the message was sent. */
+  @Override
+  public long timeNanos() {
     return sentNanos;
   }
 
@@ -77,6 +90,31 @@ final class TracedMessage {
 
   Optional<TracedMessage> reply() {
     return Optional.ofNullable(reply);
+  }
+
+  /** Returns the message that this message's {@code in_reply_to} names. */
+  Optional<TracedMessage> request() {
+    return Optional.ofNullable(request);
+  }
+
+  /** Returns this message and, if there is one, its reply. */
+  List<TracedMessage> withReply() {
+    return reply == null ? List.of(this) : List.of(this, reply);
+  }
+
+  /** Returns when the sender received a reply to this message, or {@link #NEVER}. */
+  long replyArrivedNanos() {
+    return reply == null ? NEVER : reply.arrivedNanos;
+  }
+
+  /** Returns the operation on whose behalf a client sent this message. */
+  Optional<Operation> operation() {
+    return Optional.ofNullable(operation);
+  }
+
+  /** Returns the access whose outcome a store reports in this message. */
+  Optional<KvAccess> access() {
+    return Optional.ofNullable(access);
   }
 
   /** Returns whether the receiver replied to this message with an error. */
@@ -103,7 +141,12 @@ final class TracedMessage {
   }
 
   boolean isReply() {
-    return inReplyTo() != null;
+    return request != null;
+  }
+
+  /** Returns whether the message is a server's request to which a reply is possible. */
+  boolean isRpc() {
+    return isBetweenServers() && !isReply() && (msgId() != null || isToStore());
   }
 
   boolean isFromClient() {
@@ -124,29 +167,9 @@ final class TracedMessage {
     return dest().endsWith("-kv");
   }
 
-  /** Returns a new parser whose current token is the opening brace of the body. */
-  JsonParser parseBody() throws IOException {
-    JsonParser parser = JSON.createParser(packet.body());
-    parser.nextToken();
-    return parser;
-  }
-
-  /** Returns the JSON text of a field of the body, or an empty text if there is no such field. */
-  String field(String name) {
-    try (JsonParser parser = parseBody()) {
-      for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
-        parser.nextToken();
-        int start = (int) parser.currentTokenLocation().getCharOffset();
-        parser.skipChildren().finishToken();
-        if (field.equals(name)) {
-          int end = (int) parser.currentLocation().getCharOffset();
-          return packet.body().substring(start, end).strip();
-        }
-      }
-      return "";
-    } catch (IOException nestedTooDeeply) {
-      return "";
-    }
+  /** Parses the body. The result is not kept, because the trees of a whole run could be huge. */
+  JsonTree body() {
+    return JsonTree.parse(packet.body());
   }
 
   /** Names the fault that dropped the message, in a phrase such as "a partition". */
@@ -166,11 +189,28 @@ final class TracedMessage {
     return decoded;
   }
 
-  /** Returns the message as a line of a timeline. */
   @Override
-  public String toString() {
+  public List<String> describe() {
     String fate = wasDropped() ? ", dropped by " + droppedBy() : "";
-    String body = Phrases.abbreviate(packet.body());
-    return Phrases.timelineEntry(sentNanos, src() + " to " + dest() + fate + ": " + body);
+    return List.of(src() + " to " + dest() + fate + ": " + Phrases.abbreviate(compactBody()));
+  }
+
+  /** Returns the body without spaces, and with its type first and its ids last. */
+  private String compactBody() {
+    JsonTree body = body();
+    List<String> names = new ArrayList<>(body.fieldNames());
+    names.sort(Comparator.comparingInt(TracedMessage::displayRank));
+    return names.stream()
+        .map(name -> Json.of(name) + ":" + body.get(name))
+        .collect(Collectors.joining(",", "{", "}"));
+  }
+
+  private static int displayRank(String fieldName) {
+    return switch (fieldName) {
+      case "type" -> 0;
+      case "key", "code" -> 1;
+      case "msg_id", "in_reply_to", "create_if_not_exists" -> 3;
+      default -> 2;
+    };
   }
 }

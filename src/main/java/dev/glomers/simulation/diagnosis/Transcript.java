@@ -1,19 +1,22 @@
 package dev.glomers.simulation.diagnosis;
 
+import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the messages, kills and pauses of one run, from which {@link Diagnosis} explains a
- * failure. Recording is cheap, because no message is parsed until a diagnosis needs it.
+ * A record of the messages, kills, pauses and logged errors of one run, from which {@link
+ * Diagnosis} explains a failure. Recording is cheap, because no message is parsed until a diagnosis
+ * needs it.
  */
 public final class Transcript implements Trace {
   /** Recording stops at this size, so that nodes that flood the network cannot fill the heap. */
@@ -22,24 +25,52 @@ public final class Transcript implements Trace {
   /** An estimate of the memory that a recorded message needs in addition to its JSON. */
   private static final int OVERHEAD_BYTES = 250;
 
-  private record Kill(String node, long timeNanos) {}
-
-  /** Identifies a request. A {@code msg_id} is unique only among the requests of one sender. */
-  private record RequestId(String sender, long msgId) {}
-
   /** The recorded messages. The index of each is its {@linkplain TracedMessage#id id}. */
   private final List<TracedMessage> messages = new ArrayList<>();
 
-  private final List<Kill> kills = new ArrayList<>();
+  private final List<Event.Kill> kills = new ArrayList<>();
+  private final List<Event.LoggedError> errors = new ArrayList<>();
   private final Set<String> killedOrPausedNodes = new HashSet<>();
+
+  /** The operation on whose behalf each client sends requests at present. */
+  private final Map<String, Operation> operationsByClient = new HashMap<>();
+
+  /** The operation that was just invoked and has not sent its first request yet. */
+  private @Nullable Operation newOperation;
+
+  /** The access that a store has just executed and has not replied to yet. */
+  private @Nullable KvAccess newAccess;
+
   private long bytes;
+
+  @Override
+  public void invoked(long timeNanos, Operation operation) {
+    newOperation = operation;
+  }
+
+  @Override
+  public void completed(long timeNanos, Operation operation) {
+    newOperation = null;
+  }
+
+  @Override
+  public void accessed(long timeNanos, Supplier<KvAccess> access) {
+    newAccess = isComplete() ? access.get() : null;
+  }
 
   @Override
   public void sent(long timeNanos, Packet packet) {
     bytes += packet.line().length + OVERHEAD_BYTES;
-    if (isComplete()) {
-      messages.add(new TracedMessage(packet, timeNanos));
+    if (newOperation != null) {
+      operationsByClient.put(packet.src(), newOperation);
     }
+    if (isComplete()) {
+      Operation operation = operationsByClient.get(packet.src());
+      boolean isPending = operation != null && !operation.hasEnded();
+      messages.add(new TracedMessage(packet, timeNanos, isPending ? operation : null, newAccess));
+    }
+    newOperation = null;
+    newAccess = null;
   }
 
   @Override
@@ -59,30 +90,16 @@ public final class Transcript implements Trace {
   @Override
   public void changed(long timeNanos, String node, String change) {
     if (change.equals("killed")) {
-      kills.add(new Kill(node, timeNanos));
+      kills.add(new Event.Kill(timeNanos, node));
     }
     if (change.equals("killed") || change.equals("paused")) {
       killedOrPausedNodes.add(node);
     }
   }
 
-  /** Links each request to its reply. A diagnosis calls this before it reads any message. */
-  void linkReplies() {
-    Map<RequestId, TracedMessage> pending = new HashMap<>();
-    for (TracedMessage message : messages) {
-      Long inReplyTo = message.inReplyTo();
-      Long msgId = message.msgId();
-      TracedMessage request =
-          inReplyTo == null ? null : pending.remove(new RequestId(message.dest(), inReplyTo));
-      if (request != null) {
-        request.setReply(message);
-      } else if (msgId != null && message.isFromClient()) {
-        // A node may forward a client's request in the client's name. The original gets the reply.
-        pending.putIfAbsent(new RequestId(message.src(), msgId), message);
-      } else if (msgId != null) {
-        pending.put(new RequestId(message.src(), msgId), message);
-      }
-    }
+  @Override
+  public void raised(long timeNanos, String node, String error, List<String> frames) {
+    errors.add(new Event.LoggedError(timeNanos, node, error, frames));
   }
 
   /**
@@ -94,25 +111,16 @@ public final class Transcript implements Trace {
   }
 
   /** Returns the messages in the order in which they were sent. */
-  Stream<TracedMessage> messages() {
-    return messages.stream();
+  List<TracedMessage> messages() {
+    return messages;
   }
 
-  Stream<TracedMessage> messagesAfter(TracedMessage message) {
-    return messages.subList((int) message.id() + 1, messages.size()).stream();
+  List<Event.Kill> kills() {
+    return kills;
   }
 
-  Stream<TracedMessage> messagesBetweenServers() {
-    return messages().filter(TracedMessage::isBetweenServers);
-  }
-
-  /** Returns the time of a node's first kill in a period that includes both of its ends. */
-  Optional<Long> firstKillNanos(String node, long fromNanos, long toNanos) {
-    return kills.stream()
-        .filter(kill -> kill.node().equals(node))
-        .map(Kill::timeNanos)
-        .filter(nanos -> nanos >= fromNanos && nanos <= toNanos)
-        .findFirst();
+  List<Event.LoggedError> errors() {
+    return errors;
   }
 
   boolean wasKilledOrPaused(String node) {

@@ -2,13 +2,26 @@
  * The diagnosis, which explains why a run failed and suggests a fix.
  *
  * <p>A checker sees only what the clients saw, so it can say that a value was lost but not where.
- * The diagnosis also reads the messages between the nodes, which a {@link
- * dev.glomers.simulation.diagnosis.Transcript} records. It must work for nodes in any language
- * whose messages it does not know, so its rules are heuristics. A rule states as a fact only what
- * the messages show, and phrases everything else as a question.
+ * The diagnosis also reads the messages between the servers, which a {@link
+ * dev.glomers.simulation.diagnosis.Transcript} records. It works for nodes in any language, so it
+ * knows neither their code nor the format of their messages.
+ *
+ * <p>A false cause costs its reader more time than no cause. Every rule therefore keeps to these
+ * principles:
+ *
+ * <ol>
+ *   <li>A rule connects messages by their ids and by the values that they carry. That one message
+ *       follows another proves nothing, because a node serves many requests at once.
+ *   <li>A rule returns a {@code Finding} only after it has checked its claim on the whole run, and
+ *       it cites the events that show the claim. Otherwise it returns nothing.
+ *   <li>A claim states facts of the run. Guesses about the node's code belong in the remedy.
+ *   <li>Rules for causes run before the rules for their consequences. If no rule applies, the
+ *       diagnosis describes the symptom and stops.
+ * </ol>
  *
  * <p>Begin with {@link dev.glomers.simulation.diagnosis.Diagnosis}, which chooses the anomalies to
- * explain and the rules to try. Each class whose name ends in {@code Rules} covers one family of
- * mistakes.
+ * explain, and {@link dev.glomers.simulation.diagnosis.Mistake}, which lists what can be proven.
+ * {@code RunRecord} is the rules' view of a run. {@code FailedCallRules} leads to the rules for
+ * failed operations, and {@code DataRules} to those for each workload's wrong data.
  */
 package dev.glomers.simulation.diagnosis;

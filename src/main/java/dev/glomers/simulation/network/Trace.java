@@ -6,6 +6,7 @@ import dev.glomers.simulation.workload.Operation;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -135,6 +136,14 @@ public interface Trace {
 
   /** Reports the start of a phase: {@code faults}, {@code recovery} or {@code last operations}. */
   default void phase(long timeNanos, String name) {}
+
+  /**
+   * Reports that a node's process wrote an exception or a panic to its stderr.
+   *
+   * @param error the line that names the error
+   * @param frames the innermost frames of the stack trace, as the process wrote them
+   */
+  default void raised(long timeNanos, String node, String error, List<String> frames) {}
 
   /** Reports a log line from a node or a service, or from the simulator about a node. */
   default void logged(long timeNanos, String node, String line) {}

@@ -58,7 +58,7 @@ public final class Operation {
   }
 
   /** Returns a new operation with the same invocation, which has not completed. */
-  Operation pendingCopy() {
+  public Operation pendingCopy() {
     return new Operation(process, thread, node, request, phase, invokedAtNanos, invocationPosition);
   }
 

@@ -3,6 +3,7 @@ package dev.glomers.cli.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.diagnosis.Cause;
+import dev.glomers.simulation.diagnosis.Mistake;
 import dev.glomers.simulation.workload.Anomaly;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +20,7 @@ class AnomalyPrinterTest {
   }
 
   private static List<Cause> causeWithEvidence(String... evidence) {
-    return List.of(new Cause("G0", "An observation.", "", List.of(evidence)));
+    return List.of(new Cause("G0", Mistake.UNPROVEN, "An observation.", "", List.of(evidence)));
   }
 
   @Test

@@ -66,7 +66,7 @@ final class LinKvChecker implements Checker {
   }
 
   /** Returns empty for an operation that has neither changed nor revealed the register's value. */
-  private static Optional<RegisterOperation> toRegisterOperation(Operation operation) {
+  static Optional<RegisterOperation> toRegisterOperation(Operation operation) {
     if (operation.request() instanceof Write write) {
       return operation.isRefused()
           ? Optional.empty()

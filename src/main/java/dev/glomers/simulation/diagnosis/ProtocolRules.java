@@ -3,12 +3,14 @@ package dev.glomers.simulation.diagnosis;
 import dev.glomers.simulation.evidence.LineDefect;
 import dev.glomers.simulation.evidence.MalformedReplyException;
 import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The usual fix for each way in which a node can break Maelstrom's protocol. */
-final class ProtocolAdvice {
+/** Explains a violation of Maelstrom's protocol, which is its own proof, with the usual fix. */
+final class ProtocolRules {
   /** A fix that applies if the stderr of an exited process contains the pattern. */
   private record StderrHint(Pattern pattern, String remedy) {
     StderrHint(String regex, String remedy) {
@@ -51,11 +53,18 @@ final class ProtocolAdvice {
   private static final String SOURCE_REMEDY =
       "src must be the node_id from init: send nothing before init has arrived.";
 
-  private ProtocolAdvice() {}
+  private ProtocolRules() {}
 
-  /** Returns a cause that states the violation and says how to fix it. */
-  static Cause explain(ProtocolViolation violation) {
-    return new Cause(violation.kind(), headline(violation), remedy(violation), violation.details());
+  static Finding explain(Anomaly anomaly) {
+    Evidence evidence = anomaly.evidence();
+    if (evidence instanceof ProtocolViolation violation) {
+      return Finding.of(Mistake.BREAKS_PROTOCOL, headline(violation))
+          .withRemedy(remedy(violation))
+          .withDetails(violation.details());
+    }
+    // The evidence against a simulated node names a line of its code, and has the fix as details.
+    return Finding.of(Mistake.BREAKS_PROTOCOL, evidence.summary())
+        .withRemedy(String.join(" ", evidence.details()));
   }
 
   private static String headline(ProtocolViolation violation) {

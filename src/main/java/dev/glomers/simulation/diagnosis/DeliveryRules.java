@@ -1,0 +1,315 @@
+package dev.glomers.simulation.diagnosis;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Explains why a value that a client wrote to one node did not reach, or stay at, another node. */
+record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagation) {
+  /** A node that is killed within this time of sending may have been about to retry. */
+  private static final long MAX_RETRY_DELAY_NANOS = 1_000_000_000;
+
+  /** Returns the mistake if a kill, a dropped message or an omission kept the value away. */
+  Optional<Finding> find() {
+    return Finding.first(
+            this::findSilentOrigin, () -> search.isReliable() ? findLoss() : Optional.empty())
+        .map(finding -> finding.citing(propagation.evidence()));
+  }
+
+  private Optional<Finding> findLoss() {
+    if (propagation.readerHeldValue()) {
+      return Optional.empty();
+    }
+    return findKill()
+        .or(
+            () ->
+                wasReturnedElsewhere()
+                    ? findDroppedMessages().or(this::findOmission)
+                    : Optional.empty());
+  }
+
+  /**
+   * Returns whether the value was there to be replicated. A node is right not to send a write that
+   * a newer one has replaced, and cannot send a message that is missing from its own log.
+   */
+  private boolean wasReturnedElsewhere() {
+    return !propagation.value().hasKey()
+        || record.clientCalls().stream()
+            .filter(call -> call.isFinal() && call.isOk() && !call.node().equals(reader()))
+            .anyMatch(call -> ClientValue.returnedBy(call).contains(propagation.value()));
+  }
+
+  private Optional<Finding> findSilentOrigin() {
+    String origin = propagation.origin();
+    boolean wasKilled = propagation.killOf(origin).isPresent();
+    List<TracedMessage> sent =
+        record.serverMessages().stream().filter(message -> message.src().equals(origin)).toList();
+    if (origin.equals(reader())
+        || wasKilled
+        || sent.stream().anyMatch(message -> message.id() > propagation.write().request().id())
+        || (propagation.value().hasKey() && !wasReturnedElsewhere())) {
+      return Optional.empty();
+    }
+    // A node may greet its peers at the start, and yet never send them what clients write.
+    long firstOperationId =
+        record.clientCalls().stream()
+            .filter(call -> call.operation() != null)
+            .findFirst()
+            .orElseThrow()
+            .request()
+            .id();
+    if (sent.stream().allMatch(message -> message.isReply() || message.id() < firstOperationId)) {
+      return Optional.of(
+          Finding.of(
+                  Mistake.NOT_REPLICATED,
+                  "%s and sent nothing to any other server, so %s never received it."
+                      .formatted(theWrite(), reader()))
+              .withRemedy(
+                  Remedies.REPLICATE + " If your code does so, is its list of peers empty?"));
+    }
+    TracedMessage last = sent.get(sent.size() - 1);
+    return Optional.of(
+        Finding.of(
+                Mistake.VALUE_NOT_SENT,
+                "%s, but had stopped sending to other servers at %s, so %s never received it."
+                    .formatted(theWrite(), Phrases.time(last.timeNanos()), reader()))
+            .withRemedy("Check that the code that sends updates runs again and cannot block.")
+            .citing(last));
+  }
+
+  private Optional<Finding> findKill() {
+    if (propagation.holders().stream().anyMatch(this::lackedValueBeforeItsKill)) {
+      return Optional.empty();
+    }
+    List<String> survivors =
+        propagation.holders().stream()
+            .filter(holder -> propagation.killOf(holder).isEmpty())
+            .toList();
+    if (survivors.isEmpty()) {
+      String claim =
+          propagation.holders().size() == 1
+              ? "%s and was killed before any other server had received it.".formatted(theWrite())
+              : "%s, and then all nodes that had it (%s) were killed."
+                  .formatted(theWrite(), Phrases.nodeList(propagation.holders()));
+      return Optional.of(Finding.of(Mistake.LOST_IN_KILL, claim).withRemedy(Remedies.PERSIST));
+    }
+    return propagation
+        .killOf(reader())
+        .map(
+            kill ->
+                Finding.of(
+                        Mistake.LOST_IN_KILL,
+                        ("%s had received %s before it was killed at %s. It did not receive the"
+                                + " value again, although %s still had it.")
+                            .formatted(
+                                reader(),
+                                propagation.value(),
+                                Phrases.time(kill.timeNanos()),
+                                Phrases.nodeList(survivors)))
+                    .withRemedy(
+                        "A kill empties a node's memory. Let a node that starts fetch what it"
+                            + " lacks."));
+  }
+
+  /** Returns whether a killed node never showed the value, although it was asked in between. */
+  private boolean lackedValueBeforeItsKill(String holder) {
+    Optional<Event.Kill> kill = propagation.killOf(holder);
+    if (kill.isEmpty() || propagation.value().hasKey()) {
+      return false;
+    }
+    long receivedNanos =
+        propagation.carriers().stream()
+            .filter(message -> message.dest().equals(holder))
+            .mapToLong(TracedMessage::arrivedNanos)
+            .min()
+            .orElse(propagation.write().endNanos());
+    return record.successfulCalls("read").stream()
+        .filter(read -> read.node().equals(holder))
+        .filter(
+            read -> read.startNanos() > receivedNanos && read.endNanos() < kill.get().timeNanos())
+        .reduce((earlier, later) -> later)
+        .filter(read -> read.startNanos() - receivedNanos > MAX_RETRY_DELAY_NANOS)
+        .filter(read -> !ClientValue.returnedBy(read).contains(propagation.value()))
+        .isPresent();
+  }
+
+  private Optional<Finding> findDroppedMessages() {
+    List<TracedMessage> dropped = propagation.droppedCarriers();
+    if (dropped.isEmpty() || wasSentToReader() || propagation.holders().contains(reader())) {
+      return Optional.empty();
+    }
+    TracedMessage last = dropped.get(dropped.size() - 1);
+    List<String> receivers = dropped.stream().map(TracedMessage::dest).distinct().toList();
+    if (!receivers.contains(reader()) && receivers.stream().noneMatch(this::canReachReader)) {
+      return Optional.empty();
+    }
+    long attempts =
+        dropped.stream()
+            .filter(
+                message -> message.src().equals(last.src()) && message.dest().equals(last.dest()))
+            .count();
+    String loss =
+        "%s, but %s never received it: %s dropped the %s that carried it to %s"
+            .formatted(
+                theWrite(),
+                reader(),
+                last.droppedBy(),
+                dropped.size() == 1 ? "only message" : dropped.size() + " messages",
+                Phrases.nodeList(receivers));
+    Optional<Event.Kill> kill =
+        record.firstKill(last.src(), last.timeNanos(), propagation.read().startNanos());
+    if (kill.isPresent()
+        && (attempts > 1 || kill.get().timeNanos() - last.timeNanos() < MAX_RETRY_DELAY_NANOS)) {
+      return Optional.of(
+          Finding.of(
+                  Mistake.LOST_IN_KILL,
+                  "%s, and %s was killed before it sent the value again."
+                      .formatted(loss, last.src()))
+              .withRemedy(
+                  "A kill also empties a node's list of messages to retry. Let the nodes compare"
+                      + " their states from time to time, so that any holder can fill a gap.")
+              .citing(kill.get()));
+    }
+    String retries =
+        attempts == 1
+            ? "nobody sent it again"
+            : "%s stopped after %d tries, at %s"
+                .formatted(last.src(), attempts, Phrases.time(last.timeNanos()));
+    return Optional.of(
+        Finding.of(Mistake.NO_RETRY, "%s, and %s.".formatted(loss, retries))
+            .withRemedy(Remedies.RETRY));
+  }
+
+  /**
+   * Returns whether a chain of links, on each of which some message was sent, leads to the reader.
+   */
+  private boolean canReachReader(String server) {
+    Set<String> reached = new HashSet<>(List.of(server));
+    int size = 0;
+    while (size < reached.size()) {
+      size = reached.size();
+      record.serverMessages().stream()
+          .filter(message -> reached.contains(message.src()))
+          .forEach(message -> reached.add(message.dest()));
+    }
+    return reached.contains(reader());
+  }
+
+  /**
+   * Returns whether some message with the value was on its way to the reader, or reached it late.
+   */
+  private boolean wasSentToReader() {
+    return propagation.carriers().stream()
+        .anyMatch(message -> message.dest().equals(reader()) && !message.wasDropped());
+  }
+
+  /** Finds that the holders, which all stayed up, simply did not send the value to the reader. */
+  private Optional<Finding> findOmission() {
+    Set<String> holders = propagation.holders();
+    if (wasSentToReader()
+        || holders.contains(reader())
+        || holders.stream().anyMatch(holder -> !record.nodes().contains(holder))
+        || holders.stream().anyMatch(record.transcript()::wasKilledOrPaused)
+        || propagation.carriers().stream()
+            .anyMatch(message -> !message.hasArrived() && !message.wasDropped())) {
+      return Optional.empty();
+    }
+    // A dropped request may be the reason why a holder never sent the value in reply.
+    List<TracedMessage> fromHolders =
+        record.peerMessages().stream()
+            .filter(message -> holders.contains(message.src()) && isUpdateForReader(message))
+            .toList();
+    boolean somethingWasDropped =
+        record.serverMessages().stream()
+            .filter(message -> message.id() > propagation.write().request().id())
+            .anyMatch(TracedMessage::wasDropped);
+    Finding omission =
+        Finding.of(
+            Mistake.VALUE_NOT_SENT,
+            "%s, but nobody sent it to %s: only %s had it."
+                .formatted(theWrite(), reader(), Phrases.nodeList(holders)));
+    if (record.peerMessages().stream().noneMatch(this::isUpdateForReader)) {
+      return Optional.of(
+          omission
+              .and("No node ever sent %s anything but acknowledgements.".formatted(reader()))
+              .withRemedy("Check how a node computes the ids of the peers that it sends to."));
+    }
+    if (holders.size() > 1 && holdersNeverForward()) {
+      return Optional.of(
+          omission
+              .and(
+                  "The nodes that received it from %s passed it on to nobody."
+                      .formatted(propagation.origin()))
+              .withRemedy(
+                  "Send each value to all nodes, or let each node pass on the values that are new"
+                      + " to it."));
+    }
+    if (fromHolders.isEmpty()) {
+      return Optional.of(
+          omission
+              .and(
+                  "None of these nodes ever sent %s anything but acknowledgements."
+                      .formatted(reader()))
+              .withRemedy("The links that the nodes use must connect each node to every other."));
+    }
+    TracedMessage last = fromHolders.get(fromHolders.size() - 1);
+    return somethingWasDropped
+        ? Optional.empty()
+        : Optional.of(
+            omission
+                .and(
+                    "Their %s to %s left it out."
+                        .formatted(Phrases.count(fromHolders.size(), "message"), reader()))
+                .withRemedy(
+                    "Check how a node chooses what to send. Can a value be marked as sent, or be"
+                        + " cleared from a batch, before it is in a message?")
+                .citing(last));
+  }
+
+  private boolean isUpdateForReader(TracedMessage message) {
+    boolean isAcknowledgement =
+        (message.isReply() || message.type().endsWith("_ok"))
+            && search.elementsOf(message).isEmpty();
+    return message.dest().equals(reader()) && !isAcknowledgement;
+  }
+
+  private boolean holdersNeverForward() {
+    return propagation.carriers().stream()
+        .allMatch(
+            message ->
+                message.src().equals(propagation.origin())
+                    || message.dest().equals(propagation.origin()));
+  }
+
+  /** Says how far the value got. This is the description if no rule finds a mistake. */
+  Finding describe() {
+    String progress;
+    if (!search.isReliable()) {
+      progress = "The messages do not show values as plain numbers, so it cannot be followed.";
+    } else if (propagation.deliveryToReader().isPresent()) {
+      progress =
+          "It reached %s at %s."
+              .formatted(
+                  reader(), Phrases.time(propagation.deliveryToReader().get().arrivedNanos()));
+    } else {
+      progress = "Only %s had it.".formatted(Phrases.nodeList(propagation.holders()));
+    }
+    return Finding.of(
+            Mistake.UNPROVEN,
+            "%s, but a %s at %s lacks it."
+                .formatted(theWrite(), propagation.read().type(), reader()))
+        .and(progress)
+        .citing(propagation.evidence());
+  }
+
+  private String reader() {
+    return propagation.reader();
+  }
+
+  /** Returns a clause such as "n0 acknowledged value 9". */
+  private String theWrite() {
+    String verb = propagation.write().isOk() ? " acknowledged " : " was given ";
+    return propagation.origin() + verb + propagation.value();
+  }
+}

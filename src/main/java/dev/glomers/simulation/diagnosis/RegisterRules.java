@@ -1,0 +1,378 @@
+package dev.glomers.simulation.diagnosis;
+
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.Json;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.linkv.Counterfactual;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Explains a history of {@code lin-kv} that is not linearizable.
+ *
+ * <p>Clients write the same few values again and again, so a value does not identify its write.
+ * Each rule therefore picks suspect calls by their messages, and then tests its explanation on the
+ * checker: the key's history must become linearizable once the suspects are accounted for.
+ */
+record RegisterRules(RunRecord record) implements DataRules {
+  /** Clients guess the value in a cas, so a correct node refuses some of this many. */
+  private static final int MIN_UNCHECKED_CAS = 5;
+
+  /** How long after the end of a call the rules look for copies of its request. */
+  private static final long MAX_COPY_DELAY_NANOS = 1_000_000_000;
+
+  @Override
+  public Optional<Finding> findMistake(Anomaly anomaly) {
+    Optional<ClientCall> unexplained =
+        anomaly.evidence().operations().stream().findFirst().flatMap(record::firstCallOf);
+    if (unexplained.isEmpty()) {
+      return Optional.empty();
+    }
+    ClientCall call = unexplained.get();
+    List<ClientCall> calls =
+        record.clientCalls().stream()
+            .filter(other -> other.operation() != null && keyOf(other) == keyOf(call))
+            .toList();
+    Case history = new Case(call, calls, new Counterfactual(record.history(), keyOf(call)));
+    return Finding.first(
+            () -> findMissingReplication(anomaly),
+            () -> findStaleStore(history),
+            () -> findLocalRead(history),
+            () -> findEffectiveRefusal(history),
+            () -> findRepetition(history),
+            () -> findMissedWrite(history, anomaly),
+            () -> findUncheckedCas(history))
+        .map(finding -> finding.withDetails(Symptoms.linesOf(anomaly)));
+  }
+
+  /**
+   * The history of the key that is not linearizable.
+   *
+   * @param unexplained the first call whose result no order of the calls explains
+   */
+  private record Case(ClientCall unexplained, List<ClientCall> calls, Counterfactual checker) {
+    Counterfactual untilUnexplained() {
+      return checker.until(Objects.requireNonNull(unexplained.operation()));
+    }
+  }
+
+  private static int keyOf(ClientCall call) {
+    return call.body().get("key").integer().orElse(-1L).intValue();
+  }
+
+  private static Set<Operation> operationsOf(List<ClientCall> calls) {
+    return calls.stream()
+        .map(call -> Objects.requireNonNull(call.operation()))
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<Finding> findMissingReplication(Anomaly anomaly) {
+    boolean involvesSeveralNodes =
+        anomaly.evidence().operations().stream().map(Operation::node).distinct().count() > 1;
+    return involvesSeveralNodes ? DataRules.findIsolation(record) : Optional.empty();
+  }
+
+  private Optional<Finding> findStaleStore(Case history) {
+    return record.storeCallsDuring(history.unexplained).stream()
+        .filter(
+            call ->
+                call.isStale()
+                    && call.previousChange() != null
+                    && call.access().key().equals(Json.of(keyOf(history.unexplained))))
+        .findFirst()
+        .map(
+            call ->
+                StoredValueRules.staleRead(call)
+                    .withRemedy(
+                        "Only lin-kv is linearizable. The other stores may serve old values."));
+  }
+
+  /** Finds that the reads which a node answered alone are all that is wrong with the history. */
+  private Optional<Finding> findLocalRead(Case history) {
+    List<ClientCall> local =
+        history.calls.stream()
+            .filter(call -> call.hasType("read") && call.wasAnswered() && decidedAlone(call))
+            .toList();
+    if (record.nodes().size() < 2
+        || !local.contains(history.unexplained)
+        || !history.checker.isLinearizableWithout(operationsOf(local))) {
+      return Optional.empty();
+    }
+    if (record.transcript().wasKilledOrPaused(history.unexplained.node())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.STALE_LOCAL_READ,
+                "%s answered a read from its own copy, without hearing from any other node, and that copy was out of date."
+                    .formatted(history.unexplained.node()))
+            .withRemedy(
+                "A follower lags behind, and a leader may have been replaced without knowing it. Put"
+                    + " reads into the log, or confirm with a majority before you reply.")
+            .citing(history.unexplained.messages()));
+  }
+
+  /** Returns whether a node replied before any server had answered a message of its own. */
+  private boolean decidedAlone(ClientCall call) {
+    Set<String> contacted = new HashSet<>();
+    for (TracedMessage message : record.messagesDuring(call)) {
+      if (message.src().equals(call.node()) && message.isBetweenServers()) {
+        contacted.add(message.dest());
+      } else if (contacted.contains(message.src()) && message.arrivedNanos() <= call.endNanos()) {
+        return false;
+      }
+    }
+    return call.reply().src().equals(call.node());
+  }
+
+  /** Finds a write that its node refused for good, although the node had passed it on. */
+  private Optional<Finding> findEffectiveRefusal(Case history) {
+    List<ClientCall> suspects =
+        history.calls.stream()
+            .filter(
+                call ->
+                    !call.hasType("read") && Objects.requireNonNull(call.operation()).isRefused())
+            .filter(call -> !history.unexplained.precedes(call))
+            .filter(
+                call ->
+                    !call.gotRegularRefusal()
+                        && (record.serverMessages().isEmpty() || wasAcceptedElsewhere(call)))
+            .toList();
+    return culpritAmong(suspects, history)
+        .map(
+            call ->
+                Finding.of(
+                        Mistake.REFUSED_WRITE_TOOK_EFFECT,
+                        "%s refused a %s with error %s, which promises that it has no effect, but it took effect."
+                            .formatted(call.node(), call.type(), call.result("code")))
+                    .and(copiesOf(call).isEmpty() ? "" : "The node had already passed it on.")
+                    .withRemedy(
+                        "Once a request has been passed on or logged, its outcome is unknown. Reply"
+                            + " with error 0 or 13, or not at all.")
+                    .citing(call.messages())
+                    .citing(copiesOf(call).stream().limit(2).toList()));
+  }
+
+  /** Returns whether a copy of the request reached a server that did not refuse it. */
+  private boolean wasAcceptedElsewhere(ClientCall call) {
+    return copiesOf(call).stream().anyMatch(copy -> copy.hasArrived() && !copy.wasRefused());
+  }
+
+  /** Finds a write that its node passed on more than once, to a server that applied each copy. */
+  private Optional<Finding> findRepetition(Case history) {
+    List<ClientCall> suspects =
+        history.calls.stream()
+            .filter(
+                call ->
+                    !call.hasType("read")
+                        && !history.unexplained.precedes(call)
+                        && forwardsOf(call).size() > 1)
+            .toList();
+    return culpritAmong(suspects, history)
+        .map(
+            call ->
+                Finding.of(
+                        Mistake.APPLIED_TWICE,
+                        "%s passed one %s on to %s %d times, and it took effect more than once."
+                            .formatted(
+                                call.node(),
+                                call.type(),
+                                forwardsOf(call).get(0).dest(),
+                                forwardsOf(call).size()))
+                    .withRemedy(
+                        "A repeated write can undo a later one. Give each request an id and apply"
+                            + " it once, or do not send it again.")
+                    .citing(call.request())
+                    .citing(forwardsOf(call).subList(0, 2)));
+  }
+
+  /**
+   * Returns the delivered copies of a request that its node sent to one server. A leader sends its
+   * log to all peers, and may repeat it without harm, so its messages do not count.
+   */
+  private List<TracedMessage> forwardsOf(ClientCall call) {
+    List<TracedMessage> sent =
+        copiesOf(call).stream()
+            .filter(copy -> copy.src().equals(call.node()) && !copy.isReply())
+            .toList();
+    boolean hasOneReceiver = sent.stream().map(TracedMessage::dest).distinct().count() == 1;
+    return hasOneReceiver
+        ? sent.stream().filter(copy -> copy.hasArrived() && !copy.wasRefused()).toList()
+        : List.of();
+  }
+
+  /**
+   * Returns a suspect whose extra effect the history needs, provided that extra effects of the
+   * suspects make the whole history of the key linearizable.
+   */
+  private static Optional<ClientCall> culpritAmong(List<ClientCall> suspects, Case history) {
+    Counterfactual checker = history.untilUnexplained();
+    if (suspects.isEmpty() || !checker.isLinearizableWithExtraEffects(operationsOf(suspects))) {
+      return Optional.empty();
+    }
+    // The latest suspects are the likeliest, so the earliest are cleared first.
+    List<ClientCall> needed = new ArrayList<>(suspects);
+    for (ClientCall suspect : suspects) {
+      needed.remove(suspect);
+      if (!checker.isLinearizableWithExtraEffects(operationsOf(needed))) {
+        needed.add(suspect);
+      }
+    }
+    return needed.stream().findFirst();
+  }
+
+  /** Finds an acknowledged write that the node which decided a later call had never received. */
+  private Optional<Finding> findMissedWrite(Case history, Anomaly anomaly) {
+    ClientCall later = history.unexplained;
+    return Finding.firstAmong(
+        anomaly.evidence().operations().stream()
+            .flatMap(operation -> record.firstCallOf(operation).stream())
+            .filter(
+                call ->
+                    !call.hasType("read")
+                        && call.isOk()
+                        && call.precedes(later)
+                        && record.storeCalls().isEmpty())
+            .filter(
+                call ->
+                    history.untilUnexplained().isLinearizableWithout(operationsOf(List.of(call))))
+            .toList(),
+        write -> explainMissedWrite(write, later));
+  }
+
+  private Optional<Finding> explainMissedWrite(ClientCall write, ClientCall later) {
+    String decider = deciderOf(later);
+    String claim =
+        "%s acknowledged a %s, but a later %s that %s decided did not see it."
+            .formatted(write.node(), write.type(), later.type(), decider);
+    Optional<Event.Kill> kill = record.firstKill(decider, write.startNanos(), later.startNanos());
+    List<TracedMessage> copies =
+        record.peerMessages().stream()
+            .filter(
+                message ->
+                    message.id() > write.request().id() && message.timeNanos() <= later.endNanos())
+            .filter(message -> contains(message, write))
+            .toList();
+    Set<String> holders = new TreeSet<>(List.of(write.node()));
+    copies.stream()
+        .filter(copy -> copy.arrivedNanos() <= later.endNanos())
+        .forEach(copy -> holders.add(copy.dest()));
+    Finding finding;
+    if (kill.isPresent() && decider.equals(deciderOf(write))) {
+      finding =
+          Finding.of(Mistake.LOST_IN_KILL, claim)
+              .and("That node had been killed in between.")
+              .withRemedy(Remedies.PERSIST)
+              .citing(kill.get());
+    } else if (!holders.contains(decider)
+        && copies.stream().anyMatch(copy -> copy.dest().equals(decider))) {
+      boolean hadMajority = 2 * holders.size() > record.nodes().size();
+      finding =
+          Finding.of(Mistake.DECIDES_WITHOUT_WRITE, claim)
+              .and("Only %s had received the write.".formatted(Phrases.nodeList(holders)))
+              .withRemedy(
+                  hadMajority
+                      ? "A node that lacks a committed write must not lead. Vote only for a candidate whose log is at least as new as your own, and let a leader confirm with a majority that it still leads."
+                      : "Reply to a write only when a majority of the nodes has stored it.")
+              .citing(
+                  copies.stream().filter(copy -> copy.dest().equals(decider)).limit(1).toList());
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(finding.citing(write.messages()).citing(later.messages()));
+  }
+
+  /** Returns the one peer to which a node passed a request on, or else the node itself. */
+  private String deciderOf(ClientCall call) {
+    List<String> receivers =
+        record.messagesDuring(call).stream()
+            .filter(
+                message ->
+                    message.src().equals(call.node())
+                        && record.isBetweenNodes(message)
+                        && contains(message, call))
+            .map(TracedMessage::dest)
+            .distinct()
+            .toList();
+    return receivers.size() == 1 ? receivers.get(0) : call.node();
+  }
+
+  private static boolean contains(TracedMessage message, ClientCall call) {
+    return message.body().descendants().stream().anyMatch(copy -> hasArguments(copy, call));
+  }
+
+  /**
+   * Finds that a cas succeeded on the wrong value, in a run in which no cas ever fails that test.
+   */
+  private Optional<Finding> findUncheckedCas(Case history) {
+    List<ClientCall> all = record.clientCalls("cas");
+    boolean someWereRefused =
+        all.stream()
+            .anyMatch(
+                call ->
+                    call.gotError()
+                        && call.result("code").isInteger(ErrorCode.PRECONDITION_FAILED.code()));
+    long accepted = all.stream().filter(ClientCall::isOk).count();
+    if (!history.unexplained.hasType("cas")
+        || !history.unexplained.isOk()
+        || someWereRefused
+        || accepted < MIN_UNCHECKED_CAS) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.CAS_DOES_NOT_COMPARE,
+                "A cas succeeded although the key held another value, and none of %d was ever refused for that reason."
+                    .formatted(all.size()))
+            .withRemedy(
+                "Compare from with the key's value, and reply with error 22 if they differ.")
+            .citing(history.unexplained.messages()));
+  }
+
+  /**
+   * Returns the messages between servers that contain a client's write or cas. A copy has the
+   * request's arguments, and is told apart from equal requests by its {@code msg_id} or its time.
+   */
+  private List<TracedMessage> copiesOf(ClientCall call) {
+    List<ClientCall> twins =
+        record.clientCalls(call.type()).stream()
+            .filter(other -> !other.equals(call) && hasArguments(other.body(), call))
+            .toList();
+    long endNanos = call.deadlineNanos() + MAX_COPY_DELAY_NANOS;
+    return record.serverMessages().stream()
+        .filter(message -> message.id() > call.request().id() && message.timeNanos() <= endNanos)
+        .filter(
+            message ->
+                message.body().descendants().stream()
+                    .filter(copy -> hasArguments(copy, call))
+                    .anyMatch(
+                        copy ->
+                            twins.stream()
+                                .noneMatch(twin -> couldBeSourceOf(twin, copy, message, call))))
+        .toList();
+  }
+
+  private static boolean couldBeSourceOf(
+      ClientCall twin, JsonTree copy, TracedMessage message, ClientCall call) {
+    String id = copy.get("msg_id").text();
+    boolean hasIdOfCall =
+        id.equals(call.body().get("msg_id").text()) && !id.equals(twin.body().get("msg_id").text());
+    return !hasIdOfCall
+        && twin.request().id() < message.id()
+        && message.timeNanos() - MAX_COPY_DELAY_NANOS <= twin.deadlineNanos();
+  }
+
+  private static boolean hasArguments(JsonTree copy, ClientCall call) {
+    return (call.hasType("cas") ? Stream.of("key", "from", "to") : Stream.of("key", "value"))
+            .allMatch(name -> copy.get(name).text().equals(call.body().get(name).text()))
+        && call.hasType("read") == copy.get("type").text().startsWith("read");
+  }
+}

@@ -1,0 +1,204 @@
+package dev.glomers.simulation.diagnosis;
+
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.History.Clue;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Explains wrong data in the workloads whose nodes keep a set: broadcast and g-set. */
+final class SetRules implements DataRules {
+  private final RunRecord record;
+  private final ValueSearch search;
+
+  SetRules(RunRecord record) {
+    this.record = record;
+    this.search = new ValueSearch(record);
+  }
+
+  @Override
+  public Optional<Finding> findMistake(Anomaly anomaly) {
+    Optional<ClientCall> read =
+        anomaly.evidence().operations().stream().findFirst().flatMap(record::firstCallOf);
+    return switch (anomaly.kind()) {
+      case "phantom" -> read.flatMap(this::findPadding).or(() -> read.flatMap(this::findWrongType));
+      case "duplicate" ->
+          read.flatMap(
+              call -> findDuplicate(call, anomaly.evidence().subjectValue().orElseThrow()));
+      case "lost", "missing", "went-back" ->
+          traceMissingValue(anomaly).flatMap(this::explainMissingValue);
+      default -> Optional.empty();
+    };
+  }
+
+  @Override
+  public Finding describe(Anomaly anomaly) {
+    return traceMissingValue(anomaly)
+        .map(propagation -> new DeliveryRules(record, search, propagation).describe())
+        .orElseGet(() -> Symptoms.describe(anomaly));
+  }
+
+  private Optional<Propagation> traceMissingValue(Anomaly anomaly) {
+    return record.clues(anomaly.kind()).stream()
+        .findFirst()
+        .flatMap(clue -> Propagation.of(clue, record, search));
+  }
+
+  private Optional<Finding> explainMissingValue(Propagation propagation) {
+    StoredValueRules storeRules = new StoredValueRules(record, search);
+    return Finding.first(
+        () -> findPadding(propagation.read()).or(() -> findWrongType(propagation.read())),
+        () -> storeRules.findLoss(propagation.value()),
+        () -> storeRules.findStaleRead(propagation.value(), propagation.read()),
+        () -> storeRules.findUnusedRead(propagation.value(), propagation.read()),
+        () -> new DeliveryRules(record, search, propagation).find(),
+        () -> findDiscardedValue(propagation));
+  }
+
+  /** Finds a reader that had the value, or had been sent it, and yet did not return it. */
+  private Optional<Finding> findDiscardedValue(Propagation propagation) {
+    String reader = propagation.reader();
+    ClientCall read = propagation.read();
+    if (record.transcript().wasKilledOrPaused(reader) || !record.storeCalls().isEmpty()) {
+      return Optional.empty();
+    }
+    List<ClientCall> reads =
+        record.successfulCalls("read").stream().filter(call -> call.node().equals(reader)).toList();
+    int lastWithValue = -1;
+    for (int i = 0; i < reads.size() && reads.get(i).precedes(read); i++) {
+      lastWithValue =
+          ClientValue.returnedBy(reads.get(i)).contains(propagation.value()) ? i : lastWithValue;
+    }
+    if (lastWithValue >= 0 && reads.get(lastWithValue).precedes(propagation.write())) {
+      // The node returned the value before any client had written it, so it was made up.
+      return Optional.empty();
+    }
+    if (lastWithValue >= 0) {
+      return Optional.of(
+          forgotten(propagation.value(), reads.get(lastWithValue), reads.get(lastWithValue + 1)));
+    }
+    if (!propagation.readerHeldValue() || !search.isReliable()) {
+      return Optional.empty();
+    }
+    TracedMessage delivery = propagation.deliveryToReader().orElse(propagation.write().request());
+    String received =
+        "%s received %s from %s"
+            .formatted(
+                reader, propagation.value(), delivery.isFromClient() ? "a client" : delivery.src());
+    Finding finding =
+        delivery.wasRefused()
+            ? Finding.of(Mistake.VALUE_NOT_RETURNED, received + ", but replied with an error.")
+                .withRemedy("Look at the handler of " + delivery.type() + ".")
+                .citing(delivery.withReply())
+            : Finding.of(
+                    Mistake.VALUE_NOT_RETURNED, received + ", but no read there ever returned it.")
+                .and(
+                    !delivery.isFromClient() && search.foreignValuesOf(read).isEmpty()
+                        ? "Its read has no value that came from another node."
+                        : "")
+                .withRemedy(
+                    ("The handler of %s must add each value that it receives to the set that read"
+                            + " returns. Check the field that it reads, its test for duplicates,"
+                            + " and its lock.")
+                        .formatted(delivery.type()));
+    return Optional.of(finding.citing(propagation.evidence()));
+  }
+
+  private Finding forgotten(ClientValue value, ClientCall before, ClientCall after) {
+    Optional<TracedMessage> withoutValue =
+        record.peerMessages().stream()
+            .filter(message -> message.dest().equals(after.node()))
+            .filter(message -> message.arrivedNanos() >= before.startNanos())
+            .filter(message -> message.arrivedNanos() <= after.endNanos())
+            .filter(message -> !search.elementsOf(message).isEmpty())
+            .filter(message -> !search.elementsOf(message).get(value.value()))
+            .reduce((earlier, later) -> later);
+    return Finding.of(
+            Mistake.VALUE_NOT_RETURNED,
+            "%s returned %s in one read, but no longer in the next.".formatted(after.node(), value))
+        .withRemedy(
+            "A set may only grow. Merge a peer's values into it instead of replacing it, and do not"
+                + " clear it after a read or after sending.")
+        .citing(before.reply(), after.reply())
+        .citing(withoutValue.stream().toList());
+  }
+
+  /** Finds a list that begins with one null or zero for each value that follows. */
+  private Optional<Finding> findPadding(ClientCall read) {
+    List<JsonTree> list = listOf(read);
+    List<List<JsonTree>> allLists =
+        record.successfulCalls("read").stream()
+            .map(SetRules::listOf)
+            .filter(other -> !other.isEmpty())
+            .toList();
+    // The lists [0, 0] and [0, 1] look padded, but have other explanations.
+    boolean isUnambiguous =
+        allLists.stream().anyMatch(other -> other.size() > 2 || other.get(0).isNull());
+    if (list.isEmpty() || !isUnambiguous || !allLists.stream().allMatch(SetRules::isPadded)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.GARBLED_VALUE,
+                "%s returned a list that begins with one %s for each real value."
+                    .formatted(read.node(), list.get(0)))
+            .withRemedy(
+                "Do not create the list with its final length and then append to it. In Go, write"
+                    + " make([]int, 0, n).")
+            .citing(read.reply()));
+  }
+
+  private static boolean isPadded(List<JsonTree> list) {
+    return list.size() % 2 == 0
+        && list.subList(0, list.size() / 2).stream()
+            .allMatch(element -> element.isNull() || element.isInteger(0));
+  }
+
+  /** Finds a list with something other than the integers that clients add. */
+  private Optional<Finding> findWrongType(ClientCall read) {
+    return listOf(read).stream()
+        .filter(element -> element.isString() || !element.text().matches("-?\\d+"))
+        .findFirst()
+        .map(
+            element ->
+                Finding.of(
+                        Mistake.GARBLED_VALUE,
+                        "%s returned %s as a value, but clients add only integers."
+                            .formatted(read.node(), Phrases.abbreviate(element.toString())))
+                    .withRemedy(
+                        "Store each value as the integer that arrived. Add the values of a batch"
+                            + " one by one, and check the name of the field that holds them.")
+                    .citing(read.reply()));
+  }
+
+  /** Finds a node that received a value more than once, and kept more than one copy. */
+  private Optional<Finding> findDuplicate(ClientCall read, long element) {
+    Optional<Finding> padding = findPadding(read);
+    ClientValue value = new ClientValue(Clue.NO_KEY, (int) element);
+    List<TracedMessage> deliveries =
+        Stream.concat(
+                search.writerOf(value).map(ClientCall::request).stream(), search.carriersOf(value))
+            .filter(message -> message.dest().equals(read.node()))
+            .filter(message -> message.arrivedNanos() <= read.endNanos())
+            .toList();
+    long copies = listOf(read).stream().filter(listed -> listed.isInteger(element)).count();
+    if (padding.isPresent() || deliveries.size() < copies) {
+      return padding;
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.APPLIED_TWICE,
+                "%s received %s %d times, and its read returned it %d times."
+                    .formatted(read.node(), value, deliveries.size(), copies))
+            .withRemedy(
+                "A value may reach a node more than once. Keep the values in a set, and test and"
+                    + " add under one lock.")
+            .citing(deliveries.subList(0, 2))
+            .citing(read.reply()));
+  }
+
+  private static List<JsonTree> listOf(ClientCall read) {
+    JsonTree messages = read.result("messages");
+    return (messages.isMissing() ? read.result("value") : messages).elements();
+  }
+}

@@ -1,0 +1,141 @@
+package dev.glomers.simulation.diagnosis;
+
+import dev.glomers.simulation.workload.Anomaly;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Explains wrong data in the workloads with transactions, on registers and on lists. */
+final class TransactionRules implements DataRules {
+  /** Kinds of anomalies in which a write did not reach a node that had to see it. */
+  private static final Set<String> MISSED_WRITE_KINDS =
+      Set.of("diverged", "lost-write", "lost-append");
+
+  private final RunRecord record;
+  private final ValueSearch search;
+  private final StoredValueRules storeRules;
+  private final boolean usesLists;
+
+  TransactionRules(RunRecord record) {
+    this.record = record;
+    this.search = new ValueSearch(record);
+    this.storeRules = new StoredValueRules(record, search);
+    this.usesLists =
+        record.clientCalls("txn").stream()
+            .flatMap(call -> call.body().get("txn").elements().stream())
+            .anyMatch(step -> step.get(0).text().equals("append"));
+  }
+
+  @Override
+  public Optional<Finding> findMistake(Anomaly anomaly) {
+    List<ClientCall> calls =
+        anomaly.evidence().operations().stream()
+            .flatMap(operation -> record.firstCallOf(operation).stream())
+            .toList();
+    IsolationRules isolationRules = new IsolationRules(record, search);
+    return Finding.first(
+        isolationRules::findEmptyReads,
+        () ->
+            usesLists ? Finding.firstAmong(calls, this::findListMistakeInStore) : Optional.empty(),
+        () -> isolationRules.find(anomaly, calls),
+        () -> findMissingReplication(anomaly, calls),
+        () ->
+            MISSED_WRITE_KINDS.contains(anomaly.kind())
+                ? findMissedWrite(anomaly.kind())
+                : Optional.empty());
+  }
+
+  /** Follows the appends that a transaction made or missed through the stores. */
+  private Optional<Finding> findListMistakeInStore(ClientCall call) {
+    if (record.storeCalls().isEmpty() || !call.isOk()) {
+      return Optional.empty();
+    }
+    List<ClientValue> missed = missedAppends(call);
+    return Finding.first(
+        () -> Finding.firstAmong(ClientValue.writtenBy(call), storeRules::findLoss),
+        () -> Finding.firstAmong(missed, storeRules::findLoss),
+        () -> Finding.firstAmong(missed, value -> storeRules.findStaleRead(value, call)),
+        () -> Finding.firstAmong(missed, value -> storeRules.findUnusedRead(value, call)));
+  }
+
+  /** Returns the appends that were acknowledged before a transaction, and that its reads lack. */
+  private List<ClientValue> missedAppends(ClientCall reader) {
+    Set<String> readKeys = new HashSet<>();
+    for (JsonTree step : reader.body().get("txn").elements()) {
+      if (step.get(0).text().equals("r")) {
+        readKeys.add(step.get(1).text());
+      }
+    }
+    List<ClientValue> returned = ClientValue.returnedBy(reader);
+    return record.successfulCalls("txn").stream()
+        .filter(writer -> writer.precedes(reader))
+        .flatMap(writer -> ClientValue.writtenBy(writer).stream())
+        .filter(
+            value -> readKeys.contains(String.valueOf(value.key())) && !returned.contains(value))
+        .toList();
+  }
+
+  private Optional<Finding> findMissingReplication(Anomaly anomaly, List<ClientCall> calls) {
+    if (calls.stream().map(ClientCall::node).distinct().count() < 2) {
+      return Optional.empty();
+    }
+    return DataRules.findIsolation(record)
+        .map(finding -> finding.and("Each therefore runs transactions on a database of its own."))
+        .map(finding -> finding.withDetails(Symptoms.linesOf(anomaly)));
+  }
+
+  /**
+   * Follows the write that a final read missed. If two nodes ended with different values, either
+   * one of the two writes never reached the other node, or the nodes chose different winners.
+   */
+  private Optional<Finding> findMissedWrite(String kind) {
+    List<Propagation> writes =
+        record.clues(kind).stream()
+            .limit(2)
+            .flatMap(clue -> Propagation.of(clue, record, search).stream())
+            .toList();
+    Optional<Finding> loss =
+        Finding.firstAmong(
+            writes,
+            write ->
+                Finding.first(
+                    () -> storeRules.findStaleRead(write.value(), write.read()),
+                    () ->
+                        record.storeCalls().isEmpty() && !usesLists
+                            ? new DeliveryRules(record, search, write).find()
+                            : Optional.empty()));
+    if (loss.isPresent()
+        || !kind.equals("diverged")
+        || writes.size() < 2
+        || !record.storeCalls().isEmpty()) {
+      return loss;
+    }
+    if (!writes.stream().allMatch(Propagation::readerHeldValue)
+        || writes.stream()
+            .anyMatch(write -> record.transcript().wasKilledOrPaused(write.reader()))) {
+      return Optional.empty();
+    }
+    Propagation one = writes.get(0);
+    Propagation other = writes.get(1);
+    String claim =
+        "%s and %s both received the values %d and %d of key %d, but %s kept %d and %s kept %d."
+            .formatted(
+                one.reader(),
+                other.reader(),
+                one.value().value(),
+                other.value().value(),
+                one.value().key(),
+                one.reader(),
+                other.value().value(),
+                other.reader(),
+                one.value().value());
+    Finding finding =
+        Finding.of(Mistake.DIFFERENT_WINNERS, claim)
+            .withRemedy(
+                "Each node must apply the writes that it receives, and they arrive in different"
+                    + " orders. Choose the winner by the same rule everywhere, such as a timestamp"
+                    + " and then the node's id.");
+    return Optional.of(finding.citing(one.evidence()).citing(other.evidence()));
+  }
+}
