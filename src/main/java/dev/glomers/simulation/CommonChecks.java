@@ -10,6 +10,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.Workload;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,7 +68,10 @@ final class CommonChecks implements Checker {
     }
     if (stats.availability() < test.share()) {
       Operation firstFailure =
-          stats.failures().stream().filter(Operation::isOfMaelstrom).findFirst().orElseThrow();
+          stats.failures().stream()
+              .filter(Operation::isOfMaelstrom)
+              .min(Comparator.comparing(Operation::isCrash))
+              .orElseThrow();
       findings.add(
           "availability",
           new FailedOperation.LowAvailability(stats.availability(), test.share(), firstFailure));

@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Explains why a counter returned a wrong sum. An add carries no unique value that a {@link
@@ -95,11 +97,24 @@ record CounterRules(RunRecord record) implements DataRules {
 
   /** Returns when a node last sent, before its kill, a message that may have saved its adds. */
   private long lastSaveNanos(Event.Kill kill) {
+    // A write to a key that nobody reads only serves to make later reads fresh.
+    Set<String> readKeys =
+        record.storeCalls().stream()
+            .filter(call -> !call.isPlainWrite())
+            .map(StoreCall::location)
+            .collect(Collectors.toSet());
+    Set<TracedMessage> changesOfReadKeys =
+        record.storeCalls().stream()
+            .filter(
+                call ->
+                    call.changedValue()
+                        && (readKeys.contains(call.location()) || readKeys.isEmpty()))
+            .map(StoreCall::request)
+            .collect(Collectors.toSet());
     return record.serverMessages().stream()
         .filter(message -> message.src().equals(kill.node()) && message.hasArrived())
         .filter(message -> message.timeNanos() <= kill.timeNanos())
-        .filter(
-            message -> !message.isToStore() || !(message.hasType("read") || message.wasRefused()))
+        .filter(message -> !message.isToStore() || changesOfReadKeys.contains(message))
         .mapToLong(TracedMessage::timeNanos)
         .max()
         .orElse(-1);

@@ -156,7 +156,8 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
                 reader(),
                 last.droppedBy(),
                 dropped.size() == 1 ? "only message" : dropped.size() + " messages",
-                Phrases.nodeList(receivers));
+                Phrases.nodeList(receivers)
+                    + (receivers.contains(reader()) ? "" : " on the way to " + reader()));
     Optional<Event.Kill> kill =
         record.firstKill(last.src(), last.timeNanos(), propagation.read().startNanos());
     if (kill.isPresent()
@@ -262,8 +263,8 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
                     "Their %s to %s left it out."
                         .formatted(Phrases.count(fromHolders.size(), "message"), reader()))
                 .withRemedy(
-                    "Check how a node chooses what to send. Can a value be marked as sent, or be"
-                        + " cleared from a batch, before it is in a message?")
+                    "Check how a node chooses the receivers and the contents of a message. A value"
+                        + " may be skipped, or be marked as sent or cleared from a batch too early.")
                 .citing(last));
   }
 
@@ -286,7 +287,7 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
   Finding describe() {
     String progress;
     if (!search.isReliable()) {
-      progress = "The messages do not show values as plain numbers, so it cannot be followed.";
+      progress = "Some values travel in a form that the diagnosis cannot follow.";
     } else if (propagation.deliveryToReader().isPresent()) {
       progress =
           "It reached %s at %s."

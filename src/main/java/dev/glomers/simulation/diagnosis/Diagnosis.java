@@ -206,7 +206,7 @@ public final class Diagnosis {
     DataRules rules = DataRules.forWorkloadOf(record);
     for (Anomaly anomaly : anomalies) {
       Optional<Finding> finding =
-          Symptoms.findSelfEvidentMistake(anomaly).or(() -> rules.findMistake(anomaly));
+          rules.findMistake(anomaly).or(() -> Symptoms.findSelfEvidentMistake(anomaly));
       if (finding.isPresent()) {
         Explanation proven = new Explanation(anomaly.kind(), finding.get());
         return anomaly.beyondMaelstrom() == first.beyondMaelstrom()

@@ -127,11 +127,11 @@ record IsolationRules(RunRecord record, ValueSearch search) {
     }
     ReadOfOwnWrite first = wrong.get(0);
     String claim =
-        "A transaction at %s wrote %s and then read %s."
+        "A transaction at %s wrote %s, but its next read of that key gave %s."
             .formatted(
                 first.call.node(),
                 first.written,
-                first.returned.map(String::valueOf).orElse("nothing"));
+                first.returned.map(String::valueOf).orElse("no value"));
     if (wrong.size() == reads.size() && reads.size() > 1) {
       return Optional.of(
           Finding.of(Mistake.STEPS_OUT_OF_ORDER, claim)
@@ -216,7 +216,11 @@ record IsolationRules(RunRecord record, ValueSearch search) {
     Optional<TracedMessage> alone =
         search
             .carriersOf(value)
-            .filter(message -> message.src().equals(writer.node()) && !last.isIn(message))
+            .filter(
+                message ->
+                    message.src().equals(writer.node())
+                        && message.hasArrived()
+                        && !last.isIn(message))
             .findFirst();
     Optional<Finding> finding = Optional.empty();
     if (alone.isPresent() && (alone.get().isToStore() || !reader.node().equals(writer.node()))) {

@@ -33,7 +33,8 @@ final class LogRules implements DataRules {
     }
     PollContentRules contentRules = new PollContentRules(record, history);
     return Finding.first(
-        new OffsetRules(record, history, search)::find,
+        new KeyCollisionRule(record)::findAmongLogEntries,
+        () -> new OffsetRules(record, history, search).find(contentRules::findWrongSendReply),
         contentRules::find,
         () ->
             contentRules.pollsAgreeWithSends()

@@ -76,7 +76,7 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
     Optional<TracedMessage> lastSent =
         record.messages().stream()
             .filter(message -> message.src().equals(call.node()))
-            .filter(message -> message.isToClient() || message.isRpc())
+            .filter(message -> message.isReply() || message.isRpc())
             .filter(message -> message.timeNanos() <= call.deadlineNanos())
             .reduce((earlier, latest) -> latest);
     Finding stuck =
@@ -85,8 +85,15 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
                 "%s is stuck: it replied to none of the %d requests that clients sent it from %s on."
                     .formatted(call.node(), later.size(), Phrases.time(call.startNanos())))
             .citing(call.request())
-            .citing(lastSent.map(TracedMessage::withReply).orElse(List.of()));
-    if (lastSent.isPresent() && lastSent.get().isRpc() && lastSent.get().reply().isPresent()) {
+            .citing(
+                lastSent.map(sent -> sent.request().orElse(sent).withReply()).orElse(List.of()));
+    boolean waitedInVain =
+        lastSent
+                .filter(sent -> sent.isRpc() && call.spans(sent) && sent.reply().isPresent())
+                .isPresent()
+            && record.messagesDuring(call).stream()
+                .noneMatch(message -> message.src().equals(call.node()) && message.isReply());
+    if (lastSent.isPresent() && waitedInVain) {
       return Optional.of(
           stuck
               .and(
@@ -100,7 +107,7 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
         stuck
             .and("The first of them was " + call.type() + ".")
             .withRemedy(
-                "Look for a deadlock in that handler or the one before it: a lock that is taken"
+                "Look for a deadlock in that handler or in the last one that ran: a lock that is taken"
                     + " twice or not released on some path, a channel that nobody reads, or an"
                     + " endless loop."));
   }

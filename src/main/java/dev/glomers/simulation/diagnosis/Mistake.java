@@ -75,6 +75,8 @@ public enum Mistake {
   LOST_UPDATE,
   /** A node acknowledged a write whose compare-and-set had been refused. */
   IGNORES_REFUSED_CAS,
+  /** Two requests stored different data under one key that each took for new. */
+  STORE_KEY_COLLISION,
   /** A node replaced data that may only grow with less. */
   OVERWRITES_NEWER_VALUE,
 

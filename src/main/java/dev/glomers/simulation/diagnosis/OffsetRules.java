@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Explains why two sends to one key were acknowledged with the same offset. */
@@ -39,7 +40,12 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
     }
   }
 
-  Optional<Finding> find() {
+  /**
+   * Explains the first collision, if there is one.
+   *
+   * @param wrongReplyRule finds a log that is intact, so that only the replies collide
+   */
+  Optional<Finding> find(Supplier<Optional<Finding>> wrongReplyRule) {
     List<Collision> collisions = collisions();
     if (collisions.isEmpty()) {
       return Optional.empty();
@@ -48,6 +54,7 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
     return Finding.first(
             () -> findKill(first).map(first::explainedBy),
             () -> findInAny(collisions, this::findStoreMistake),
+            wrongReplyRule,
             () -> findInAny(collisions.subList(0, 1), this::findLocalCounting),
             () ->
                 findInAny(
@@ -77,7 +84,7 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
   private static Finding reusedOffset(String reason) {
     return Finding.of(Mistake.OFFSET_REUSED, reason)
         .withRemedy(
-            "Take the next offset and advance the counter in one atomic step, which all nodes share.");
+            "Each offset may be given out once. Take it from a counter that all sends to the key share, and advance that counter in the same step.");
   }
 
   private Optional<Finding> findKill(Collision collision) {

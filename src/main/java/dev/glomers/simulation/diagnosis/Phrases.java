@@ -5,7 +5,7 @@ import java.util.Collection;
 /** Formats times, counts, lists of nodes and long texts for the sentences of a {@link Cause}. */
 final class Phrases {
   private static final int MAX_LISTED_NODES = 5;
-  private static final int MAX_QUOTED_CHARS = 120;
+  private static final int MAX_QUOTED_CHARS = 200;
 
   private Phrases() {}
 

@@ -4,8 +4,10 @@ import dev.glomers.simulation.diagnosis.LogHistory.Batch;
 import dev.glomers.simulation.diagnosis.LogHistory.Entry;
 import dev.glomers.simulation.diagnosis.LogHistory.Send;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -18,6 +20,7 @@ final class PollContentRules {
     }
   }
 
+  private final RunRecord record;
   private final LogHistory history;
   private final List<Sighting> sightings = new ArrayList<>();
 
@@ -25,6 +28,7 @@ final class PollContentRules {
   private final List<Sighting> wrong = new ArrayList<>();
 
   PollContentRules(RunRecord record, LogHistory history) {
+    this.record = record;
     this.history = history;
     Set<List<Object>> sent = new HashSet<>();
     record
@@ -66,6 +70,60 @@ final class PollContentRules {
         .map(finding -> finding.citing(first.batch.toEvent()));
   }
 
+  /** Finds that all polls agree on one log, in which a message is not where its send_ok said. */
+  Optional<Finding> findWrongSendReply() {
+    Map<List<Object>, Entry> entryByOffset = new HashMap<>();
+    Map<List<Object>, Entry> entryByMessage = new HashMap<>();
+    for (Sighting sighting : sightings) {
+      Entry entry = sighting.entry;
+      if (!entry.equals(
+              entryByOffset.computeIfAbsent(
+                  List.of(sighting.batch.key(), entry.offset()), unused -> entry))
+          || !entry.equals(
+              entryByMessage.computeIfAbsent(
+                  List.of(sighting.batch.key(), entry.message()), unused -> entry))) {
+        return Optional.empty();
+      }
+    }
+    return wrong.stream()
+        .filter(sighting -> sighting.send.isPresent() && !record.nodesNeverCommunicated())
+        .findFirst()
+        .map(sighting -> wrongSendReply(sighting, sighting.send.orElseThrow()));
+  }
+
+  private Finding wrongSendReply(Sighting sighting, Send send) {
+    Finding finding =
+        Finding.of(
+                Mistake.OFFSETS_DISAGREE,
+                "All polls agree that %s has offset %d, but %s acknowledged it with offset %d."
+                    .formatted(send, sighting.entry.offset(), send.node(), send.offset()))
+            .citing(send.call().messages())
+            .citing(sighting.batch.toEvent());
+    Optional<TracedMessage> ownersReply =
+        record.messagesDuring(send.call()).stream()
+            .filter(
+                message ->
+                    message.src().equals(send.node())
+                        && record.isBetweenNodes(message)
+                        && send.value().isIn(message))
+            .flatMap(message -> message.reply().stream())
+            .filter(reply -> reply.body().get("offset").isInteger(sighting.entry.offset()))
+            .findFirst();
+    if (ownersReply.isPresent()) {
+      return finding
+          .and("The node to which it had passed the send on had reported the right offset.")
+          .withRemedy("Copy the offset from the owner's reply into the reply to the client.")
+          .citing(ownersReply.get());
+    }
+    boolean retried =
+        record.storeCallsDuring(send.call()).stream().anyMatch(StoreCall::isRefusedCas);
+    return finding.withRemedy(
+        "Reply with the offset at which the message was really stored. "
+            + (retried
+                ? "Compute it again when a cas is repeated."
+                : "Determine it in the same step that stores the message."));
+  }
+
   private Optional<Finding> findSwappedPairs() {
     boolean allAreSwapped =
         sightings.stream()
@@ -87,6 +145,20 @@ final class PollContentRules {
         "%s returned message %d for key %s, but no client had sent it to that key."
             .formatted(sighting.batch.node(), sighting.entry.message(), sighting.batch.key());
     if (sighting.entry.message() == 0) {
+      Optional<StoreCall> missingEntry =
+          record.storeCallsDuring(sighting.batch.call()).stream()
+              .filter(call -> call.isRead() && call.request().wasRefused())
+              .filter(
+                  call ->
+                      Numbers.in(call.access().key().toString())
+                          .equals(Numbers.in(sighting.batch.key() + " " + sighting.entry.offset())))
+              .findFirst();
+      if (missingEntry.isPresent()) {
+        return garbled(
+                claim + " The store had replied that this entry does not exist.",
+                "A poll must stop at the first entry that is not stored yet.")
+            .map(finding -> finding.citing(missingEntry.get().messages()));
+      }
       return garbled(
           claim,
           "0 is the value of an entry that was never filled in. Leave out the offsets that hold no"
@@ -149,6 +221,10 @@ final class PollContentRules {
               .withRemedy(
                   "Append a message once. A request that is retried or passed on can arrive again.")
               .citing(send.call().messages()));
+    }
+    // A poll that also shows the message at its right offset has mixed in some other entry.
+    if (sighting.batch.entries().contains(send.entry())) {
+      return Optional.empty();
     }
     boolean onlyCopiesAreWrong =
         wrong.stream()

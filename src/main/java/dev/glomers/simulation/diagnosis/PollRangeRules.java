@@ -196,8 +196,10 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
   }
 
   private Finding skippedKnownEntry(Omission skip) {
-    boolean pollsReturnOneEntry =
-        history.batches().stream().allMatch(batch -> batch.entries().size() <= 1);
+    int longest =
+        history.batches().stream().mapToInt(batch -> batch.entries().size()).max().orElse(0);
+    boolean isFull =
+        skip.batch.entries().size() == longest && longest < history.logOf(skip.send.key()).size();
     return skip.explainedBy(
         Finding.of(
                 Mistake.POLL_WRONG_RANGE,
@@ -208,7 +210,11 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                         skip.send.key(),
                         skip.send.offset(),
                         skip.wasKnownToNode() ? "acknowledged" : "returned"))
-            .and(pollsReturnOneEntry ? "No poll ever returns more than one entry of a key." : "")
+            .and(
+                isFull
+                    ? "No poll returns more than %d of a key, and this one kept the later entries."
+                        .formatted(longest)
+                    : "")
             .withRemedy(
                 "A poll must return consecutive entries, beginning with the first one at or after"
                     + " the requested offset. Check that the entry is stored, and that the offset is"
@@ -317,6 +323,11 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
               () ->
                   storeRules.findStaleRead(value, omission.batch.call()).map(omission::explainedBy),
               () ->
+                  storeRules
+                      .findAnswerFromMemory(value, omission.batch.call())
+                      .filter(found -> omission.batch.entries().isEmpty()),
+              () -> findPollAtNonOwner(omission),
+              () ->
                   Propagation.of(value, lastPoll, record, search)
                       .filter(
                           propagation ->
@@ -328,6 +339,38 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                       .flatMap(
                           propagation -> new DeliveryRules(record, search, propagation).find()));
         });
+  }
+
+  /** Finds a node that passes the sends of a key on to its owner, but not the polls. */
+  private Optional<Finding> findPollAtNonOwner(Omission omission) {
+    String node = omission.batch.node();
+    List<Send> log = history.logOf(omission.send.key());
+    boolean neverSeesTheLog =
+        history.batchesOf(omission.send.key()).stream()
+                .filter(batch -> batch.node().equals(node))
+                .allMatch(batch -> batch.entries().isEmpty())
+            && log.stream()
+                .flatMap(send -> search.carriersOf(send.value()))
+                .noneMatch(message -> message.dest().equals(node) && !message.isReply());
+    if (!neverSeesTheLog
+        || record.consultedPeer(omission.batch.call())
+        || !record.storeCallsDuring(omission.batch.call()).isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<ClientCall> forwarded =
+        history.sends().stream()
+            .map(Send::call)
+            .filter(call -> call.node().equals(node) && record.consultedPeer(call))
+            .findFirst();
+    return forwarded.map(
+        call ->
+            omission.explainedBy(
+                Finding.of(
+                        Mistake.NOT_REPLICATED,
+                        "%s passes sends on to another node, but answers polls from its own memory. Nobody sends it the log of key %s."
+                            .formatted(node, omission.send.key()))
+                    .withRemedy(
+                        "Pass a poll on to the owner of each key, or let the owner replicate its log.")));
   }
 
   private ClientCall lastPollAt(String node) {

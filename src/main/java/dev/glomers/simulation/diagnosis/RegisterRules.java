@@ -45,7 +45,7 @@ record RegisterRules(RunRecord record) implements DataRules {
     return Finding.first(
             () -> findMissingReplication(anomaly),
             () -> findStaleStore(history),
-            () -> findLocalRead(history),
+            () -> findLocalRead(history, anomaly),
             () -> findEffectiveRefusal(history),
             () -> findRepetition(history),
             () -> findMissedWrite(history, anomaly),
@@ -96,7 +96,7 @@ record RegisterRules(RunRecord record) implements DataRules {
   }
 
   /** Finds that the reads which a node answered alone are all that is wrong with the history. */
-  private Optional<Finding> findLocalRead(Case history) {
+  private Optional<Finding> findLocalRead(Case history, Anomaly anomaly) {
     List<ClientCall> local =
         history.calls.stream()
             .filter(call -> call.hasType("read") && call.wasAnswered() && decidedAlone(call))
@@ -106,7 +106,11 @@ record RegisterRules(RunRecord record) implements DataRules {
         || !history.checker.isLinearizableWithout(operationsOf(local))) {
       return Optional.empty();
     }
-    if (record.transcript().wasKilledOrPaused(history.unexplained.node())) {
+    // A node's copy cannot lack a write that the node itself decided, unless it forgot the write.
+    String reader = history.unexplained.node();
+    List<ClientCall> writes = acknowledgedWritesIn(anomaly, history.unexplained);
+    boolean missedAnotherNodesWrite = !writes.isEmpty() && !deciderOf(writes.get(0)).equals(reader);
+    if (!missedAnotherNodesWrite || record.transcript().wasKilledOrPaused(reader)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -174,6 +178,7 @@ record RegisterRules(RunRecord record) implements DataRules {
                 call ->
                     !call.hasType("read")
                         && !history.unexplained.precedes(call)
+                        && !(call.wasAnswered() && decidedAlone(call))
                         && forwardsOf(call).size() > 1)
             .toList();
     return culpritAmong(suspects, history)
@@ -233,19 +238,21 @@ record RegisterRules(RunRecord record) implements DataRules {
   private Optional<Finding> findMissedWrite(Case history, Anomaly anomaly) {
     ClientCall later = history.unexplained;
     return Finding.firstAmong(
-        anomaly.evidence().operations().stream()
-            .flatMap(operation -> record.firstCallOf(operation).stream())
-            .filter(
-                call ->
-                    !call.hasType("read")
-                        && call.isOk()
-                        && call.precedes(later)
-                        && record.storeCalls().isEmpty())
+        acknowledgedWritesIn(anomaly, later).stream()
+            .filter(call -> record.storeCalls().isEmpty())
             .filter(
                 call ->
                     history.untilUnexplained().isLinearizableWithout(operationsOf(List.of(call))))
             .toList(),
         write -> explainMissedWrite(write, later));
+  }
+
+  /** Returns the writes in an anomaly's evidence that were acknowledged before a call began. */
+  private List<ClientCall> acknowledgedWritesIn(Anomaly anomaly, ClientCall later) {
+    return anomaly.evidence().operations().stream()
+        .flatMap(operation -> record.firstCallOf(operation).stream())
+        .filter(call -> !call.hasType("read") && call.isOk() && call.precedes(later))
+        .toList();
   }
 
   private Optional<Finding> explainMissedWrite(ClientCall write, ClientCall later) {
@@ -259,7 +266,7 @@ record RegisterRules(RunRecord record) implements DataRules {
             .filter(
                 message ->
                     message.id() > write.request().id() && message.timeNanos() <= later.endNanos())
-            .filter(message -> contains(message, write))
+            .filter(message -> contains(message, write) || containsResultOf(message, write))
             .toList();
     Set<String> holders = new TreeSet<>(List.of(write.node()));
     copies.stream()
@@ -273,7 +280,7 @@ record RegisterRules(RunRecord record) implements DataRules {
               .withRemedy(Remedies.PERSIST)
               .citing(kill.get());
     } else if (!holders.contains(decider)
-        && copies.stream().anyMatch(copy -> copy.dest().equals(decider))) {
+        && copies.stream().anyMatch(copy -> copy.src().equals(deciderOf(write)))) {
       boolean hadMajority = 2 * holders.size() > record.nodes().size();
       finding =
           Finding.of(Mistake.DECIDES_WITHOUT_WRITE, claim)
@@ -303,6 +310,19 @@ record RegisterRules(RunRecord record) implements DataRules {
             .distinct()
             .toList();
     return receivers.size() == 1 ? receivers.get(0) : call.node();
+  }
+
+  /** Returns whether a message replicates a cas as a plain write of its new value. */
+  private static boolean containsResultOf(TracedMessage message, ClientCall cas) {
+    return message.body().descendants().stream()
+        .anyMatch(
+            copy ->
+                copy.get("key").isInteger(keyOf(cas))
+                    && cas.body()
+                        .get("to")
+                        .integer()
+                        .filter(copy.get("value")::isInteger)
+                        .isPresent());
   }
 
   private static boolean contains(TracedMessage message, ClientCall call) {
@@ -365,7 +385,9 @@ record RegisterRules(RunRecord record) implements DataRules {
     String id = copy.get("msg_id").text();
     boolean hasIdOfCall =
         id.equals(call.body().get("msg_id").text()) && !id.equals(twin.body().get("msg_id").text());
+    boolean isAtSender = twin.node().equals(message.src()) || !call.node().equals(message.src());
     return !hasIdOfCall
+        && isAtSender
         && twin.request().id() < message.id()
         && message.timeNanos() - MAX_COPY_DELAY_NANOS <= twin.deadlineNanos();
   }

@@ -1,20 +1,15 @@
 package dev.glomers.simulation.diagnosis;
 
-import dev.glomers.protocol.Json;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.LongBinaryOperator;
 
 /** Explains a wrong read of a counter whose nodes send each other deltas or totals. */
 record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
-  /** The fewest reads that a way of merging must predict before it counts as the node's way. */
-  private static final int MIN_PREDICTED_READS = 3;
 
   /** A field that holds an integer in the messages of one type between nodes. */
   private record Field(String type, String name) {
@@ -28,8 +23,7 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
         () -> read.isFinal() ? DataRules.findIsolation(record()) : Optional.empty(),
         this::findUnreachablePeer,
         () -> Finding.firstAmong(fields(), this::findDroppedDeltas),
-        () -> Finding.firstAmong(fields(), this::findWrongMerge),
-        this::findOnlyOwnAdds,
+        new MergeRules(history, read)::find,
         this::findMishandledNegativeAdds);
   }
 
@@ -119,93 +113,6 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
                 "Send each node's own total again and again, and keep the greatest total of each"
                     + " node. A lost message then does no harm, and neither does a repeated one.")
             .citing(dropped.get(0), dropped.get(dropped.size() - 1)));
-  }
-
-  /** Replays the node's input with each way of merging, to find one that predicts its reads. */
-  private Optional<Finding> findWrongMerge(Field field) {
-    List<TracedMessage> received =
-        record().peerMessages().stream()
-            .filter(
-                message ->
-                    message.dest().equals(read.node()) && message.arrivedNanos() <= read.endNanos())
-            .filter(message -> field.valueIn(message).orElse(0L) != 0)
-            .toList();
-    if (received.isEmpty() || predictsReads(field, (own, number) -> own)) {
-      return Optional.empty();
-    }
-    TracedMessage example = received.get(received.size() - 1);
-    String source = "the field %s of each %s".formatted(Json.of(field.name), field.type);
-    String perNode =
-        "Keep one total for each node, let it only grow, and add the totals up for a read.";
-    Finding finding;
-    if (predictsReads(field, Math::max)) {
-      finding =
-          Finding.of(
-                  Mistake.WRONG_MERGE,
-                  "It keeps the greater of its own total and %s, so concurrent adds at different nodes are lost."
-                      .formatted(source))
-              .withRemedy(perNode);
-    } else if (predictsReads(field, (own, number) -> number)) {
-      finding =
-          Finding.of(Mistake.WRONG_MERGE, "It replaces its own total with %s.".formatted(source))
-              .withRemedy(perNode);
-    } else if (returned() > CounterHistory.sumOf(history.adds())
-        && history.onlyGrows()
-        && predictsReads(field, Long::sum)) {
-      finding =
-          Finding.of(
-                  Mistake.APPLIED_TWICE,
-                  "It adds %s to its total, although these messages repeat adds that it has counted already."
-                      .formatted(source))
-              .withRemedy(perNode);
-    } else {
-      return Optional.empty();
-    }
-    return Optional.of(finding.citing(example, read.reply()));
-  }
-
-  /** Returns whether a way of merging yields the wrong read, and nearly all reads before it. */
-  private boolean predictsReads(Field field, LongBinaryOperator merge) {
-    List<TracedMessage> input =
-        record().messages().stream()
-            .filter(message -> message.dest().equals(read.node()) && message.hasArrived())
-            .sorted(Comparator.comparingLong(TracedMessage::arrivedNanos))
-            .toList();
-    long total = 0;
-    int reads = 0;
-    int predicted = 0;
-    for (TracedMessage message : input) {
-      if (!message.isFromClient()) {
-        Optional<Long> number = field.valueIn(message);
-        total = number.isPresent() ? merge.applyAsLong(total, number.get()) : total;
-      } else if (message.hasType("add")) {
-        total += message.body().get("delta").integer().orElse(0L);
-      } else if (message.hasType("read") && message.reply().isPresent()) {
-        boolean isRight = message.reply().get().body().get("value").isInteger(total);
-        reads++;
-        predicted += isRight ? 1 : 0;
-        if (message.equals(read.request())) {
-          return isRight && predicted >= MIN_PREDICTED_READS && 4 * predicted >= 3 * reads;
-        }
-      }
-    }
-    return false;
-  }
-
-  private Optional<Finding> findOnlyOwnAdds() {
-    long own = CounterHistory.sumOf(history.acknowledgedAt(read.node()));
-    boolean followsOwnAdds = predictsReads(new Field("", ""), (total, number) -> total);
-    if (!read.isFinal() || own == 0 || returned() != own || !followsOwnAdds) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Finding.of(
-                Mistake.PARTIAL_SUM,
-                "Its reads return only the sum of the adds that clients sent to it.")
-            .withRemedy(
-                "A read must include the other nodes' adds. Check that they are sent, and what the receiver does with them.")
-            .citing(read.reply())
-            .withDetails(TrafficRules.countByType(record().serverMessages())));
   }
 
   /** Finds that the reads count the positive adds, but drop or invert the negative ones. */

@@ -38,7 +38,7 @@ record RpcRules(RunRecord record, ClientCall call) {
     for (TracedMessage rpc : rpcs) {
       if (isOutstanding(rpc, call, rpcs)
           && awaitedByType.computeIfAbsent(rpc.type(), this::isAwaited)) {
-        return explainOutstanding(rpc);
+        return explainOutstanding(rpc).or(() -> findLongChain(rpcs));
       }
     }
     return findLongChain(rpcs);
@@ -213,39 +213,49 @@ record RpcRules(RunRecord record, ClientCall call) {
 
   /** Returns whether the receiver of an RPC went on exchanging messages with its peers. */
   private boolean reactsToPeersAfter(TracedMessage rpc) {
+    // Timeouts may end a deadlock. But if no such RPC was ever answered, only a permanent
+    // standstill
+    // tells a deadlock from a handler that does not reply.
+    long untilNanos =
+        wasEverAnswered(rpc.type()) ? call.deadlineNanos() - SETTLING_NANOS : TracedMessage.NEVER;
     List<TracedMessage> sentLater =
         record.peerMessages().stream()
             .filter(message -> message.src().equals(rpc.dest()))
             .filter(message -> message.timeNanos() > rpc.arrivedNanos() + SETTLING_NANOS)
-            .filter(message -> message.timeNanos() < call.deadlineNanos() - SETTLING_NANOS)
+            .filter(message -> message.timeNanos() < untilNanos)
             .toList();
     return sentLater.stream().anyMatch(message -> message.isReply() || message.hasType(rpc.type()));
   }
 
   /** Finds a node that spent the client's whole wait on one round trip after another. */
   private Optional<Finding> findLongChain(List<TracedMessage> rpcs) {
+    List<TracedMessage> chain = new ArrayList<>();
     long busyNanos = 0;
     long previousReplyNanos = 0;
     for (TracedMessage rpc : rpcs) {
-      if (rpc.timeNanos() < previousReplyNanos || rpc.replyArrivedNanos() == TracedMessage.NEVER) {
-        return Optional.empty();
+      if (rpc.timeNanos() >= previousReplyNanos && rpc.replyArrivedNanos() != TracedMessage.NEVER) {
+        chain.add(rpc);
+        previousReplyNanos = rpc.replyArrivedNanos();
+        busyNanos += previousReplyNanos - rpc.timeNanos();
       }
-      previousReplyNanos = rpc.replyArrivedNanos();
-      busyNanos += previousReplyNanos - rpc.timeNanos();
     }
     long waitNanos = call.deadlineNanos() - call.startNanos();
-    if (!call.timedOut() || rpcs.size() < MIN_SEQUENTIAL_RPCS || 10 * busyNanos < 8 * waitNanos) {
+    boolean repliedLate = call.timedOut() && call.request().reply().isPresent();
+    if (!repliedLate
+        || chain.size() < MIN_SEQUENTIAL_RPCS
+        || 10 * busyNanos < 7 * waitNanos
+        || !isAwaited(chain.get(0).type())) {
       return Optional.empty();
     }
     return Optional.of(
         Finding.of(
                 Mistake.TOO_MANY_ROUND_TRIPS,
                 "While the client waited, the node made %d round trips, one after another."
-                    .formatted(rpcs.size()))
+                    .formatted(chain.size()))
             .withRemedy(
                 "Each round trip costs twice the network's latency. Send requests concurrently,"
                     + " fetch more with each, and do not hold a lock while you wait.")
-            .citing(call.request(), rpcs.get(0), rpcs.get(rpcs.size() - 1))
-            .withDetails(TrafficRules.countByType(rpcs)));
+            .citing(call.request(), chain.get(0), chain.get(chain.size() - 1))
+            .withDetails(TrafficRules.countByType(chain)));
   }
 }

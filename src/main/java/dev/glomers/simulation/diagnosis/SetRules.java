@@ -2,8 +2,13 @@ package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.History.Clue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Explains wrong data in the workloads whose nodes keep a set: broadcast and g-set. */
@@ -51,8 +56,39 @@ final class SetRules implements DataRules {
         () -> storeRules.findLoss(propagation.value()),
         () -> storeRules.findStaleRead(propagation.value(), propagation.read()),
         () -> storeRules.findUnusedRead(propagation.value(), propagation.read()),
+        () -> findDiscardingHolder(propagation),
         () -> new DeliveryRules(record, search, propagation).find(),
         () -> findDiscardedValue(propagation));
+  }
+
+  /**
+   * Finds any node whose last read lacks a value that had reached it. Such a node has nothing to
+   * pass on, so it is the reason why the value is missing further along. The greatest missing value
+   * is examined too, because a small number may be in a set by accident.
+   */
+  private Optional<Finding> findDiscardingHolder(Propagation missing) {
+    Map<String, ClientCall> lastReads = new HashMap<>();
+    record.successfulCalls("read").stream()
+        .filter(ClientCall::isFinal)
+        .forEach(read -> lastReads.putIfAbsent(read.node(), read));
+    Set<ClientValue> returned = new HashSet<>(ClientValue.returnedBy(missing.read()));
+    Optional<Propagation> greatest =
+        record.clientCalls().stream()
+            .filter(call -> call.isOk() && !call.isFinal() && missing.read().isFinal())
+            .flatMap(call -> ClientValue.writtenBy(call).stream())
+            .filter(value -> !returned.contains(value))
+            .reduce((smaller, greater) -> greater)
+            .flatMap(value -> Propagation.of(value, missing.read(), record, search));
+    List<Propagation> discarded = new ArrayList<>();
+    for (Propagation spread : Stream.concat(Stream.of(missing), greatest.stream()).toList()) {
+      for (String holder : spread.holders()) {
+        ClientCall read = lastReads.get(holder);
+        if (read != null && !ClientValue.returnedBy(read).contains(spread.value())) {
+          Propagation.of(spread.value(), read, record, search).ifPresent(discarded::add);
+        }
+      }
+    }
+    return Finding.firstAmong(discarded, this::findDiscardedValue);
   }
 
   /** Finds a reader that had the value, or had been sent it, and yet did not return it. */
@@ -77,7 +113,7 @@ final class SetRules implements DataRules {
       return Optional.of(
           forgotten(propagation.value(), reads.get(lastWithValue), reads.get(lastWithValue + 1)));
     }
-    if (!propagation.readerHeldValue() || !search.isReliable()) {
+    if (!propagation.readerHeldValue()) {
       return Optional.empty();
     }
     TracedMessage delivery = propagation.deliveryToReader().orElse(propagation.write().request());
@@ -97,9 +133,9 @@ final class SetRules implements DataRules {
                         ? "Its read has no value that came from another node."
                         : "")
                 .withRemedy(
-                    ("The handler of %s must add each value that it receives to the set that read"
-                            + " returns. Check the field that it reads, its test for duplicates,"
-                            + " and its lock.")
+                    ("The handler of %s must add each value to the set that read returns, and"
+                            + " nothing may replace that set. Check the field that it reads, its"
+                            + " test for duplicates, and its lock.")
                         .formatted(delivery.type()));
     return Optional.of(finding.citing(propagation.evidence()));
   }

@@ -79,6 +79,7 @@ final class StoredCounterRules {
     return Finding.first(
         this::findLostUpdate,
         this::findIgnoredRefusal,
+        this::findMiscalculatedCas,
         this::findLoweredTotal,
         () -> isFinal ? findWrongIncrements() : Optional.empty(),
         this::findStaleRead);
@@ -118,6 +119,11 @@ final class StoredCounterRules {
         .filter(call -> total(call.result()) != total(call.valueAfter()))
         .filter(
             call ->
+                read.spans(call.request())
+                    || history.addsAt(read.node()).stream()
+                        .noneMatch(add -> add.spans(call.request())))
+        .filter(
+            call ->
                 total(call.result()) == returned
                     || (sumOfResults == returned && seen.contains(call)))
         .findFirst()
@@ -130,7 +136,7 @@ final class StoredCounterRules {
             .anyMatch(message -> message.src().equals(read.node()) && message.isBetweenServers());
     StoreCall lastChange =
         calls.stream()
-            .filter(StoreCall::changedValue)
+            .filter(call -> call.changedValue() && call.reply().id() < read.request().id())
             .reduce((earlier, later) -> later)
             .orElse(null);
     boolean refreshedSince =
@@ -139,7 +145,9 @@ final class StoredCounterRules {
                 .anyMatch(
                     call ->
                         call.node().equals(read.node())
-                            && call.reply().id() > lastChange.reply().id());
+                            && call.reply().id() > lastChange.reply().id()
+                            && call.reply().id() < read.reply().id()
+                            && !call.isStale());
     if (lastChange == null || askedOthers || refreshedSince) {
       return Optional.empty();
     }
@@ -161,8 +169,18 @@ final class StoredCounterRules {
             .filter(call -> seen.stream().noneMatch(call::hasSameLocation))
             .map(StoreCall::location)
             .toList();
-    if (unread.isEmpty()
-        || seen.stream().mapToLong(call -> total(call.result())).sum() != returned) {
+    long sumOfResults = seen.stream().mapToLong(call -> total(call.result())).sum();
+    if (sumOfResults == history.acknowledgedSumBefore(read)
+        && seen.stream().anyMatch(call -> total(call.result()) == returned)) {
+      return Optional.of(
+          Finding.of(
+                  Mistake.PARTIAL_SUM,
+                  "The node read totals from the store that add up to the right sum, but returned only one of them.")
+              .withRemedy("A read must add up the totals of all nodes.")
+              .citing(seen.stream().map(StoreCall::reply).toList())
+              .citing(read.reply()));
+    }
+    if (unread.isEmpty() || sumOfResults != returned) {
       return Optional.empty();
     }
     return Optional.of(
@@ -235,6 +253,66 @@ final class StoredCounterRules {
     return Optional.empty();
   }
 
+  /**
+   * Finds a node that makes one successful cas for each add, but by another amount than its delta.
+   */
+  private Optional<Finding> findMiscalculatedCas() {
+    for (ClientCall add : record.successfulCalls("add")) {
+      List<StoreCall> during = record.storeCallsDuring(add);
+      List<StoreCall> changes =
+          during.stream()
+              .filter(call -> call.changedValue() && counterKeys.contains(call.location()))
+              .toList();
+      if (changes.size() != 1
+          || changes.get(0).isPlainWrite()
+          || changes.get(0).valueAfter().integer().isEmpty()
+          || increment(changes.get(0)) == CounterHistory.deltaOf(add)
+          || !record.peerMessages().isEmpty()
+          || history.addsAt(add.node()).stream()
+              .anyMatch(other -> !other.equals(add) && other.overlaps(add))
+          || !makesOneCasPerAdd(add.node())) {
+        continue;
+      }
+      StoreCall cas = changes.get(0);
+      Optional<StoreCall> refused =
+          during.stream()
+              .filter(
+                  call -> call.isRefusedCas() && total(call.proposal()) == total(cas.proposal()))
+              .findFirst();
+      return Optional.of(
+          Finding.of(
+                  Mistake.ADDS_NOT_STORED,
+                  "For an add of %d, %s changed %s from %d to %d."
+                      .formatted(
+                          CounterHistory.deltaOf(add),
+                          add.node(),
+                          cas.location(),
+                          total(cas.valueBefore()),
+                          total(cas.valueAfter())))
+              .and(
+                  refused.isPresent()
+                      ? "Its retry had a new from, but the same to as the refused cas."
+                      : "")
+              .withRemedy("In each attempt, to must be from plus the delta.")
+              .citing(add.request(), cas.request())
+              .citing(refused.map(StoreCall::messages).orElse(List.of())));
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Returns whether a node changes the counter only while an add is in progress, and so buffers
+   * none.
+   */
+  private boolean makesOneCasPerAdd(String node) {
+    return history.acknowledgedAt(node).stream()
+        .filter(add -> CounterHistory.deltaOf(add) != 0)
+        .allMatch(
+            add ->
+                record.storeCallsDuring(add).stream()
+                    .anyMatch(call -> call.request().hasType("cas") && !call.isRefusedCas()));
+  }
+
   private long storedBy(String node) {
     return calls.stream()
         .filter(call -> call.node().equals(node))
@@ -269,9 +347,11 @@ final class StoredCounterRules {
                                 total(call.valueBefore()),
                                 total(call.valueAfter())))
                     .withRemedy(
-                        "A node must not replace the stored total with one that it computed from"
-                            + " its own memory or an old read. Add to the stored value with cas, or"
-                            + " give each node a key that one handler writes at a time.")
+                        total(call.valueAfter()) == 0
+                            ? "Do not initialize the key with a write, because other nodes may be using it already. Treat a missing key as 0, and pass create_if_not_exists with the cas."
+                            : "A node must not replace the stored total with one that it computed from"
+                                + " its own memory or an old read. Add to the stored value with cas, or"
+                                + " give each node a key that one handler writes at a time.")
                     .citing(
                         Objects.requireNonNull(call.previousChange()).request(), call.request()));
   }
@@ -294,23 +374,17 @@ final class StoredCounterRules {
       boolean isShort = stored < acknowledged && returned < history.acknowledgedSumBefore(read);
       boolean isExcess = stored > requested && returned > CounterHistory.sumOf(history.adds());
       if (holdsPlainNumbers && (isShort || isExcess)) {
-        List<StoreCall> refused =
-            calls.stream().filter(call -> call.node().equals(node) && call.isRefusedCas()).toList();
+
         return Optional.of(
             Finding.of(
                     isShort ? Mistake.ADDS_NOT_STORED : Mistake.APPLIED_TWICE,
                     "%s acknowledged adds with a sum of %d, but its writes raised the store by %d."
                         .formatted(node, acknowledged, stored))
-                .and(
-                    refused.isEmpty()
-                        ? ""
-                        : "The store refused %d of its cas requests.".formatted(refused.size()))
                 .withRemedy(
                     isShort
-                        ? "Keep each delta until a write that includes it has succeeded."
+                        ? "Each delta must end up in a write that succeeds. If the node buffers deltas, keep them until then."
                         : "Add each delta once. A cas that timed out may have succeeded, and a"
-                            + " buffer of deltas must be cleared once it is stored.")
-                .citing(refused.isEmpty() ? List.of() : refused.get(0).messages()));
+                            + " buffer of deltas must be cleared once it is stored."));
       }
     }
     return Optional.empty();

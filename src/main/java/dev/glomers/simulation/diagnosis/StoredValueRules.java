@@ -82,12 +82,33 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
     if (erasure.isPlainWrite() && extendsAnOldRead && !neverGrows) {
       return lostUpdate(erasure, overwritten).and("That erased " + value + ".");
     }
-    return Finding.of(
-            Mistake.OVERWRITES_NEWER_VALUE,
-            "%s replaced the list at %s with one that lacks %s, which had been acknowledged."
-                .formatted(erasure.node(), erasure.location(), value))
-        .withRemedy("Build the new contents from all that the store holds. " + Remedies.DECODE)
-        .citing(overwritten.request(), erasure.request());
+    Optional<StoreCall> refused =
+        record.storeCalls().stream()
+            .filter(
+                call ->
+                    call.isRefusedCas()
+                        && call.node().equals(erasure.node())
+                        && call.hasSameLocation(erasure))
+            .filter(
+                call ->
+                    call.reply().id() < erasure.request().id()
+                        && call.proposal().toString().equals(erasure.proposal().toString()))
+            .findFirst();
+    Finding finding =
+        Finding.of(
+                Mistake.OVERWRITES_NEWER_VALUE,
+                "%s replaced the list at %s with one that lacks %s, which had been acknowledged."
+                    .formatted(erasure.node(), erasure.location(), value))
+            .withRemedy("Build the new contents from all that the store holds. " + Remedies.DECODE)
+            .citing(overwritten.request(), erasure.request());
+    if (refused.isEmpty() || neverGrows) {
+      return finding;
+    }
+    return finding
+        .and("It had repeated a refused cas with a new from, but with the same to.")
+        .withRemedy(
+            "After a refused cas, compute the new contents again from the value that you read.")
+        .citing(refused.get().request());
   }
 
   /** Returns whether no change of a key ever made its contents longer than the first did. */
@@ -104,15 +125,61 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
   Optional<Finding> findStaleRead(ClientValue value, ClientCall read) {
     List<StoreCall> holding =
         record.storeCallsDuring(read).stream()
-            .filter(
-                call -> call.isRead() && value.isStoredAs(call.access().key(), call.valueAfter()))
+            .filter(call -> call.isRead() && holds(call, call.valueAfter(), value))
             .toList();
-    boolean allAreStale =
-        holding.stream().noneMatch(call -> value.isStoredAs(call.access().key(), call.result()));
+    boolean allAreStale = holding.stream().noneMatch(call -> holds(call, call.result(), value));
     return holding.stream()
         .filter(call -> allAreStale && call.previousChange() != null)
         .findFirst()
         .map(StoredValueRules::staleRead);
+  }
+
+  /**
+   * Returns whether the contents of a key include a value. A key with a made-up name counts if the
+   * request that wrote the value also wrote that key.
+   */
+  private boolean holds(StoreCall call, JsonTree contents, ClientValue value) {
+    StoreCall change = call.previousChange();
+    boolean wasWrittenForValue =
+        change != null
+            && search
+                .writerOf(value)
+                .filter(
+                    write -> write.node().equals(change.node()) && write.spans(change.request()))
+                .isPresent();
+    return value.isStoredAs(call.access().key(), contents)
+        || (wasWrittenForValue
+            && contents.elements().stream().anyMatch(element -> element.isInteger(value.value())));
+  }
+
+  /** Finds a node that keeps its data in a store, but answered a read without asking that store. */
+  Optional<Finding> findAnswerFromMemory(ClientValue value, ClientCall read) {
+    boolean askedNobody =
+        record.peerMessages().isEmpty()
+            && record.messagesDuring(read).stream()
+                .noneMatch(message -> message.src().equals(read.node()) && message.isToStore());
+    return search
+        .writerOf(value)
+        .filter(write -> askedNobody && write.isOk() && write.precedes(read))
+        .flatMap(
+            write ->
+                record.storeCallsDuring(write).stream()
+                    .filter(
+                        call ->
+                            call.changedValue()
+                                && !call.valueAfter().integer().isPresent()
+                                && Numbers.in(call.valueAfter().toString()).contains(value.value()))
+                    .findFirst())
+        .map(
+            stored ->
+                Finding.of(
+                        Mistake.STALE_LOCAL_READ,
+                        "%s had stored %s, but %s later answered a %s from its own memory, without asking the store."
+                            .formatted(stored.node(), value, read.node(), read.type()))
+                    .withRemedy(
+                        "A cached copy goes out of date whenever another handler or node writes. Read the store for each request.")
+                    .citing(stored.request())
+                    .citing(read.messages()));
   }
 
   /** Finds that a reply lacks a value which the store had just given to the node. */

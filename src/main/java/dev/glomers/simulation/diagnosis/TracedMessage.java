@@ -191,7 +191,7 @@ final class TracedMessage implements Event {
 
   @Override
   public List<String> describe() {
-    String fate = wasDropped() ? ", dropped by " + droppedBy() : "";
+    String fate = wasDropped() && isBetweenServers() ? ", dropped by " + droppedBy() : "";
     return List.of(src() + " to " + dest() + fate + ": " + Phrases.abbreviate(compactBody()));
   }
 

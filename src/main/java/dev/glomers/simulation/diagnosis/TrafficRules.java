@@ -131,7 +131,7 @@ record TrafficRules(RunRecord record) {
   static List<String> countByType(List<TracedMessage> messages) {
     return countsByType(messages).stream()
         .limit(LISTED_MESSAGE_TYPES)
-        .map(type -> "%8d  of the type %s".formatted(type.getValue(), type.getKey()))
+        .map(type -> "%s: %s".formatted(type.getKey(), Phrases.count(type.getValue(), "message")))
         .toList();
   }
 

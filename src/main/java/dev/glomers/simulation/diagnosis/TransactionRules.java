@@ -36,6 +36,7 @@ final class TransactionRules implements DataRules {
     IsolationRules isolationRules = new IsolationRules(record, search);
     return Finding.first(
         isolationRules::findEmptyReads,
+        () -> usesLists ? new KeyCollisionRule(record).findAmongLists() : Optional.empty(),
         () ->
             usesLists ? Finding.firstAmong(calls, this::findListMistakeInStore) : Optional.empty(),
         () -> isolationRules.find(anomaly, calls),
@@ -56,7 +57,8 @@ final class TransactionRules implements DataRules {
         () -> Finding.firstAmong(ClientValue.writtenBy(call), storeRules::findLoss),
         () -> Finding.firstAmong(missed, storeRules::findLoss),
         () -> Finding.firstAmong(missed, value -> storeRules.findStaleRead(value, call)),
-        () -> Finding.firstAmong(missed, value -> storeRules.findUnusedRead(value, call)));
+        () -> Finding.firstAmong(missed, value -> storeRules.findUnusedRead(value, call)),
+        () -> Finding.firstAmong(missed, value -> storeRules.findAnswerFromMemory(value, call)));
   }
 
   /** Returns the appends that were acknowledged before a transaction, and that its reads lack. */

@@ -173,7 +173,7 @@ final class CounterChecker implements Checker {
   record WrongFinalSum(Operation read, PossibleSums sums) implements Evidence {
     @Override
     public String summary() {
-      String summary = "%s, but the final sum is %d".formatted(read, sums.certainSum());
+      String summary = "%s, but the acknowledged adds sum to %d".formatted(read, sums.certainSum());
       if (sums.uncertainAddCount() == 0) {
         return summary;
       }

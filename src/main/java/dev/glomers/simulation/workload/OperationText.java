@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ final class OperationText {
       return "client %d of %s crashed on purpose at %s"
           .formatted(operation.process(), node, sentAt);
     }
-    if (!operation.hasEnded()) {
+    if (!operation.hasEnded() || operation.failure() instanceof CancellationException) {
       return "%s has not replied to %s (%s)".formatted(node, request, sender);
     }
     String endedAt = seconds(operation.completedAtNanos());

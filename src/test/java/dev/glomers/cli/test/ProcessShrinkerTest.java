@@ -6,7 +6,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.diagnosis.BeginnerNode;
-import dev.glomers.simulation.diagnosis.BeginnerNode.Bug;
+import dev.glomers.simulation.diagnosis.Bug;
 import dev.glomers.simulation.diagnosis.Cause;
 import dev.glomers.simulation.diagnosis.Diagnosis;
 import dev.glomers.simulation.diagnosis.Transcript;

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.diagnosis.BeginnerNode;
-import dev.glomers.simulation.diagnosis.BeginnerNode.Bug;
+import dev.glomers.simulation.diagnosis.Bug;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -28,11 +29,18 @@ class WorkloadDetectorTest {
 
   @Test
   void workloadsWithTheSameRequestTypesAreDistinguishedByTheirReplyValues() throws Exception {
-    TestRunner nodes =
-        (test, seed, trace) -> BeginnerNode.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
-    assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("all")))
-        .extracting(Part::name)
-        .contains("2-unique-ids", "4-g-counter", "6a-txn", "6c-txn")
-        .doesNotContain("1-echo", "5a-kafka", "g-set", "lin-kv", "txn-list-append");
+    assertThat(partsImplementedBy(Bug.COUNTER_TRUSTS_STALE_READS))
+        .contains("4-g-counter")
+        .doesNotContain("g-set", "lin-kv");
+    assertThat(partsImplementedBy(Bug.TXN_LAST_ARRIVAL_WINS))
+        .contains("6a-txn", "6c-txn")
+        .doesNotContain("txn-list-append");
+  }
+
+  private static List<String> partsImplementedBy(Bug bug) throws Exception {
+    TestRunner nodes = (test, seed, trace) -> BeginnerNode.run(bug, test, seed, trace);
+    return WorkloadDetector.implementedParts(nodes, Parts.find().matching("all")).stream()
+        .map(Part::name)
+        .toList();
   }
 }

@@ -155,7 +155,8 @@ final class LinKvChecker implements Checker {
       boolean writesValue =
           (candidate instanceof RegisterOperation.Write write && write.value().equals(value))
               || (candidate instanceof RegisterOperation.Cas cas && cas.to().equals(value));
-      if (writesValue && candidate.operation().invocation() < reader.completion()) {
+      boolean isOwnWrite = candidate.operation().equals(reader);
+      if (writesValue && !isOwnWrite && candidate.operation().invocation() < reader.completion()) {
         lastWriter = candidate.operation();
       }
     }

@@ -41,14 +41,15 @@ record LinKvEvidence(
     List<String> lines = new ArrayList<>();
     for (Version version : possibleValues) {
       if (version.writer() != null) {
-        lines.add("%s is possible because %s".formatted(version.value(), version.writer()));
+        lines.add("the key could hold %s because %s".formatted(version.value(), version.writer()));
       }
     }
     if (observed != null) {
       lines.add(
           observed.writer() == null
-              ? "no operation had written " + observed.value()
-              : "%s was last written when %s".formatted(observed.value(), observed.writer()));
+              ? "no other operation had written " + observed.value()
+              : "the last write of %s that may precede it: %s"
+                  .formatted(observed.value(), observed.writer()));
     }
     return lines;
   }
