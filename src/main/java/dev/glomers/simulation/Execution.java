@@ -55,6 +55,9 @@ final class Execution {
    */
   private static final long GATHERING_NANOS = NANOS_PER_SECOND;
 
+  /** The same after an anomaly that Maelstrom misses, which often hides a more serious one. */
+  private static final long LONG_GATHERING_NANOS = 5 * NANOS_PER_SECOND / 2;
+
   /** How long a run that ends early then waits for the operations in flight. */
   private static final long WIND_DOWN_NANOS = NANOS_PER_SECOND / 2;
 
@@ -126,8 +129,9 @@ final class Execution {
     }
     earlyEnd = new EarlyEnd(violation, clock.nowNanos());
     nemesis.freeze();
-    clock.after(GATHERING_NANOS, clients::stop);
-    stopAfter(clock.nowNanos() + GATHERING_NANOS + WIND_DOWN_NANOS);
+    long gatheringNanos = violation.beyondMaelstrom() ? LONG_GATHERING_NANOS : GATHERING_NANOS;
+    clock.after(gatheringNanos, clients::stop);
+    stopAfter(clock.nowNanos() + gatheringNanos + WIND_DOWN_NANOS);
   }
 
   /** Schedules an intervention to take effect after all other events that have the same time. */

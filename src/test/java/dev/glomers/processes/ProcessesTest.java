@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -63,6 +64,23 @@ class ProcessesTest {
     assertThat(run.operations()).isBetween(10, 40);
     assertThat(run.availability()).isEqualTo(1);
     assertThat(run.serverMessages()).isZero();
+  }
+
+  @Test
+  void exceptionOnStderrOfARunningProgramIsReportedWithItsFrames() throws IOException {
+    List<String> reported = new ArrayList<>();
+    Trace trace =
+        new Trace() {
+          @Override
+          public void raised(long timeNanos, String node, String error, List<String> frames) {
+            reported.add(error + " " + frames);
+          }
+        };
+    run(Behavior.THROWS_AND_KEEPS_RUNNING, ECHO, trace);
+    assertThat(reported)
+        .first()
+        .asString()
+        .contains("IllegalStateException: no total", "EchoProgram");
   }
 
   @Test

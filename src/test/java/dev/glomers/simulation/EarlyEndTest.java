@@ -142,7 +142,7 @@ class EarlyEndTest {
   void timeOfTheEndSurvivesInAStoredResult() {
     SkippedCheck end = new SkippedCheck.EndedEarly(12_045);
 
-    assertThat(end.description()).contains("ended early, at 12.045 s", "--run-to-end");
+    assertThat(end.description()).contains("certain to fail at 12.045 s", "--run-to-end");
     assertThat(SkippedCheck.ofDescription(end.description())).isEqualTo(end);
   }
 }

@@ -92,7 +92,11 @@ public final class ResultTable {
       testCase.test().availability().ifPresent(limit -> limits.put(Figure.AVAILABILITY, limit));
     }
     Map<Figure, String> goals = format(showsGoals ? testCase.part().goal() : Figures.NONE);
-    return new Entry(Layout.printable(testCase.name()), row, format(row.figures()), limits, goals);
+    Map<Figure, String> measured = format(row.figures());
+    // A run that ended early has no measurements to compare with a bound.
+    limits.keySet().retainAll(measured.keySet());
+    goals.keySet().retainAll(measured.keySet());
+    return new Entry(Layout.printable(testCase.name()), row, measured, limits, goals);
   }
 
   private static Map<Figure, String> format(Figures figures) {

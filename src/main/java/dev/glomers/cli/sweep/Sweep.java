@@ -230,7 +230,9 @@ public final class Sweep {
         return "partition: no messages between nodes";
       }
     }
-    // Only nodes that depend on their peers need the warning that their faults prove nothing.
-    return peerTraffic == PeerTraffic.SOME ? faultEffects.toString() : faultEffects.describe();
+    // The warning that the faults prove nothing concerns passing nodes that depend on their peers.
+    return passed() && peerTraffic == PeerTraffic.SOME
+        ? faultEffects.toString()
+        : faultEffects.describe();
   }
 }

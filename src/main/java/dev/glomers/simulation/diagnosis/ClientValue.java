@@ -83,9 +83,13 @@ record ClientValue(int key, int value) {
 
   /** Returns whether a store's key and its contents together contain the value and its key. */
   boolean isStoredAs(Json storeKey, JsonTree contents) {
-    return namesKey(storeKey.toString())
-        ? mentions(contents.unquoted())
-        : isIn(contents.unquoted());
+    JsonTree tree = contents.unquoted();
+    if (namesKey(storeKey.toString())) {
+      return mentions(tree);
+    }
+    // In the log of another key, a list such as [3, 7] does not stand for key 3 and value 7.
+    boolean isOtherLog = hasKey() && tree.isArray() && !Numbers.in(storeKey.toString()).isEmpty();
+    return !isOtherLog && isIn(tree);
   }
 
   private boolean isIn(JsonTree tree) {
@@ -105,20 +109,23 @@ record ClientValue(int key, int value) {
     }
     List<String> names = tree.fieldNames();
     boolean hasKeyField = false;
+    boolean namesOtherKey = false;
     boolean hasValueField = false;
+    boolean isNested = false;
     for (int i = 0; i < children.size(); i++) {
       String name = tree.isObject() ? names.get(i) : "";
       JsonTree child = children.get(i).unquoted();
       if (KEY_FIELD.matcher(name).matches()) {
         hasKeyField |= namesKey(child.text());
+        namesOtherKey |= !Numbers.in(child.text()).isEmpty();
+      } else if (namesKey(name)) {
+        isNested |= mentions(child);
       } else if (!Numbers.isBookkeeping(name)) {
-        if (isIn(child) || (namesKey(name) && mentions(child))) {
-          return true;
-        }
+        isNested |= !(child.isArray() && name.matches("\\d+")) && isIn(child);
         hasValueField |= tree.isObject() && mentions(child);
       }
     }
-    return hasKeyField && hasValueField;
+    return hasKeyField ? hasValueField : isNested && !namesOtherKey;
   }
 
   /** Returns whether the value occurs anywhere in a tree, outside bookkeeping fields. */

@@ -27,7 +27,7 @@ interface DataRules {
                       : new CounterRules(record);
               case "send" -> new LogRules(record);
               case "txn" -> new TransactionRules(record);
-              case "write", "cas" -> new RegisterRules(record);
+              case "write", "cas" -> new RegisterRules(record, new RequestRoutes(record));
               default -> null;
             };
         if (rules != null) {

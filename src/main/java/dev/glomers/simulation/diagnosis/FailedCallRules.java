@@ -22,15 +22,21 @@ record FailedCallRules(RunRecord record) {
 
   /** Returns the first mistake that one of the anomalies proves, or else describes the first. */
   Finding explain(List<Anomaly> anomalies) {
+    Anomaly first = anomalies.get(0);
     List<ClientCall> examples =
         anomalies.stream()
             .filter(anomaly -> record.transcript().isComplete())
+            // A late reply silences its node, which explains all later failures.
+            .filter(
+                anomaly ->
+                    !(first.evidence() instanceof ProtocolViolation)
+                        || anomaly.kind().equals(first.kind()))
             .flatMap(anomaly -> findExample(anomaly).stream())
             .map(this::firstOfSeries)
             .distinct()
             .limit(MAX_EXAMPLES)
             .toList();
-    Anomaly first = anomalies.get(0);
+
     if (first.evidence() instanceof ProtocolViolation && findExample(first).isEmpty()) {
       return ProtocolRules.explain(first);
     }

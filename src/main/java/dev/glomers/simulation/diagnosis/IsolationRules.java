@@ -220,10 +220,11 @@ record IsolationRules(RunRecord record, ValueSearch search) {
                 message ->
                     message.src().equals(writer.node())
                         && message.hasArrived()
-                        && !last.isIn(message))
+                        && !last.isIn(message)
+                        && (message.isToStore() || message.dest().equals(reader.node())))
             .findFirst();
     Optional<Finding> finding = Optional.empty();
-    if (alone.isPresent() && (alone.get().isToStore() || !reader.node().equals(writer.node()))) {
+    if (alone.isPresent()) {
       finding =
           Optional.of(
               Finding.of(Mistake.NOT_ISOLATED, claim)
@@ -235,7 +236,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
                   .citing(alone.get()));
     } else if (reader.node().equals(writer.node())
         && reader.overlaps(writer)
-        && !record.consultedPeer(writer)) {
+        && !record.consultedPeer(writer)
+        && intermediateValuesAreBrief()) {
       finding =
           Optional.of(
               Finding.of(Mistake.NOT_ISOLATED, claim)
@@ -243,6 +245,27 @@ record IsolationRules(RunRecord record, ValueSearch search) {
                   .withRemedy(LOCK_REMEDY));
     }
     return finding.map(found -> found.citing(writer.request(), reader.reply()));
+  }
+
+  /** Returns whether no read sees an intermediate value after its transaction has been answered. */
+  private boolean intermediateValuesAreBrief() {
+    for (ClientCall reader : record.successfulCalls("txn")) {
+      List<ClientValue> returned = ClientValue.returnedBy(reader);
+      for (ClientValue value : returned) {
+        boolean isIncomplete =
+            search.writerOf(value).filter(writer -> writer.precedes(reader)).stream()
+                .flatMap(writer -> ClientValue.writtenBy(writer).stream())
+                .anyMatch(
+                    later ->
+                        later.key() == value.key()
+                            && later.value() > value.value()
+                            && !returned.contains(later));
+        if (isIncomplete) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   /** Finds transactions that conflict only because their steps ran in between each other's. */

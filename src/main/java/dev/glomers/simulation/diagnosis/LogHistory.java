@@ -63,6 +63,7 @@ final class LogHistory {
   private final List<Send> sends = new ArrayList<>();
   private final Map<String, List<Send>> sendsByKey = new HashMap<>();
   private final List<Batch> batches = new ArrayList<>();
+  private final Map<ClientCall, List<Batch>> batchesByPoll = new HashMap<>();
   private final Map<String, List<Batch>> batchesByKey = new HashMap<>();
 
   LogHistory(RunRecord record) {
@@ -90,6 +91,7 @@ final class LogHistory {
                 .toList();
         Batch batch = new Batch(call, key, offsets.get(key).integer().orElse(0L), entries);
         batches.add(batch);
+        batchesByPoll.computeIfAbsent(call, unused -> new ArrayList<>()).add(batch);
         batchesByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(batch);
       }
     }
@@ -119,5 +121,9 @@ final class LogHistory {
 
   List<Batch> batchesOf(String key) {
     return batchesByKey.getOrDefault(key, List.of());
+  }
+
+  List<Batch> batchesOf(ClientCall poll) {
+    return batchesByPoll.getOrDefault(poll, List.of());
   }
 }

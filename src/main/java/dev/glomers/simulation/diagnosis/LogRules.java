@@ -33,8 +33,8 @@ final class LogRules implements DataRules {
     }
     PollContentRules contentRules = new PollContentRules(record, history);
     return Finding.first(
-        new KeyCollisionRule(record)::findAmongLogEntries,
         () -> new OffsetRules(record, history, search).find(contentRules::findWrongSendReply),
+        new KeyCollisionRule(record)::findAmongLogEntries,
         contentRules::find,
         () ->
             contentRules.pollsAgreeWithSends()

@@ -30,11 +30,15 @@ record MergeRules(CounterHistory history, ClientCall read) {
       Map<String, Long> numbers = new HashMap<>();
       if (message.hasType(type)) {
         JsonTree value = message.body().get(name);
-        value.integer().ifPresent(number -> numbers.put(message.dest(), number));
-        value
-            .fieldNames()
-            .forEach(
-                node -> value.get(node).integer().ifPresent(number -> numbers.put(node, number)));
+        if (isMap) {
+          value
+              .fieldNames()
+              .forEach(
+                  node -> value.get(node).integer().ifPresent(number -> numbers.put(node, number)));
+        } else {
+          JsonTree number = value.isObject() && value.elements().size() == 1 ? value.get(0) : value;
+          number.integer().ifPresent(total -> numbers.put(message.dest(), total));
+        }
       }
       return numbers;
     }
@@ -53,7 +57,9 @@ record MergeRules(CounterHistory history, ClientCall read) {
     for (TracedMessage message : history.record().peerMessages()) {
       JsonTree body = message.body();
       for (String name : body.fieldNames()) {
-        Field field = new Field(message.type(), name, body.get(name).isObject());
+        boolean isMap =
+            body.get(name).fieldNames().stream().anyMatch(history.record().nodes()::contains);
+        Field field = new Field(message.type(), name, isMap);
         if (message.dest().equals(read.node())
             && message.arrivedNanos() <= read.endNanos()
             && !Numbers.isBookkeeping(name)

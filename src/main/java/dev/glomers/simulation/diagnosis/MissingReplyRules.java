@@ -69,7 +69,7 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
     if (later.stream().filter(ClientCall::timedOut).count() < 2
         || later.stream().anyMatch(other -> other.request().reply().isPresent())
         || (isOnlyType && !repliedBefore)
-        || record.transcript().wasKilledOrPaused(call.node())
+        || !record.wasAlwaysUp(call.node())
         || !new RpcRules(record, call).wasIdle(later)) {
       return Optional.empty();
     }
@@ -121,7 +121,7 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
     // A few blocked handlers may be released by a timeout, long after their clients gave up.
     if (sameType.stream().anyMatch(ClientCall::wasAnswered)
         || 2 * replies > sameType.size()
-        || record.transcript().wasKilledOrPaused(call.node())
+        || !record.wasAlwaysUp(call.node())
         || !new RpcRules(record, call).wasIdle(sameType)) {
       return Optional.empty();
     }
@@ -210,6 +210,7 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
     return call.request().reply().isPresent()
         ? "%s replied to %s only after %d ms, when the client had timed out."
             .formatted(call.node(), call.type(), (call.endNanos() - call.startNanos()) / 1_000_000)
-        : "%s did not reply to %s.".formatted(call.node(), call.type());
+        : "%s did not reply to %s%s."
+            .formatted(call.node(), call.type(), record.wasAlwaysUp(call.node()) ? "" : " in time");
   }
 }

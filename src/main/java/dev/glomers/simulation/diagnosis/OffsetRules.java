@@ -54,8 +54,8 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
     return Finding.first(
             () -> findKill(first).map(first::explainedBy),
             () -> findInAny(collisions, this::findStoreMistake),
+            () -> findInAny(collisions, this::findLocalCounting),
             wrongReplyRule,
-            () -> findInAny(collisions.subList(0, 1), this::findLocalCounting),
             () ->
                 findInAny(
                     collisions.subList(0, 1),

@@ -106,6 +106,7 @@ final class PollContentRules {
                     message.src().equals(send.node())
                         && record.isBetweenNodes(message)
                         && send.value().isIn(message))
+            .filter(message -> message.replyArrivedNanos() <= send.call().endNanos())
             .flatMap(message -> message.reply().stream())
             .filter(reply -> reply.body().get("offset").isInteger(sighting.entry.offset()))
             .findFirst();
@@ -164,17 +165,24 @@ final class PollContentRules {
           "0 is the value of an entry that was never filled in. Leave out the offsets that hold no"
               + " message, and in Go do not append to a slice that make has already given a length.");
     }
-    return history.sends().stream()
-        .filter(
-            send ->
-                send.entry().equals(sighting.entry) && !sighting.batch.call().precedes(send.call()))
-        .findFirst()
+    return otherBatchWith(sighting)
+        .filter(batch -> wrong.stream().allMatch(other -> otherBatchWith(other).isPresent()))
         .flatMap(
-            send ->
+            batch ->
                 garbled(
-                        claim + " That entry belongs to key " + send.key() + ".",
-                        "Keep a separate log for each key, and a separate list for each key of a reply.")
-                    .map(finding -> finding.citing(send.call().messages())));
+                        claim + " The same reply has that entry for key " + batch.key() + " too.",
+                        "Start a new list for each key of a reply, and keep a separate log for each key.")
+                    .map(finding -> finding.citing(batch.toEvent())));
+  }
+
+  /** Returns a batch for another key, in the same reply, that has the same entry. */
+  private Optional<Batch> otherBatchWith(Sighting sighting) {
+    return history.batchesOf(sighting.batch.call()).stream()
+        .filter(
+            batch ->
+                !batch.key().equals(sighting.batch.key())
+                    && batch.entries().contains(sighting.entry))
+        .findFirst();
   }
 
   private static Optional<Finding> garbled(String claim, String remedy) {
@@ -223,7 +231,12 @@ final class PollContentRules {
               .citing(send.call().messages()));
     }
     // A poll that also shows the message at its right offset has mixed in some other entry.
-    if (sighting.batch.entries().contains(send.entry())) {
+    // A poll that runs before a send is acknowledged may have made its entry up.
+    if (sighting.batch.entries().contains(send.entry())
+        || wrong.stream()
+            .allMatch(
+                other ->
+                    other.send.filter(its -> its.call().precedes(other.batch.call())).isEmpty())) {
       return Optional.empty();
     }
     boolean onlyCopiesAreWrong =

@@ -6,14 +6,12 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.linkv.Counterfactual;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Explains a history of {@code lin-kv} that is not linearizable.
@@ -22,12 +20,12 @@ import java.util.stream.Stream;
  * Each rule therefore picks suspect calls by their messages, and then tests its explanation on the
  * checker: the key's history must become linearizable once the suspects are accounted for.
  */
-record RegisterRules(RunRecord record) implements DataRules {
+record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRules {
+  /** A node that commits a write within this time after a read counts as the leader at the read. */
+  private static final long LEADERSHIP_NANOS = 1_000_000_000;
+
   /** Clients guess the value in a cas, so a correct node refuses some of this many. */
   private static final int MIN_UNCHECKED_CAS = 5;
-
-  /** How long after the end of a call the rules look for copies of its request. */
-  private static final long MAX_COPY_DELAY_NANOS = 1_000_000_000;
 
   @Override
   public Optional<Finding> findMistake(Anomaly anomaly) {
@@ -39,13 +37,18 @@ record RegisterRules(RunRecord record) implements DataRules {
     ClientCall call = unexplained.get();
     List<ClientCall> calls =
         record.clientCalls().stream()
-            .filter(other -> other.operation() != null && keyOf(other) == keyOf(call))
+            .filter(
+                other ->
+                    other.operation() != null
+                        && RequestRoutes.keyOf(other) == RequestRoutes.keyOf(call))
             .toList();
-    Case history = new Case(call, calls, new Counterfactual(record.history(), keyOf(call)));
+    Case history =
+        new Case(call, calls, new Counterfactual(record.history(), RequestRoutes.keyOf(call)));
     return Finding.first(
             () -> findMissingReplication(anomaly),
             () -> findStaleStore(history),
             () -> findLocalRead(history, anomaly),
+            () -> findFollowerRead(history),
             () -> findEffectiveRefusal(history),
             () -> findRepetition(history),
             () -> findMissedWrite(history, anomaly),
@@ -62,10 +65,6 @@ record RegisterRules(RunRecord record) implements DataRules {
     Counterfactual untilUnexplained() {
       return checker.until(Objects.requireNonNull(unexplained.operation()));
     }
-  }
-
-  private static int keyOf(ClientCall call) {
-    return call.body().get("key").integer().orElse(-1L).intValue();
   }
 
   private static Set<Operation> operationsOf(List<ClientCall> calls) {
@@ -86,7 +85,9 @@ record RegisterRules(RunRecord record) implements DataRules {
             call ->
                 call.isStale()
                     && call.previousChange() != null
-                    && call.access().key().equals(Json.of(keyOf(history.unexplained))))
+                    && call.access()
+                        .key()
+                        .equals(Json.of(RequestRoutes.keyOf(history.unexplained))))
         .findFirst()
         .map(
             call ->
@@ -99,7 +100,7 @@ record RegisterRules(RunRecord record) implements DataRules {
   private Optional<Finding> findLocalRead(Case history, Anomaly anomaly) {
     List<ClientCall> local =
         history.calls.stream()
-            .filter(call -> call.hasType("read") && call.wasAnswered() && decidedAlone(call))
+            .filter(call -> call.hasType("read") && call.wasAnswered() && routes.decidedAlone(call))
             .toList();
     if (record.nodes().size() < 2
         || !local.contains(history.unexplained)
@@ -109,32 +110,53 @@ record RegisterRules(RunRecord record) implements DataRules {
     // A node's copy cannot lack a write that the node itself decided, unless it forgot the write.
     String reader = history.unexplained.node();
     List<ClientCall> writes = acknowledgedWritesIn(anomaly, history.unexplained);
-    boolean missedAnotherNodesWrite = !writes.isEmpty() && !deciderOf(writes.get(0)).equals(reader);
-    if (!missedAnotherNodesWrite || record.transcript().wasKilledOrPaused(reader)) {
+    boolean missedAnotherNodesWrite =
+        !writes.isEmpty() && !routes.deciderOf(writes.get(0)).equals(reader);
+    // A node that goes on to commit writes is the rightful leader, and so may read its own copy.
+    long readNanos = history.unexplained.startNanos();
+    boolean isLeader = routes.decidesWrites(reader, readNanos, readNanos + LEADERSHIP_NANOS);
+    if (!missedAnotherNodesWrite || isLeader || record.transcript().wasKilledOrPaused(reader)) {
       return Optional.empty();
     }
-    return Optional.of(
-        Finding.of(
-                Mistake.STALE_LOCAL_READ,
-                "%s answered a read from its own copy, without hearing from any other node, and that copy was out of date."
-                    .formatted(history.unexplained.node()))
-            .withRemedy(
-                "A follower lags behind, and a leader may have been replaced without knowing it. Put"
-                    + " reads into the log, or confirm with a majority before you reply.")
-            .citing(history.unexplained.messages()));
+    return Optional.of(localRead(history.unexplained));
   }
 
-  /** Returns whether a node replied before any server had answered a message of its own. */
-  private boolean decidedAlone(ClientCall call) {
-    Set<String> contacted = new HashSet<>();
-    for (TracedMessage message : record.messagesDuring(call)) {
-      if (message.src().equals(call.node()) && message.isBetweenServers()) {
-        contacted.add(message.dest());
-      } else if (contacted.contains(message.src()) && message.arrivedNanos() <= call.endNanos()) {
-        return false;
-      }
+  /** Finds one local read, at a node that never leads, which makes a later call look wrong. */
+  private Optional<Finding> findFollowerRead(Case history) {
+    Set<String> followers =
+        record.nodes().stream()
+            .filter(node -> !routes.decidesWrites(node))
+            .collect(Collectors.toSet());
+    List<ClientCall> local =
+        history.calls.stream()
+            .filter(
+                call ->
+                    call.hasType("read")
+                        && call.wasAnswered()
+                        && followers.contains(call.node())
+                        && routes.decidedAlone(call))
+            .toList();
+    if (followers.size() == record.nodes().size()
+        || !history.checker.isLinearizableWithout(operationsOf(local))) {
+      return Optional.empty();
     }
-    return call.reply().src().equals(call.node());
+    return local.stream()
+        .filter(read -> !history.unexplained.precedes(read))
+        .filter(
+            read -> history.untilUnexplained().isLinearizableWithout(operationsOf(List.of(read))))
+        .findFirst()
+        .map(RegisterRules::localRead);
+  }
+
+  private static Finding localRead(ClientCall read) {
+    return Finding.of(
+            Mistake.STALE_LOCAL_READ,
+            "%s answered a read from its own copy, without hearing from any other node, and that copy was out of date."
+                .formatted(read.node()))
+        .withRemedy(
+            "A follower lags behind, and a leader may have been replaced without knowing it. Put"
+                + " reads into the log, or confirm with a majority before you reply.")
+        .citing(read.messages());
   }
 
   /** Finds a write that its node refused for good, although the node had passed it on. */
@@ -148,7 +170,7 @@ record RegisterRules(RunRecord record) implements DataRules {
             .filter(
                 call ->
                     !call.gotRegularRefusal()
-                        && (record.serverMessages().isEmpty() || wasAcceptedElsewhere(call)))
+                        && (record.serverMessages().isEmpty() || routes.wasAcceptedElsewhere(call)))
             .toList();
     return culpritAmong(suspects, history)
         .map(
@@ -157,17 +179,13 @@ record RegisterRules(RunRecord record) implements DataRules {
                         Mistake.REFUSED_WRITE_TOOK_EFFECT,
                         "%s refused a %s with error %s, which promises that it has no effect, but it took effect."
                             .formatted(call.node(), call.type(), call.result("code")))
-                    .and(copiesOf(call).isEmpty() ? "" : "The node had already passed it on.")
+                    .and(
+                        routes.copiesOf(call).isEmpty() ? "" : "The node had already passed it on.")
                     .withRemedy(
                         "Once a request has been passed on or logged, its outcome is unknown. Reply"
                             + " with error 0 or 13, or not at all.")
                     .citing(call.messages())
-                    .citing(copiesOf(call).stream().limit(2).toList()));
-  }
-
-  /** Returns whether a copy of the request reached a server that did not refuse it. */
-  private boolean wasAcceptedElsewhere(ClientCall call) {
-    return copiesOf(call).stream().anyMatch(copy -> copy.hasArrived() && !copy.wasRefused());
+                    .citing(routes.copiesOf(call).stream().limit(2).toList()));
   }
 
   /** Finds a write that its node passed on more than once, to a server that applied each copy. */
@@ -178,8 +196,8 @@ record RegisterRules(RunRecord record) implements DataRules {
                 call ->
                     !call.hasType("read")
                         && !history.unexplained.precedes(call)
-                        && !(call.wasAnswered() && decidedAlone(call))
-                        && forwardsOf(call).size() > 1)
+                        && !(call.wasAnswered() && routes.decidedAlone(call))
+                        && routes.forwardsOf(call).size() > 1)
             .toList();
     return culpritAmong(suspects, history)
         .map(
@@ -190,28 +208,13 @@ record RegisterRules(RunRecord record) implements DataRules {
                             .formatted(
                                 call.node(),
                                 call.type(),
-                                forwardsOf(call).get(0).dest(),
-                                forwardsOf(call).size()))
+                                routes.forwardsOf(call).get(0).dest(),
+                                routes.forwardsOf(call).size()))
                     .withRemedy(
                         "A repeated write can undo a later one. Give each request an id and apply"
                             + " it once, or do not send it again.")
                     .citing(call.request())
-                    .citing(forwardsOf(call).subList(0, 2)));
-  }
-
-  /**
-   * Returns the delivered copies of a request that its node sent to one server. A leader sends its
-   * log to all peers, and may repeat it without harm, so its messages do not count.
-   */
-  private List<TracedMessage> forwardsOf(ClientCall call) {
-    List<TracedMessage> sent =
-        copiesOf(call).stream()
-            .filter(copy -> copy.src().equals(call.node()) && !copy.isReply())
-            .toList();
-    boolean hasOneReceiver = sent.stream().map(TracedMessage::dest).distinct().count() == 1;
-    return hasOneReceiver
-        ? sent.stream().filter(copy -> copy.hasArrived() && !copy.wasRefused()).toList()
-        : List.of();
+                    .citing(routes.forwardsOf(call).subList(0, 2)));
   }
 
   /**
@@ -237,14 +240,10 @@ record RegisterRules(RunRecord record) implements DataRules {
   /** Finds an acknowledged write that the node which decided a later call had never received. */
   private Optional<Finding> findMissedWrite(Case history, Anomaly anomaly) {
     ClientCall later = history.unexplained;
-    return Finding.firstAmong(
-        acknowledgedWritesIn(anomaly, later).stream()
-            .filter(call -> record.storeCalls().isEmpty())
-            .filter(
-                call ->
-                    history.untilUnexplained().isLinearizableWithout(operationsOf(List.of(call))))
-            .toList(),
-        write -> explainMissedWrite(write, later));
+    return acknowledgedWritesIn(anomaly, later).stream()
+        .findFirst()
+        .filter(write -> record.storeCalls().isEmpty())
+        .flatMap(write -> explainMissedWrite(write, later));
   }
 
   /** Returns the writes in an anomaly's evidence that were acknowledged before a call began. */
@@ -256,7 +255,7 @@ record RegisterRules(RunRecord record) implements DataRules {
   }
 
   private Optional<Finding> explainMissedWrite(ClientCall write, ClientCall later) {
-    String decider = deciderOf(later);
+    String decider = routes.deciderOf(later);
     String claim =
         "%s acknowledged a %s, but a later %s that %s decided did not see it."
             .formatted(write.node(), write.type(), later.type(), decider);
@@ -266,21 +265,26 @@ record RegisterRules(RunRecord record) implements DataRules {
             .filter(
                 message ->
                     message.id() > write.request().id() && message.timeNanos() <= later.endNanos())
-            .filter(message -> contains(message, write) || containsResultOf(message, write))
+            .filter(
+                message ->
+                    RequestRoutes.contains(message, write)
+                        || RequestRoutes.containsResultOf(message, write))
             .toList();
-    Set<String> holders = new TreeSet<>(List.of(write.node()));
+    String leader = routes.deciderOf(write);
+    Set<String> holders = new TreeSet<>(List.of(leader));
     copies.stream()
         .filter(copy -> copy.arrivedNanos() <= later.endNanos())
         .forEach(copy -> holders.add(copy.dest()));
     Finding finding;
-    if (kill.isPresent() && decider.equals(deciderOf(write))) {
+    if (kill.isPresent() && decider.equals(leader)) {
       finding =
           Finding.of(Mistake.LOST_IN_KILL, claim)
               .and("That node had been killed in between.")
               .withRemedy(Remedies.PERSIST)
               .citing(kill.get());
     } else if (!holders.contains(decider)
-        && copies.stream().anyMatch(copy -> copy.src().equals(deciderOf(write)))) {
+        && routes.decidesWrites(decider)
+        && copies.stream().anyMatch(copy -> copy.src().equals(leader))) {
       boolean hadMajority = 2 * holders.size() > record.nodes().size();
       finding =
           Finding.of(Mistake.DECIDES_WITHOUT_WRITE, claim)
@@ -295,38 +299,6 @@ record RegisterRules(RunRecord record) implements DataRules {
       return Optional.empty();
     }
     return Optional.of(finding.citing(write.messages()).citing(later.messages()));
-  }
-
-  /** Returns the one peer to which a node passed a request on, or else the node itself. */
-  private String deciderOf(ClientCall call) {
-    List<String> receivers =
-        record.messagesDuring(call).stream()
-            .filter(
-                message ->
-                    message.src().equals(call.node())
-                        && record.isBetweenNodes(message)
-                        && contains(message, call))
-            .map(TracedMessage::dest)
-            .distinct()
-            .toList();
-    return receivers.size() == 1 ? receivers.get(0) : call.node();
-  }
-
-  /** Returns whether a message replicates a cas as a plain write of its new value. */
-  private static boolean containsResultOf(TracedMessage message, ClientCall cas) {
-    return message.body().descendants().stream()
-        .anyMatch(
-            copy ->
-                copy.get("key").isInteger(keyOf(cas))
-                    && cas.body()
-                        .get("to")
-                        .integer()
-                        .filter(copy.get("value")::isInteger)
-                        .isPresent());
-  }
-
-  private static boolean contains(TracedMessage message, ClientCall call) {
-    return message.body().descendants().stream().anyMatch(copy -> hasArguments(copy, call));
   }
 
   /**
@@ -355,46 +327,5 @@ record RegisterRules(RunRecord record) implements DataRules {
             .withRemedy(
                 "Compare from with the key's value, and reply with error 22 if they differ.")
             .citing(history.unexplained.messages()));
-  }
-
-  /**
-   * Returns the messages between servers that contain a client's write or cas. A copy has the
-   * request's arguments, and is told apart from equal requests by its {@code msg_id} or its time.
-   */
-  private List<TracedMessage> copiesOf(ClientCall call) {
-    List<ClientCall> twins =
-        record.clientCalls(call.type()).stream()
-            .filter(other -> !other.equals(call) && hasArguments(other.body(), call))
-            .toList();
-    long endNanos = call.deadlineNanos() + MAX_COPY_DELAY_NANOS;
-    return record.serverMessages().stream()
-        .filter(message -> message.id() > call.request().id() && message.timeNanos() <= endNanos)
-        .filter(
-            message ->
-                message.body().descendants().stream()
-                    .filter(copy -> hasArguments(copy, call))
-                    .anyMatch(
-                        copy ->
-                            twins.stream()
-                                .noneMatch(twin -> couldBeSourceOf(twin, copy, message, call))))
-        .toList();
-  }
-
-  private static boolean couldBeSourceOf(
-      ClientCall twin, JsonTree copy, TracedMessage message, ClientCall call) {
-    String id = copy.get("msg_id").text();
-    boolean hasIdOfCall =
-        id.equals(call.body().get("msg_id").text()) && !id.equals(twin.body().get("msg_id").text());
-    boolean isAtSender = twin.node().equals(message.src()) || !call.node().equals(message.src());
-    return !hasIdOfCall
-        && isAtSender
-        && twin.request().id() < message.id()
-        && message.timeNanos() - MAX_COPY_DELAY_NANOS <= twin.deadlineNanos();
-  }
-
-  private static boolean hasArguments(JsonTree copy, ClientCall call) {
-    return (call.hasType("cas") ? Stream.of("key", "from", "to") : Stream.of("key", "value"))
-            .allMatch(name -> copy.get(name).text().equals(call.body().get(name).text()))
-        && call.hasType("read") == copy.get("type").text().startsWith("read");
   }
 }

@@ -20,8 +20,21 @@ record RetryRules(RunRecord record, ClientCall call) {
           .computeIfAbsent(storeCall.location(), unused -> new ArrayList<>())
           .add(storeCall);
     }
+    long answeredMeanwhile =
+        record.clientCalls().stream()
+            .filter(
+                other ->
+                    other.node().equals(call.node())
+                        && other.wasAnswered()
+                        && !other.precedes(call))
+            .filter(other -> other.startNanos() < call.deadlineNanos())
+            .count();
     return callsByLocation.values().stream()
-        .filter(calls -> refusals(calls).size() >= MIN_REFUSALS && concernsCall(calls.get(0)))
+        // Refusals that the node's other requests can account for need not be retries for this one.
+        .filter(
+            calls ->
+                refusals(calls).size() >= MIN_REFUSALS + answeredMeanwhile
+                    && concernsCall(calls.get(0)))
         .max(Comparator.comparingInt(calls -> refusals(calls).size()))
         .flatMap(calls -> Finding.first(() -> findHopeless(calls), () -> findContention(calls)));
   }

@@ -2,6 +2,7 @@ package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.History;
@@ -195,6 +196,16 @@ final class RunRecord {
         .filter(kill -> kill.node().equals(node))
         .filter(kill -> kill.timeNanos() >= fromNanos && kill.timeNanos() <= toNanos)
         .findFirst();
+  }
+
+  /** Returns whether a node could run, and be heard, from the start of the run to its end. */
+  boolean wasAlwaysUp(String node) {
+    return !transcript.wasKilledOrPaused(node)
+        && run.anomalies().stream()
+            .noneMatch(
+                anomaly ->
+                    anomaly.evidence() instanceof ProtocolViolation.Silenced silenced
+                        && silenced.node().equals(node));
   }
 
   /** Returns whether several nodes ran without any message to each other or to a store. */

@@ -105,8 +105,8 @@ final class SetRules implements DataRules {
       lastWithValue =
           ClientValue.returnedBy(reads.get(i)).contains(propagation.value()) ? i : lastWithValue;
     }
-    if (lastWithValue >= 0 && reads.get(lastWithValue).precedes(propagation.write())) {
-      // The node returned the value before any client had written it, so it was made up.
+    if (lastWithValue >= 0 && !propagation.write().precedes(reads.get(lastWithValue))) {
+      // The node may have made the value up, because its write had not been acknowledged yet.
       return Optional.empty();
     }
     if (lastWithValue >= 0) {

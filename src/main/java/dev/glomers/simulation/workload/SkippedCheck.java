@@ -50,12 +50,13 @@ public sealed interface SkippedCheck {
 
   /** The clients stopped at some time before the end, because the run was certain to be invalid. */
   record EndedEarly(long timeMillis) implements SkippedCheck {
-    private static final Pattern TIME = Pattern.compile("ended early, at (\\d{1,9})[.,](\\d{3}) s");
+    private static final Pattern TIME =
+        Pattern.compile("ended early, because it was certain to fail at (\\d{1,9})[.,](\\d{3}) s");
 
     @Override
     public String description() {
-      return ("the rest of the run: the test ended early, at %.3f s, because it was certain to"
-              + " fail (--run-to-end runs all of it)")
+      return ("the rest of the run: the test ended early, because it was certain to fail at %.3f s"
+              + " (--run-to-end runs all of it)")
           .formatted(timeMillis / 1e3);
     }
 
