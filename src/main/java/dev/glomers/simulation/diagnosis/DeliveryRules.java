@@ -216,21 +216,21 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
             .anyMatch(message -> !message.hasArrived() && !message.wasDropped())) {
       return Optional.empty();
     }
-    // A dropped request may be the reason why a holder never sent the value in reply.
     List<TracedMessage> fromHolders =
         record.peerMessages().stream()
-            .filter(message -> holders.contains(message.src()) && isUpdateForReader(message))
+            .filter(
+                message ->
+                    holders.contains(message.src())
+                        && !holders.contains(message.dest())
+                        && isUpdate(message))
             .toList();
-    boolean somethingWasDropped =
-        record.serverMessages().stream()
-            .filter(message -> message.id() > propagation.write().request().id())
-            .anyMatch(TracedMessage::wasDropped);
     Finding omission =
         Finding.of(
             Mistake.VALUE_NOT_SENT,
             "%s, but nobody sent it to %s: only %s had it."
                 .formatted(theWrite(), reader(), Phrases.nodeList(holders)));
-    if (record.peerMessages().stream().noneMatch(this::isUpdateForReader)) {
+    if (record.peerMessages().stream()
+        .noneMatch(message -> message.dest().equals(reader()) && isUpdate(message))) {
       return Optional.of(
           omission
               .and("No node ever sent %s anything but acknowledgements.".formatted(reader()))
@@ -249,30 +249,41 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
     if (fromHolders.isEmpty()) {
       return Optional.of(
           omission
-              .and(
-                  "None of these nodes ever sent %s anything but acknowledgements."
-                      .formatted(reader()))
+              .and("They never sent the other nodes anything but acknowledgements.")
               .withRemedy("The links that the nodes use must connect each node to every other."));
     }
-    TracedMessage last = fromHolders.get(fromHolders.size() - 1);
-    return somethingWasDropped
-        ? Optional.empty()
-        : Optional.of(
-            omission
-                .and(
-                    "Their %s to %s left it out."
-                        .formatted(Phrases.count(fromHolders.size(), "message"), reader()))
-                .withRemedy(
-                    "Check how a node chooses the receivers and the contents of a message. A value"
-                        + " may be skipped, or be marked as sent or cleared from a batch too early.")
-                .citing(last));
+
+    List<TracedMessage> sinceWrite =
+        fromHolders.stream()
+            .filter(message -> message.id() > propagation.write().request().id())
+            .toList();
+    if (sinceWrite.isEmpty()) {
+      TracedMessage last = fromHolders.get(fromHolders.size() - 1);
+      return Optional.of(
+          omission
+              .and(
+                  "They had last sent another node an update at %s."
+                      .formatted(Phrases.time(last.timeNanos())))
+              .withRemedy(
+                  "Check that updates are sent, or asked for, again and again, and that nothing clears a pending value before it is sent.")
+              .citing(last));
+    }
+    return Optional.of(
+        omission
+            .and(
+                "Their %s to the other nodes left it out."
+                    .formatted(Phrases.count(sinceWrite.size(), "later message")))
+            .withRemedy(
+                "Check how a node chooses the receivers and the contents of a message. A value"
+                    + " may be skipped, or be marked as sent or cleared from a batch too early.")
+            .citing(sinceWrite.get(0)));
   }
 
-  private boolean isUpdateForReader(TracedMessage message) {
+  private boolean isUpdate(TracedMessage message) {
     boolean isAcknowledgement =
         (message.isReply() || message.type().endsWith("_ok"))
             && search.elementsOf(message).isEmpty();
-    return message.dest().equals(reader()) && !isAcknowledgement;
+    return !isAcknowledgement;
   }
 
   private boolean holdersNeverForward() {

@@ -172,10 +172,11 @@ public final class Diagnosis {
   private List<Explanation> explainProtocolViolation(Anomaly anomaly) {
     FailedCallRules rules = new FailedCallRules(record);
     if (anomaly.kind().equals("no-init") || anomaly.kind().equals("no-set-up")) {
-      Finding finding = rules.explainFailedSetUp().orElseGet(() -> ProtocolRules.explain(anomaly));
+      Finding finding =
+          rules.explainFailedSetUp().orElseGet(() -> ProtocolRules.explain(anomaly, record));
       return List.of(new Explanation(anomaly.kind(), finding));
     }
-    Explanation violation = new Explanation(anomaly.kind(), ProtocolRules.explain(anomaly));
+    Explanation violation = new Explanation(anomaly.kind(), ProtocolRules.explain(anomaly, record));
     return rules
         .findMisaddressedReply()
         .map(earlier -> List.of(new Explanation(anomaly.kind(), earlier), violation))

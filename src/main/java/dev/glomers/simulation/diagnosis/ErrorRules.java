@@ -98,7 +98,9 @@ record ErrorRules(RunRecord record, ClientCall call) {
             : record.clientCalls(call.type()).stream()
                 .filter(other -> other.node().equals(call.node()))
                 .toList();
-    if (code() == ErrorCode.TIMEOUT.code() || !refused.stream().allMatch(this::gotSameError)) {
+    if (call.operation() == null
+        || code() == ErrorCode.TIMEOUT.code()
+        || !refused.stream().allMatch(this::gotSameError)) {
       return Optional.empty();
     }
     String claim =

@@ -38,7 +38,7 @@ record FailedCallRules(RunRecord record) {
             .toList();
 
     if (first.evidence() instanceof ProtocolViolation && findExample(first).isEmpty()) {
-      return ProtocolRules.explain(first);
+      return ProtocolRules.explain(first, record);
     }
     return Finding.firstAmong(
             examples, call -> Optional.of(explain(call)).filter(Finding::isProven))

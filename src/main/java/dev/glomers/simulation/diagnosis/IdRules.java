@@ -41,7 +41,12 @@ record IdRules(RunRecord record) implements DataRules {
     Collision first = collisions.get(0);
     return Finding.first(
             () -> findConstant(calls, latestById.size()),
-            () -> findRounding(calls),
+            // Rounding makes a node repeat its own ids. If none does, the nodes' ids overlap
+            // anyway.
+            () ->
+                collisions.stream().anyMatch(Collision::isAtOneNode)
+                    ? findRounding(calls)
+                    : Optional.empty(),
             () -> findRestart(first),
             () -> findSharedSequence(first, calls),
             () -> findSameMoment(collisions, calls),

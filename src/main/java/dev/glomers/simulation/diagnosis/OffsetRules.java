@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -54,6 +55,7 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
     return Finding.first(
             () -> findKill(first).map(first::explainedBy),
             () -> findInAny(collisions, this::findStoreMistake),
+            () -> findInAny(collisions, this::findStandingCounter),
             () -> findInAny(collisions, this::findLocalCounting),
             wrongReplyRule,
             () ->
@@ -111,8 +113,57 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
     return Finding.first(
         () -> rules.findLoss(collision.first.value()),
         () -> rules.findLoss(collision.second.value()),
+        () -> findSharedRead(collision),
         () -> findCounterMistake(collision.first, collision.second),
         () -> findCounterMistake(collision.second, collision.first));
+  }
+
+  /** Finds that both sends read the same contents of a key, and then each wrote it without cas. */
+  private Optional<Finding> findSharedRead(Collision collision) {
+    for (Update first : updatesOf(collision.first)) {
+      for (Update second : updatesOf(collision.second)) {
+        if (first.write.hasSameLocation(second.write)
+            && !first.read.equals(second.read)
+            && !first.write.equals(second.write)
+            && Objects.equals(first.read.access().result(), second.read.access().result())) {
+          boolean inOrder = first.write.reply().id() < second.write.reply().id();
+          Update winner = inOrder ? first : second;
+          Update loser = inOrder ? second : first;
+          if (loser.read.reply().id() < winner.write.reply().id() || loser.read.isStale()) {
+            return Optional.of(
+                StoredValueRules.lostUpdate(loser.write, winner.write)
+                    .citing(winner.read.reply(), loser.read.reply()));
+          }
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A read of a key in a store, and a later plain write of that key. */
+  private record Update(StoreCall read, StoreCall write) {}
+
+  /** Returns the updates, during a send, of keys that are named after the send's key. */
+  private List<Update> updatesOf(Send send) {
+    List<StoreCall> calls =
+        record.storeCallsDuring(send.call()).stream()
+            .filter(
+                call ->
+                    Numbers.in(call.access().key().toString()).equals(Numbers.in(send.key()))
+                        && !call.location().contains("commit"))
+            .toList();
+    List<Update> updates = new ArrayList<>();
+    for (StoreCall write : calls) {
+      calls.stream()
+          .filter(
+              read ->
+                  write.isPlainWrite()
+                      && read.isRead()
+                      && read.hasSameLocation(write)
+                      && read.reply().id() < write.request().id())
+          .forEach(read -> updates.add(new Update(read, write)));
+    }
+    return updates;
   }
 
   /** Finds that two sends tried to move a counter in a store to the same value, and one lost. */
@@ -219,19 +270,27 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
         : Optional.empty();
   }
 
+  /** Finds a key whose sends all received one offset. */
+  private Optional<Finding> findStandingCounter(Collision collision) {
+    List<Send> log = history.logOf(collision.first.key());
+    if (log.size() <= record.nodes().size() + 1
+        || log.stream().anyMatch(send -> send.offset() != collision.first.offset())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        reusedOffset(
+                "All %d sends to that key received this offset, so the counter never advances."
+                    .formatted(log.size()))
+            .withRemedy(
+                "Add one to the counter, or a message to the log, and store the result where the next send finds it."));
+  }
+
   /** Looks for the reason why a node that counts in its own memory repeated an offset. */
   private Optional<Finding> findMistakeOfOneNode(Collision collision, List<Collision> all) {
     if (!collision.isAtOneNode()) {
       return Optional.empty();
     }
-    List<Send> log = history.logOf(collision.first.key());
-    if (log.size() > 2
-        && log.stream().allMatch(send -> send.offset() == collision.first.offset())) {
-      return Optional.of(
-          reusedOffset("All %d sends to that key received this offset.".formatted(log.size()))
-              .withRemedy(
-                  "Store the advanced counter, or the longer log, where the next send finds it."));
-    }
+
     if (all.stream().allMatch(other -> other.first.call().overlaps(other.second.call()))) {
       return Optional.of(reusedOffset("The two sends were in progress at the same time."));
     }

@@ -303,6 +303,19 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
           Finding.of(Mistake.POLL_WRONG_RANGE, "Polls return every entry of a log except the last.")
               .withRemedy("The end of the range that poll returns is off by one."));
     }
+    if (known.stream()
+            .allMatch(
+                omission ->
+                    omission.send.offset() == omission.batch.from()
+                        && isLastOfLog(omission.send.key(), omission.send.offset()))
+        && record.transcript().kills().isEmpty()) {
+      return Optional.of(
+          Finding.of(
+                  Mistake.POLL_WRONG_RANGE,
+                  "Every poll that wrongly returned nothing had asked for the offset of the last entry of its log.")
+              .withRemedy(
+                  "That entry must be returned too. Check the comparison of the requested offset with the end of the log."));
+    }
     return Optional.empty();
   }
 

@@ -55,11 +55,18 @@ final class ProtocolRules {
 
   private ProtocolRules() {}
 
-  static Finding explain(Anomaly anomaly) {
+  static Finding explain(Anomaly anomaly, RunRecord record) {
     Evidence evidence = anomaly.evidence();
     if (evidence instanceof ProtocolViolation violation) {
       return Finding.of(Mistake.BREAKS_PROTOCOL, headline(violation))
           .withRemedy(remedy(violation))
+          .citing(
+              violation.operations().stream()
+                  .flatMap(operation -> record.callsOf(operation).stream())
+                  .reduce((earlier, later) -> later)
+                  .map(ClientCall::request)
+                  .stream()
+                  .toList())
           .withDetails(violation.details());
     }
     // The evidence against a simulated node names a line of its code, and has the fix as details.
@@ -112,7 +119,14 @@ final class ProtocolRules {
               + " than to its end, and reply to init with init_ok?"
           : "End each message with a newline.";
     } else if (violation instanceof ProtocolViolation.MalformedReply reply) {
-      return remedyForReply(reply.failure().defect());
+      boolean garblesSteps =
+          reply.operation().name().equals("txn")
+              && reply.failure().defect() == MalformedReplyException.Defect.WRONG_VALUE;
+      return garblesSteps
+          ? "The reply must repeat every step of the request once, in order, with only the reads"
+              + " filled in. Reply when the last step has run, include writes that you skip, and"
+              + " start a new result when you retry."
+          : remedyForReply(reply.failure().defect());
     } else if (violation instanceof ProtocolViolation.SetUpFailed setUp
         && setUp.failure() instanceof MalformedReplyException malformed) {
       return remedyForReply(malformed.defect());

@@ -28,8 +28,8 @@ final class Remedies {
           + " nothing does not help. lin-kv is never stale.";
 
   static final String DECODE =
-      "Check how the node decodes what it reads: JSON turns the keys of a map into strings, and in"
-          + " Go a list arrives as []any and a number as float64.";
+      "Decoding is a common reason: JSON turns the keys of a map into strings, and in Go a list"
+          + " arrives as []any and a number as float64.";
 
   private Remedies() {}
 }

@@ -24,6 +24,7 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
         this::findUnreachablePeer,
         () -> Finding.firstAmong(fields(), this::findDroppedDeltas),
         new MergeRules(history, read)::find,
+        this::findCirculatingAdds,
         this::findMishandledNegativeAdds);
   }
 
@@ -69,17 +70,56 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
               .sum();
       if (!unanswered.isEmpty() && own + received == returned()) {
         return Optional.of(
-            Finding.of(
-                    Mistake.PARTIAL_SUM,
-                    "It asked its peers for their totals, and left out %s, whose reply did not come."
-                        .formatted(unanswered.get(0).dest()))
-                .withRemedy(
-                    "Remember the last total of each peer, and use it when the peer is unreachable.")
+            omittedPeer(unanswered.get(0))
                 .citing(unanswered.get(0).withReply())
                 .citing(read.reply()));
       }
     }
     return Optional.empty();
+  }
+
+  private static Finding omittedPeer(TracedMessage question) {
+    String asked = "It asked its peers for their totals";
+    if (question.withReply().stream().anyMatch(TracedMessage::wasDropped)) {
+      return Finding.of(
+              Mistake.PARTIAL_SUM,
+              "%s, and left out %s, which it could not reach.".formatted(asked, question.dest()))
+          .withRemedy(
+              "Remember the last total of each peer, and use it when the peer is unreachable.");
+    }
+    return Finding.of(
+            Mistake.PARTIAL_SUM,
+            "%s, but replied before it had the answer of %s.".formatted(asked, question.dest()))
+        .withRemedy(
+            "Reply to the client only when the answers have arrived. A callback runs later than the code that sends the request.");
+  }
+
+  /**
+   * Finds adds that come back to a node, in their original form, more often than clients sent them.
+   */
+  private Optional<Finding> findCirculatingAdds() {
+    List<TracedMessage> received =
+        record().peerMessages().stream()
+            .filter(
+                message ->
+                    message.hasType("add")
+                        && message.dest().equals(read.node())
+                        && message.arrivedNanos() <= read.endNanos())
+            .toList();
+    List<ClientCall> adds = history.adds().stream().filter(add -> !read.precedes(add)).toList();
+    if (!history.onlyGrows()
+        || returned() <= CounterHistory.sumOf(adds)
+        || received.size() <= adds.size()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.APPLIED_TWICE,
+                "It had received %s from nodes, although clients had sent only %d in all."
+                    .formatted(Phrases.count(received.size(), "add"), adds.size()))
+            .withRemedy(
+                "An add is not idempotent. Do not pass on an add that came from a node, and do not count one twice.")
+            .citing(received.stream().limit(3).toList()));
   }
 
   /** Finds deltas that each node sent to each peer exactly once, some of which were dropped. */

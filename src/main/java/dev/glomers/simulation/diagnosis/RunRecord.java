@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,7 +177,7 @@ final class RunRecord {
   List<StoreCall> storeCallsDuring(ClientCall call) {
     return messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()))
-        .flatMap(message -> Stream.ofNullable(storeCallsByRequest.get(message)))
+        .flatMap(message -> Optional.ofNullable(storeCallsByRequest.get(message)).stream())
         .filter(storeCall -> call.spans(storeCall.reply()))
         .toList();
   }

@@ -9,10 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explains wrong data in the workloads whose nodes keep a set: broadcast and g-set. */
 final class SetRules implements DataRules {
+  /** A node may still be busy with a message that arrived less than this time before a read. */
+  private static final long MIN_PROCESSING_NANOS = 500_000_000;
+
   private final RunRecord record;
   private final ValueSearch search;
 
@@ -117,6 +121,9 @@ final class SetRules implements DataRules {
       return Optional.empty();
     }
     TracedMessage delivery = propagation.deliveryToReader().orElse(propagation.write().request());
+    if (read.startNanos() - delivery.arrivedNanos() < MIN_PROCESSING_NANOS) {
+      return Optional.empty();
+    }
     String received =
         "%s received %s from %s"
             .formatted(
@@ -128,16 +135,22 @@ final class SetRules implements DataRules {
                 .citing(delivery.withReply())
             : Finding.of(
                     Mistake.VALUE_NOT_RETURNED, received + ", but no read there ever returned it.")
-                .and(
-                    !delivery.isFromClient() && search.foreignValuesOf(read).isEmpty()
-                        ? "Its read has no value that came from another node."
-                        : "")
+                .and(describeWhatIsKept(read))
                 .withRemedy(
                     ("The handler of %s must add each value to the set that read returns, and"
                             + " nothing may replace that set. Check the field that it reads, its"
                             + " test for duplicates, and its lock.")
                         .formatted(delivery.type()));
     return Optional.of(finding.citing(propagation.evidence()));
+  }
+
+  private String describeWhatIsKept(ClientCall read) {
+    if (listOf(read).isEmpty()) {
+      return "Its read is empty, so it keeps no value at all.";
+    }
+    return record.nodes().size() > 1 && search.foreignValuesOf(read).isEmpty()
+        ? "Its read has no value that came from another node."
+        : "";
   }
 
   private Finding forgotten(ClientValue value, ClientCall before, ClientCall after) {
@@ -162,15 +175,13 @@ final class SetRules implements DataRules {
   /** Finds a list that begins with one null or zero for each value that follows. */
   private Optional<Finding> findPadding(ClientCall read) {
     List<JsonTree> list = listOf(read);
-    List<List<JsonTree>> allLists =
-        record.successfulCalls("read").stream()
-            .map(SetRules::listOf)
-            .filter(other -> !other.isEmpty())
-            .toList();
+    List<ClientCall> reads = record.successfulCalls("read");
     // The lists [0, 0] and [0, 1] look padded, but have other explanations.
     boolean isUnambiguous =
-        allLists.stream().anyMatch(other -> other.size() > 2 || other.get(0).isNull());
-    if (list.isEmpty() || !isUnambiguous || !allLists.stream().allMatch(SetRules::isPadded)) {
+        reads.stream()
+            .map(SetRules::listOf)
+            .anyMatch(other -> other.size() > 2 || other.stream().anyMatch(JsonTree::isNull));
+    if (list.isEmpty() || !isUnambiguous || !reads.stream().allMatch(this::isPadded)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -184,10 +195,22 @@ final class SetRules implements DataRules {
             .citing(read.reply()));
   }
 
-  private static boolean isPadded(List<JsonTree> list) {
-    return list.size() % 2 == 0
-        && list.subList(0, list.size() / 2).stream()
-            .allMatch(element -> element.isNull() || element.isInteger(0));
+  /** Returns whether a read has a first half of padding, and a second half that is right. */
+  private boolean isPadded(ClientCall read) {
+    List<JsonTree> list = listOf(read);
+    int half = list.size() / 2;
+    if (list.size() % 2 != 0
+        || !list.subList(0, half).stream()
+            .allMatch(element -> element.isNull() || element.isInteger(0))) {
+      return false;
+    }
+    Set<String> values =
+        list.subList(half, list.size()).stream().map(JsonTree::text).collect(Collectors.toSet());
+    return values.size() == half
+        && record.clientCalls().stream()
+            .filter(call -> call.node().equals(read.node()) && call.isOk() && call.precedes(read))
+            .flatMap(call -> ClientValue.writtenBy(call).stream())
+            .allMatch(value -> values.contains(String.valueOf(value.value())));
   }
 
   /** Finds a list with something other than the integers that clients add. */

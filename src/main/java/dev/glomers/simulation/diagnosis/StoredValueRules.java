@@ -200,7 +200,8 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
                         Mistake.VALUE_NOT_RETURNED,
                         "%s read %s from the store, but its reply to the client lacks that value."
                             .formatted(read.node(), value))
-                    .withRemedy(Remedies.DECODE)
+                    .withRemedy(
+                        "Check how the node finds a key in what it reads. " + Remedies.DECODE)
                     .citing(read.messages())
                     .citing(call.reply()));
   }
