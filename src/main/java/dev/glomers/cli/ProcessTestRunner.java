@@ -97,9 +97,12 @@ final class ProcessTestRunner {
     TestCase testCase = sweep.testCase();
     Recording recording = sweep.newRecording(seed);
     liveRun.switchTo(recording);
+    boolean logsToStderr = options.logStderr || options.logNetSend || options.logNetRecv;
     RunProgress progress = new RunProgress(testCase.test(), System::nanoTime);
     try (ProcessPlatform platform = program.newPlatform(options.logStderr);
-        Progress bar = Progress.estimated(testCase.name(), progress.position().plannedSeconds())) {
+        Progress bar =
+            Progress.estimated(
+                testCase.name(), progress.position().plannedSeconds(), !logsToStderr)) {
       bar.repeat(() -> show(progress.position(), bar));
       Simulation simulation =
           newSimulation(testCase, platform).directed(liveRun::setInterventionHandler);

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.results.ResultStore;
 import dev.glomers.results.RunWriter;
@@ -59,7 +60,11 @@ final class RunArchive {
     int count = storedRuns.size();
     if (count > 0) {
       String runs = count == 1 ? "the run" : count + " runs, the last";
-      System.err.println("glomers: stored " + runs + " in " + storedRuns.get(count - 1));
+      String path = storedRuns.get(count - 1).toString();
+      String message = "glomers: stored " + runs + " in";
+      // Wrapping would break a long path, which the user may want to copy.
+      boolean fits = Layout.columns(message + " " + path) <= Layout.current().width();
+      System.err.println(message + (fits ? " " : System.lineSeparator()) + path);
     }
   }
 

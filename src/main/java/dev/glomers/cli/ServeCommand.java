@@ -46,13 +46,13 @@ final class ServeCommand implements Callable<Integer> {
   Optional<Path> maelstrom = Optional.empty();
 
   @Option(
-      names = "--host",
+      names = {"-b", "--host"},
       defaultValue = "127.0.0.1",
       description = "The address to listen on. Default: ${DEFAULT-VALUE}.")
   String host;
 
   @Option(
-      names = "--port",
+      names = {"-p", "--port"},
       converter = PortConverter.class,
       defaultValue = "8080",
       description = "The port to listen on. Default: ${DEFAULT-VALUE}.")

@@ -43,6 +43,9 @@ public final class RunWriter implements AutoCloseable {
   private final NodeLogs nodeLogs;
   private final MessageCounter messageCounter = new MessageCounter();
 
+  /** Moves the links if Ctrl-C ends the command before this writer is closed. */
+  private final Thread onInterruption = new Thread(this::becomeLatest);
+
   /**
    * Creates the directory of a run that is about to start.
    *
@@ -62,6 +65,7 @@ public final class RunWriter implements AutoCloseable {
     Path logDirectory = Files.createDirectory(directory.resolve(NODE_LOGS));
     nodeLogs = new NodeLogs(logDirectory, MAX_LOG_BYTES_PER_NODE, onFailure);
     pointLink(store.currentLink());
+    Runtime.getRuntime().addShutdownHook(onInterruption);
   }
 
   public Path directory() {
@@ -128,6 +132,15 @@ public final class RunWriter implements AutoCloseable {
   @Override
   public void close() {
     nodeLogs.close();
+    becomeLatest();
+    try {
+      Runtime.getRuntime().removeShutdownHook(onInterruption);
+    } catch (IllegalStateException alreadyShuttingDown) {
+      // The hook is running, and points the links to the same directory.
+    }
+  }
+
+  private void becomeLatest() {
     pointLink(store.latestLink());
     pointLink(store.latestLink(test.workload()));
   }

@@ -21,12 +21,12 @@ public final class Progress implements AutoCloseable {
 
   /** Starts a bar for a task with this number of steps, or with {@link #UNKNOWN_LENGTH}. */
   public Progress(String task, long length) {
-    this(builder(task, length));
+    this(builder(task, length), true);
   }
 
-  private Progress(ProgressBarBuilder builder) {
+  private Progress(ProgressBarBuilder builder, boolean isWanted) {
     bar =
-        Ansi.AUTO.enabled()
+        isWanted && Ansi.AUTO.enabled()
             ? builder
                 .setConsumer(new ConsoleProgressBarConsumer(Terminal.unfiltered(System.err)))
                 .build()
@@ -36,12 +36,15 @@ public final class Progress implements AutoCloseable {
   /**
    * Starts a bar for a task whose length is an estimate. The bar disappears when it is closed,
    * because the task may end at any position.
+   *
+   * @param isWanted false if other output would run into the bar, which then stays hidden
    */
-  public static Progress estimated(String task, long length) {
+  public static Progress estimated(String task, long length, boolean isWanted) {
     return new Progress(
         builder(task, length)
             .setUpdateIntervalMillis(UPDATE_INTERVAL_MILLIS)
-            .clearDisplayOnFinish());
+            .clearDisplayOnFinish(),
+        isWanted);
   }
 
   private static ProgressBarBuilder builder(String task, long length) {

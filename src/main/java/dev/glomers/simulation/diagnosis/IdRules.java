@@ -145,12 +145,13 @@ record IdRules(RunRecord record) implements DataRules {
                     .citing(kill));
   }
 
-  /** Finds two nodes whose first ids are the same. */
+  /** Finds two nodes whose first ids are the same, as far as both have generated any. */
   private Optional<Finding> findSharedSequence(Collision collision, List<ClientCall> calls) {
     Set<String> one = firstIdsOf(collision.earlier.node(), calls);
+    Set<String> other = firstIdsOf(collision.later.node(), calls);
     if (collision.isAtOneNode()
-        || one.size() < MIN_IDS_OF_A_PATTERN
-        || !one.equals(firstIdsOf(collision.later.node(), calls))) {
+        || !record.serverMessages().isEmpty()
+        || !(one.containsAll(other) || other.containsAll(one))) {
       return Optional.empty();
     }
     return Optional.of(

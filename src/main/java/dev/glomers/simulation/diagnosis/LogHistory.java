@@ -60,6 +60,7 @@ final class LogHistory {
     }
   }
 
+  private final List<Send> allSends = new ArrayList<>();
   private final List<Send> sends = new ArrayList<>();
   private final Map<String, List<Send>> sendsByKey = new HashMap<>();
   private final List<Batch> batches = new ArrayList<>();
@@ -68,15 +69,17 @@ final class LogHistory {
 
   LogHistory(RunRecord record) {
     for (ClientCall call : record.successfulCalls("send")) {
-      if (call.isFinal()) {
-        // No poll follows the last sends, which only test that the nodes are available.
-        continue;
-      }
+
       Send send =
           new Send(
               call,
               call.body().get("key").text(),
               entry(call.result("offset"), call.body().get("msg")));
+      allSends.add(send);
+      if (call.isFinal()) {
+        // No poll follows the last sends, which only test that the nodes are available.
+        continue;
+      }
       sends.add(send);
       sendsByKey.computeIfAbsent(send.key, unused -> new ArrayList<>()).add(send);
     }
@@ -101,7 +104,12 @@ final class LogHistory {
     return new Entry(offset.integer().orElse(-1L), message.integer().orElse(-1L));
   }
 
-  /** Returns the sends in the order in which clients sent them. */
+  /** Returns the sends, including those at the end of the run. */
+  List<Send> allSends() {
+    return allSends;
+  }
+
+  /** Returns the sends that polls can follow, in the order in which clients sent them. */
   List<Send> sends() {
     return sends;
   }

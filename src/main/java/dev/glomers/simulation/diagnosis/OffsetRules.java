@@ -47,9 +47,9 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
    * @param wrongReplyRule finds a log that is intact, so that only the replies collide
    */
   Optional<Finding> find(Supplier<Optional<Finding>> wrongReplyRule) {
-    List<Collision> collisions = collisions();
+    List<Collision> collisions = collisionsAmong(history.sends());
     if (collisions.isEmpty()) {
-      return Optional.empty();
+      return findInAny(collisionsAmong(history.allSends()), this::findKill);
     }
     Collision first = collisions.get(0);
     return Finding.first(
@@ -71,10 +71,10 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
         collisions, collision -> rule.apply(collision).map(collision::explainedBy));
   }
 
-  private List<Collision> collisions() {
+  private static List<Collision> collisionsAmong(List<Send> sends) {
     Map<List<Object>, Send> latestByPlace = new HashMap<>();
     List<Collision> collisions = new ArrayList<>();
-    for (Send send : history.sends()) {
+    for (Send send : sends) {
       Send earlier = latestByPlace.put(List.of(send.key(), send.offset()), send);
       if (earlier != null && collisions.size() < MAX_EXAMINED_COLLISIONS) {
         collisions.add(new Collision(earlier, send));

@@ -14,6 +14,37 @@ record RetryRules(RunRecord record, ClientCall call) {
   private static final int MIN_REFUSALS = 5;
 
   Optional<Finding> find() {
+    return findLoop().or(this::findLostRaces);
+  }
+
+  /** Finds that the node tried to store the client's value repeatedly, and lost each race. */
+  private Optional<Finding> findLostRaces() {
+    List<StoreCall> attempts =
+        record.storeCallsDuring(call).stream()
+            .filter(
+                cas ->
+                    cas.request().hasType("cas") && cas.proposal().unquoted().integer().isEmpty())
+            .filter(
+                cas ->
+                    ClientValue.writtenBy(call).stream()
+                        .anyMatch(
+                            value ->
+                                value.isStoredAs(cas.access().key(), cas.proposal())
+                                    && !value.isStoredAs(
+                                        cas.access().key(), JsonTree.of(cas.access().expected()))))
+            .toList();
+    boolean allWereOvertaken =
+        attempts.size() > 1 && attempts.stream().allMatch(RetryRules::wasOvertaken);
+    boolean eachReadAgain =
+        attempts.stream().map(cas -> String.valueOf(cas.access().expected())).distinct().count()
+            == attempts.size();
+    return allWereOvertaken && eachReadAgain
+        ? Optional.of(contention(attempts, attempts.size()))
+        : Optional.empty();
+  }
+
+  /** Looks at the key for which the store refused the node most often while the client waited. */
+  private Optional<Finding> findLoop() {
     Map<String, List<StoreCall>> callsByLocation = new LinkedHashMap<>();
     for (StoreCall storeCall : record.storeCallsDuring(call)) {
       callsByLocation
@@ -116,18 +147,21 @@ record RetryRules(RunRecord record, ClientCall call) {
     if (overtaken.size() < MIN_REFUSALS || 2 * overtaken.size() < attempts.size()) {
       return Optional.empty();
     }
+    return Optional.of(contention(overtaken, attempts.size()));
+  }
+
+  private Finding contention(List<StoreCall> overtaken, int attempts) {
     StoreCall last = overtaken.get(overtaken.size() - 1);
     String claim =
         ("While the client waited, the store refused %d of the node's %d cas requests for %s,"
                 + " because another write had changed the key first.")
-            .formatted(overtaken.size(), attempts.size(), last.location());
-    return Optional.of(
-        Finding.of(Mistake.CONTENTION, claim)
-            .withRemedy(
-                "Too many handlers compete for one key. Let one handler of a node write at a time,"
-                    + " combine waiting updates into one cas, or give each key one owner.")
-            .citing(call.request(), Objects.requireNonNull(last.previousChange()).request())
-            .citing(last.messages()));
+            .formatted(overtaken.size(), attempts, last.location());
+    return Finding.of(Mistake.CONTENTION, claim)
+        .withRemedy(
+            "Too many handlers compete for one key. Let one handler of a node write at a time,"
+                + " combine waiting updates into one cas, or give each key one owner.")
+        .citing(call.request(), Objects.requireNonNull(last.previousChange()).request())
+        .citing(last.messages());
   }
 
   private static boolean wasOvertaken(StoreCall cas) {

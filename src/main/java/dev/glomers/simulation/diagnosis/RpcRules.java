@@ -106,7 +106,11 @@ record RpcRules(RunRecord record, ClientCall call) {
   private boolean overlapsAnotherCall(ClientCall one) {
     return record.clientCalls().stream()
         .anyMatch(
-            other -> other.node().equals(one.node()) && !other.equals(one) && other.overlaps(one));
+            other ->
+                other.node().equals(one.node())
+                    && !other.equals(one)
+                    && !other.precedes(one)
+                    && other.startNanos() < one.deadlineNanos());
   }
 
   /** Returns whether each message of a type was sent while its sender owed somebody a reply. */
@@ -239,12 +243,15 @@ record RpcRules(RunRecord record, ClientCall call) {
         busyNanos += previousReplyNanos - rpc.timeNanos();
       }
     }
+    long refusals = chain.stream().filter(rpc -> rpc.hasType("cas") && rpc.wasRefused()).count();
     long waitNanos = call.deadlineNanos() - call.startNanos();
     boolean repliedLate = call.timedOut() && call.request().reply().isPresent();
-    if (!repliedLate
-        || chain.size() < MIN_SEQUENTIAL_RPCS
-        || 10 * busyNanos < 7 * waitNanos
-        || !isAwaited(chain.get(0).type())) {
+    // Among concurrent requests, only a long chain that ends in a reply belongs to this request.
+    boolean isOwnChain =
+        overlapsAnotherCall(call)
+            ? repliedLate && chain.size() >= MIN_SEQUENTIAL_RPCS
+            : call.timedOut() && chain.size() > 2;
+    if (!isOwnChain || 10 * busyNanos < 7 * waitNanos || !isAwaited(chain.get(0).type())) {
       return Optional.empty();
     }
     return Optional.of(
@@ -252,6 +259,11 @@ record RpcRules(RunRecord record, ClientCall call) {
                 Mistake.TOO_MANY_ROUND_TRIPS,
                 "While the client waited, the node made %d round trips, one after another."
                     .formatted(chain.size()))
+            .and(
+                refusals == 0
+                    ? ""
+                    : "The store refused %s among them, which forced it to start again."
+                        .formatted(Phrases.count(refusals, "cas request")))
             .withRemedy(
                 "Each round trip costs twice the network's latency. Send requests concurrently,"
                     + " fetch more with each, and do not hold a lock while you wait.")

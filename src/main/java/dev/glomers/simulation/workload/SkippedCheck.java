@@ -29,7 +29,7 @@ public sealed interface SkippedCheck {
     NODES_WERE_DOWN("availability: nodes were killed or paused"),
     FAULTS_NEVER_ENDED("liveness and convergence: the faults never ended"),
     MINORITY_NEVER_HEALED("nodes outside the core: the faults never ended for them"),
-    RUN_ENDED_EARLY("the rest of the run: the run ended early"),
+    RUN_ENDED_EARLY("the rest of the run: the failure stopped it"),
     MANUAL_REQUESTS("the history: the checker does not know the requests that were sent by hand"),
     NO_INVARIANTS("invariants during the run: the nodes state none"),
     VERSIONS_NOT_INSPECTABLE("the full order of each key's versions: the nodes do not expose it"),

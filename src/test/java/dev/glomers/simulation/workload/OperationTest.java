@@ -33,11 +33,11 @@ class OperationTest {
   @Test
   void successfulOperationRecordsItsResultTimeAndPositionsInTheHistory() {
     Operation crash = history.invoke(4, 1, "n1", new Crash(), Operation.Phase.MAIN, 0);
-    history.complete(operation, Outcome.OK, "hello", null, 1_500_000_000);
+    history.complete(operation, Outcome.OK, "hello", null, 1_300_000_000);
     assertThat(operation.hasEnded()).isTrue();
     assertThat(operation.isOk()).isTrue();
     assertThat(operation.result()).isEqualTo("hello");
-    assertThat(operation.completedAtNanos()).isEqualTo(1_500_000_000);
+    assertThat(operation.completedAtNanos()).isEqualTo(1_300_000_000);
     assertThat(operation.invocation()).isZero();
     assertThat(operation.completion()).isEqualTo(2);
     assertThat(operation)

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Tests the clauses by which anomalies describe operations to the author of a failing node. */
 class OperationTextTest {
   private static final long INVOKED_AT_NANOS = 1_204_000_000;
-  private static final long COMPLETED_AT_NANOS = 1_500_000_000;
+  private static final long COMPLETED_AT_NANOS = 1_300_000_000;
   private static final String SENDER = "client 3, sent at 1.204 s)";
 
   private final History history = new History();
