@@ -75,8 +75,10 @@ record CommitRules(RunRecord record, ClientCall listing) {
                 commits.isEmpty() ? "any offset of that key" : "that much");
     String remedy =
         listed == 0
-            ? "Leave a key without a commit out of the reply. Offset 0 says that its first message has been processed."
-            : "List exactly the offset that commit_offsets was given, not the end of the log or the next offset.";
+            ? "Leave a key without a commit out of the reply. Offset 0 says that its first message"
+                + " has been processed."
+            : "List exactly the offset that commit_offsets was given, not the end of the log or the"
+                + " next offset.";
     return Optional.of(
         Finding.of(Mistake.LISTS_UNCOMMITTED_OFFSET, claim)
             .withRemedy(remedy)
@@ -174,7 +176,8 @@ record CommitRules(RunRecord record, ClientCall listing) {
             lower ->
                 Finding.of(
                         Mistake.OVERWRITES_NEWER_VALUE,
-                        "A commit of offset %d of key %s replaced the higher offset %d, which another client had committed."
+                        ("A commit of offset %d of key %s replaced the higher offset %d,"
+                                + " which another client had committed.")
                             .formatted(listed, lower.key, higher.offset))
                     .withRemedy(
                         "Clients commit at different speeds. Keep the greatest offset of each key.")
@@ -193,6 +196,7 @@ record CommitRules(RunRecord record, ClientCall listing) {
                     Mistake.VALUE_NOT_RETURNED,
                     "No node ever listed an offset that a client had committed.")
                 .withRemedy(
-                    "Check that commit_offsets stores the offsets where list_committed_offsets looks for them."));
+                    "Check that commit_offsets stores the offsets where list_committed_offsets"
+                        + " looks for them."));
   }
 }

@@ -87,7 +87,8 @@ record CounterRules(RunRecord record) implements DataRules {
     return Optional.of(
         Finding.of(
                 Mistake.LOST_IN_KILL,
-                "%s acknowledged an add of %d, and was killed before the add had reached a store or another node."
+                ("%s acknowledged an add of %d, and was killed before the add had"
+                        + " reached a store or another node.")
                     .formatted(first.getKey().node(), CounterHistory.deltaOf(first.getKey())))
             .and(others)
             .withRemedy(Remedies.PERSIST)

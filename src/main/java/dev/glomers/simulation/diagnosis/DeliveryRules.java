@@ -265,7 +265,8 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
                   "They had last sent another node an update at %s."
                       .formatted(Phrases.time(last.timeNanos())))
               .withRemedy(
-                  "Check that updates are sent, or asked for, again and again, and that nothing clears a pending value before it is sent.")
+                  "Check that updates are sent, or asked for, again and again, and that nothing"
+                      + " clears a pending value before it is sent.")
               .citing(last));
     }
     return Optional.of(

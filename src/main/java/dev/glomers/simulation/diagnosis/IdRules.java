@@ -110,7 +110,8 @@ record IdRules(RunRecord record) implements DataRules {
     return Optional.of(
         Finding.of(
                 Mistake.ID_ROUNDED,
-                "All %d ids are above 2^53 and were rounded to a double, which drops their low bits."
+                ("All %d ids are above 2^53 and were rounded to a double, which drops"
+                        + " their low bits.")
                     .formatted(calls.size()))
             .withRemedy(
                 "Send the id as a string. JavaScript holds every number as a double, and so does"
@@ -218,7 +219,8 @@ record IdRules(RunRecord record) implements DataRules {
                 Mistake.ID_REUSED,
                 "The ids are random numbers up to only %d.".formatted(Collections.max(ids)))
             .withRemedy(
-                "Random numbers collide long before their range is used up. Use the node's id and a counter, or 128 random bits."));
+                "Random numbers collide long before their range is used up. Use the node's id and a"
+                    + " counter, or 128 random bits."));
   }
 
   /** Finds that each node's own ids are unique, and only ids of different nodes collide. */

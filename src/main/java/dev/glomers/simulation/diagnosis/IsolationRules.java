@@ -39,9 +39,11 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             read ->
                 Finding.of(
                         Mistake.VALUE_NOT_RETURNED,
-                        "No read ever returned a value, not even one that its own transaction had just written.")
+                        "No read ever returned a value, not even one that its own transaction had"
+                            + " just written.")
                     .withRemedy(
-                        "Store each write, and put the result of each read into the reply's copy of the transaction.")
+                        "Store each write, and put the result of each read into the reply's copy of"
+                            + " the transaction.")
                     .citing(read.call.messages()));
   }
 
@@ -86,7 +88,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             .withRemedy(
                 returnsRealValues
                     ? "Return null for a key that has no value."
-                    : "Check how a read looks its key up, and return null for a key that has no value.")
+                    : "Check how a read looks its key up, and return null for a key that has no"
+                        + " value.")
             .citing(call.messages()));
   }
 
@@ -136,10 +139,12 @@ record IsolationRules(RunRecord record, ValueSearch search) {
       return Optional.of(
           Finding.of(Mistake.STEPS_OUT_OF_ORDER, claim)
               .and(
-                  "None of the %d reads that followed a write of their own transaction saw that write."
+                  ("None of the %d reads that followed a write of their own transaction"
+                          + " saw that write.")
                       .formatted(reads.size()))
               .withRemedy(
-                  "If writes wait in a buffer until the commit, a read must look into that buffer first.")
+                  "If writes wait in a buffer until the commit, a read must look into that buffer"
+                      + " first.")
               .citing(first.call.messages()));
     }
     return interferingWriter(first)
@@ -148,7 +153,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             writer ->
                 Finding.of(Mistake.NOT_ISOLATED, claim)
                     .and(
-                        "A transaction that ran at the same time had written that value in between.")
+                        "A transaction that ran at the same time had written that value in"
+                            + " between.")
                     .withRemedy(LOCK_REMEDY + " With a store, buffer the writes until the end.")
                     .citing(first.call.messages())
                     .citing(writer.request()));
@@ -198,7 +204,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             "Reads at %s return values that their own transaction writes only in a later step."
                 .formatted(call.node()))
         .withRemedy(
-            "Carry out the steps in their order and only once, and copy a list before you put it into the reply.")
+            "Carry out the steps in their order and only once, and copy a list before you put it"
+                + " into the reply.")
         .citing(call.messages());
   }
 
@@ -232,7 +239,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
                       "%s had sent the value to %s without the later one."
                           .formatted(writer.node(), alone.get().dest()))
                   .withRemedy(
-                      "Buffer a transaction's writes, and publish only the last write of each key, once the transaction is complete.")
+                      "Buffer a transaction's writes, and publish only the last write of each key,"
+                          + " once the transaction is complete.")
                   .citing(alone.get()));
     } else if (reader.node().equals(writer.node())
         && reader.overlaps(writer)
@@ -293,9 +301,11 @@ record IsolationRules(RunRecord record, ValueSearch search) {
       finding =
           Finding.of(
                   Mistake.NOT_ISOLATED,
-                  "These transactions ran at the same time. The nodes read and write each key in the store on its own, so nothing keeps their steps apart.")
+                  "These transactions ran at the same time. The nodes read and write each key in"
+                      + " the store on its own, so nothing keeps their steps apart.")
               .withRemedy(
-                  "A store is atomic only for one key. Commit a whole transaction with one cas, for example on a root that points to all values.");
+                  "A store is atomic only for one key. Commit a whole transaction with one cas, for"
+                      + " example on a root that points to all values.");
     } else {
       return Optional.empty();
     }

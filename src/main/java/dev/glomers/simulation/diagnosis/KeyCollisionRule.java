@@ -85,7 +85,8 @@ record KeyCollisionRule(RunRecord record) {
   private static Finding describe(BlindWrite first, BlindWrite second) {
     return Finding.of(
             Mistake.STORE_KEY_COLLISION,
-            "Two %s requests, at %s and %s, each wrote their own data to %s without reading it, so the second replaced the first."
+            ("Two %s requests, at %s and %s, each wrote their own data to %s without"
+                    + " reading it, so the second replaced the first.")
                 .formatted(
                     first.call.type(),
                     first.call.node(),

@@ -18,8 +18,8 @@ record MergeRules(CounterHistory history, ClientCall read) {
   private static final int MIN_PREDICTED_READS = 3;
 
   private static final String REMEDY =
-      "Keep one total for each node. Merge by taking the greater of each pair, and add the totals up"
-          + " for a read.";
+      "Keep one total for each node. Merge by taking the greater of each pair, and add the totals"
+          + " up for a read.";
 
   /**
    * A field in one type of message between nodes that holds a number, or a number for each node.
@@ -83,7 +83,8 @@ record MergeRules(CounterHistory history, ClientCall read) {
                     Mistake.PARTIAL_SUM,
                     "Its reads return only the sum of the adds that clients sent to it.")
                 .withRemedy(
-                    "A read must include the other nodes' adds. Check that they are sent, and what the receiver does with them.")
+                    "A read must include the other nodes' adds. Check that they are sent, and what"
+                        + " the receiver does with them.")
                 .citing(read.reply())
                 .withDetails(TrafficRules.countByType(history.record().serverMessages())))
         .filter(finding -> read.isFinal() && CounterHistory.valueOf(read) != 0);
@@ -95,7 +96,8 @@ record MergeRules(CounterHistory history, ClientCall read) {
       return field.isMap
           ? Optional.empty()
           : wrongMerge(
-              "It keeps the greater of its own total and %s, so concurrent adds at different nodes are lost."
+              ("It keeps the greater of its own total and %s, so concurrent adds at"
+                      + " different nodes are lost.")
                   .formatted(field));
     }
     if (predictsReads(field, (own, received) -> received)) {
@@ -111,7 +113,8 @@ record MergeRules(CounterHistory history, ClientCall read) {
       return Optional.of(
           Finding.of(
               Mistake.APPLIED_TWICE,
-              "It adds %s to its total, although these messages repeat adds that it has counted already."
+              ("It adds %s to its total, although these messages repeat adds that it has"
+                      + " counted already.")
                   .formatted(field)));
     }
     return Optional.empty();

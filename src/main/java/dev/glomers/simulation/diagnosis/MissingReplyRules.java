@@ -82,7 +82,8 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
     Finding stuck =
         Finding.of(
                 Mistake.STUCK,
-                "%s is stuck: it replied to none of the %d requests that clients sent it from %s on."
+                ("%s is stuck: it replied to none of the %d requests that clients sent"
+                        + " it from %s on.")
                     .formatted(call.node(), later.size(), Phrases.time(call.startNanos())))
             .citing(call.request())
             .citing(
@@ -107,9 +108,9 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
         stuck
             .and("The first of them was " + call.type() + ".")
             .withRemedy(
-                "Look for a deadlock in that handler or in the last one that ran: a lock that is taken"
-                    + " twice or not released on some path, a channel that nobody reads, or an"
-                    + " endless loop."));
+                "Look for a deadlock in that handler or in the last one that ran: a lock that is"
+                    + " taken twice or not released on some path, a channel that nobody reads, or"
+                    + " an endless loop."));
   }
 
   /** Finds a type of request that the node leaves unanswered while it replies to other types. */
@@ -142,7 +143,8 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
                       ? "The handler does run, because the node passed the value on."
                       : "")
               .withRemedy(
-                  "The node needs a handler for %s that cannot block or fail, and replies with %s_ok."
+                  ("The node needs a handler for %s that cannot block or fail, and"
+                          + " replies with %s_ok.")
                       .formatted(type, type))
               .citing(call.request()));
     }

@@ -86,7 +86,8 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
   private static Finding reusedOffset(String reason) {
     return Finding.of(Mistake.OFFSET_REUSED, reason)
         .withRemedy(
-            "Each offset may be given out once. Take it from a counter that all sends to the key share, and advance that counter in the same step.");
+            "Each offset may be given out once. Take it from a counter that all sends to the key"
+                + " share, and advance that counter in the same step.");
   }
 
   private Optional<Finding> findKill(Collision collision) {
@@ -193,7 +194,8 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
           return Optional.of(
               Finding.of(
                       Mistake.OFFSET_REUSED,
-                      "%s repeated its refused cas with success, but replied with the offset of the refused attempt."
+                      ("%s repeated its refused cas with success, but replied with the"
+                              + " offset of the refused attempt.")
                           .formatted(loser.node()))
                   .withRemedy("Compute the offset again in each attempt.")
                   .citing(lost.reply(), later.get(0).request()));
@@ -282,7 +284,8 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
                 "All %d sends to that key received this offset, so the counter never advances."
                     .formatted(log.size()))
             .withRemedy(
-                "Add one to the counter, or a message to the log, and store the result where the next send finds it."));
+                "Add one to the counter, or a message to the log, and store the result where the"
+                    + " next send finds it."));
   }
 
   /** Looks for the reason why a node that counts in its own memory repeated an offset. */
@@ -297,7 +300,8 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
     if (all.stream().allMatch(other -> commitBehind(other).isPresent())) {
       return Optional.of(
           reusedOffset(
-                  "In between, a client had committed the offset from which the node then counted on.")
+                  "In between, a client had committed the offset from which the node then counted"
+                      + " on.")
               .withRemedy(
                   "Keep the committed offset of a key apart from the counter for its sends.")
               .citing(commitBehind(collision).orElseThrow().request()));

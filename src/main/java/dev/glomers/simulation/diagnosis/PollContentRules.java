@@ -163,7 +163,8 @@ final class PollContentRules {
       return garbled(
           claim,
           "0 is the value of an entry that was never filled in. Leave out the offsets that hold no"
-              + " message, and in Go do not append to a slice that make has already given a length.");
+              + " message, and in Go do not append to a slice that make has already given a"
+              + " length.");
     }
     return otherBatchWith(sighting)
         .filter(batch -> wrong.stream().allMatch(other -> otherBatchWith(other).isPresent()))
@@ -171,7 +172,8 @@ final class PollContentRules {
             batch ->
                 garbled(
                         claim + " The same reply has that entry for key " + batch.key() + " too.",
-                        "Start a new list for each key of a reply, and keep a separate log for each key.")
+                        "Start a new list for each key of a reply, and keep a separate log for each"
+                            + " key.")
                     .map(finding -> finding.citing(batch.toEvent())));
   }
 
@@ -207,7 +209,8 @@ final class PollContentRules {
                       .formatted(
                           Math.abs(sighting.shift()), sighting.shift() > 0 ? "higher" : "lower"))
               .withRemedy(
-                  "Send and poll must count alike. Check whether send takes the offset before or after it appends."));
+                  "Send and poll must count alike. Check whether send takes the offset before or"
+                      + " after it appends."));
     }
     if (known.stream().allMatch(other -> other.shift() == -other.batch.from())) {
       return Optional.of(
@@ -250,7 +253,9 @@ final class PollContentRules {
     return Optional.of(
         mismatch.withRemedy(
             onlyCopiesAreWrong
-                ? "A node must keep the offset that a message was given at another node. Send the offset along with the message."
-                : "Store each message together with the offset that its send returns, in one step, and let poll return that offset."));
+                ? "A node must keep the offset that a message was given at another node. Send the"
+                    + " offset along with the message."
+                : "Store each message together with the offset that its send returns, in one step,"
+                    + " and let poll return that offset."));
   }
 }

@@ -49,7 +49,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                     Mistake.GARBLED_VALUE,
                     "%s returned the same entry twice in one poll.".formatted(batch.node()))
                 .withRemedy(
-                    "Store entries by their offsets, so that one that arrives again does no harm, and return each once.")
+                    "Store entries by their offsets, so that one that arrives again does no harm,"
+                        + " and return each once.")
                 .citing(batch.toEvent()));
       }
       if (!entries.equals(
@@ -60,7 +61,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                     "%s returned the right entries of a log, but not in the order of their offsets."
                         .formatted(batch.node()))
                 .withRemedy(
-                    "Sort the entries. A hash map has no order, and concurrent sends can be stored out of order.")
+                    "Sort the entries. A hash map has no order, and concurrent sends can be stored"
+                        + " out of order.")
                 .citing(batch.toEvent()));
       }
     }
@@ -149,7 +151,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                             Mistake.POLL_WRONG_RANGE,
                             "No poll ever includes the entry at the requested offset itself.")
                         .withRemedy(
-                            "A poll begins at the requested offset, not after it. Compare with >= instead of >.")));
+                            "A poll begins at the requested offset, not after it. Compare with >="
+                                + " instead of >.")));
   }
 
   /** Finds that all skipped entries were still being written, or still on their way to the node. */
@@ -173,8 +176,9 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
     return Optional.of(
         Finding.of(Mistake.POLL_PASSES_GAP, reason)
             .withRemedy(
-                "An offset can be taken before its message is stored or replicated. A poll must stop"
-                    + " at the first offset that it lacks, because the client never comes back to it."));
+                "An offset can be taken before its message is stored or replicated. A poll must"
+                    + " stop at the first offset that it lacks, because the client never comes back"
+                    + " to it."));
   }
 
   /** Returns whether the polled node had acknowledged or returned the entry before the poll. */
@@ -203,7 +207,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
     return skip.explainedBy(
         Finding.of(
                 Mistake.POLL_WRONG_RANGE,
-                "A poll at %s from offset %d of key %s left out offset %d and returned a later entry, although that node had %s the entry before."
+                ("A poll at %s from offset %d of key %s left out offset %d and returned"
+                        + " a later entry, although that node had %s the entry before.")
                     .formatted(
                         skip.batch.node(),
                         skip.batch.from(),
@@ -217,8 +222,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                     : "")
             .withRemedy(
                 "A poll must return consecutive entries, beginning with the first one at or after"
-                    + " the requested offset. Check that the entry is stored, and that the offset is"
-                    + " not mistaken for an index."));
+                    + " the requested offset. Check that the entry is stored, and that the offset"
+                    + " is not mistaken for an index."));
   }
 
   /** Explains the last poll of a key at a node, if it returned nothing although the log goes on. */
@@ -245,7 +250,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
     return omission.explainedBy(
         Finding.of(
                 Mistake.POLL_WRONG_RANGE,
-                "The last poll at %s from offset %d of key %s returned nothing, although that node had %s the entry at offset %d."
+                ("The last poll at %s from offset %d of key %s returned nothing,"
+                        + " although that node had %s the entry at offset %d.")
                     .formatted(
                         omission.batch.node(),
                         omission.batch.from(),
@@ -273,14 +279,17 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
       return Optional.of(
           Finding.of(
                   Mistake.POLL_WRONG_RANGE,
-                  "A poll returns nothing if no message has exactly the requested offset. Clients asked %s for offset %d of key %s, but the next entry has offset %d."
+                  ("A poll returns nothing if no message has exactly the requested"
+                          + " offset. Clients asked %s for offset %d of key %s, but the next entry"
+                          + " has offset %d.")
                       .formatted(
                           first.batch.node(),
                           first.batch.from(),
                           first.send.key(),
                           first.send.offset()))
               .withRemedy(
-                  "Clients start at 0 and then ask for the last offset plus one. Begin with the first entry at or after that offset."));
+                  "Clients start at 0 and then ask for the last offset plus one. Begin with the"
+                      + " first entry at or after that offset."));
     }
     if (allPollsAreEmpty) {
       return Optional.of(
@@ -289,7 +298,8 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
                   "No poll ever returned a message, although %d sends were acknowledged."
                       .formatted(history.sends().size()))
               .withRemedy(
-                  "Check that send stores the message where poll looks for it, under the same key, and that poll puts what it finds into its reply."));
+                  "Check that send stores the message where poll looks for it, under the same key,"
+                      + " and that poll puts what it finds into its reply."));
     }
     boolean lastEntryNeverShows =
         history.batches().stream()
@@ -312,9 +322,11 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
       return Optional.of(
           Finding.of(
                   Mistake.POLL_WRONG_RANGE,
-                  "Every poll that wrongly returned nothing had asked for the offset of the last entry of its log.")
+                  "Every poll that wrongly returned nothing had asked for the offset of the last"
+                      + " entry of its log.")
               .withRemedy(
-                  "That entry must be returned too. Check the comparison of the requested offset with the end of the log."));
+                  "That entry must be returned too. Check the comparison of the requested offset"
+                      + " with the end of the log."));
     }
     return Optional.empty();
   }
@@ -380,10 +392,12 @@ record PollRangeRules(RunRecord record, LogHistory history, ValueSearch search) 
             omission.explainedBy(
                 Finding.of(
                         Mistake.NOT_REPLICATED,
-                        "%s passes sends on to another node, but answers polls from its own memory. Nobody sends it the log of key %s."
+                        ("%s passes sends on to another node, but answers polls from its"
+                                + " own memory. Nobody sends it the log of key %s.")
                             .formatted(node, omission.send.key()))
                     .withRemedy(
-                        "Pass a poll on to the owner of each key, or let the owner replicate its log.")));
+                        "Pass a poll on to the owner of each key, or let the owner replicate its"
+                            + " log.")));
   }
 
   private ClientCall lastPollAt(String node) {

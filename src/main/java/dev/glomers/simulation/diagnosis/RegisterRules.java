@@ -151,7 +151,8 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
   private static Finding localRead(ClientCall read) {
     return Finding.of(
             Mistake.STALE_LOCAL_READ,
-            "%s answered a read from its own copy, without hearing from any other node, and that copy was out of date."
+            ("%s answered a read from its own copy, without hearing from any other node,"
+                    + " and that copy was out of date.")
                 .formatted(read.node()))
         .withRemedy(
             "A follower lags behind, and a leader may have been replaced without knowing it. Put"
@@ -177,7 +178,8 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
             call ->
                 Finding.of(
                         Mistake.REFUSED_WRITE_TOOK_EFFECT,
-                        "%s refused a %s with error %s, which promises that it has no effect, but it took effect."
+                        ("%s refused a %s with error %s, which promises that it has no"
+                                + " effect, but it took effect.")
                             .formatted(call.node(), call.type(), call.result("code")))
                     .and(
                         routes.copiesOf(call).isEmpty() ? "" : "The node had already passed it on.")
@@ -291,7 +293,9 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
               .and("Only %s had received the write.".formatted(Phrases.nodeList(holders)))
               .withRemedy(
                   hadMajority
-                      ? "A node that lacks a committed write must not lead. Vote only for a candidate whose log is at least as new as your own, and let a leader confirm with a majority that it still leads."
+                      ? "A node that lacks a committed write must not lead. Vote only for a"
+                          + " candidate whose log is at least as new as your own, and let a"
+                          + " leader confirm with a majority that it still leads."
                       : "Reply to a write only when a majority of the nodes has stored it.")
               .citing(
                   copies.stream().filter(copy -> copy.dest().equals(decider)).limit(1).toList());
@@ -322,7 +326,8 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
     return Optional.of(
         Finding.of(
                 Mistake.CAS_DOES_NOT_COMPARE,
-                "A cas succeeded although the key held another value, and none of %d was ever refused for that reason."
+                ("A cas succeeded although the key held another value, and none of %d"
+                        + " was ever refused for that reason.")
                     .formatted(all.size()))
             .withRemedy(
                 "Compare from with the key's value, and reply with error 22 if they differ.")

@@ -91,7 +91,8 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
             Mistake.PARTIAL_SUM,
             "%s, but replied before it had the answer of %s.".formatted(asked, question.dest()))
         .withRemedy(
-            "Reply to the client only when the answers have arrived. A callback runs later than the code that sends the request.");
+            "Reply to the client only when the answers have arrived. A callback runs later than the"
+                + " code that sends the request.");
   }
 
   /**
@@ -118,7 +119,8 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
                 "It had received %s from nodes, although clients had sent only %d in all."
                     .formatted(Phrases.count(received.size(), "add"), adds.size()))
             .withRemedy(
-                "An add is not idempotent. Do not pass on an add that came from a node, and do not count one twice.")
+                "An add is not idempotent. Do not pass on an add that came from a node, and do not"
+                    + " count one twice.")
             .citing(received.stream().limit(3).toList()));
   }
 
@@ -147,7 +149,8 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
     return Optional.of(
         Finding.of(
                 Mistake.NO_RETRY,
-                "The nodes send each delta to each peer only once, and %s dropped %d of those for %s."
+                ("The nodes send each delta to each peer only once, and %s dropped %d of"
+                        + " those for %s.")
                     .formatted(dropped.get(0).droppedBy(), dropped.size(), read.node()))
             .withRemedy(
                 "Send each node's own total again and again, and keep the greatest total of each"
@@ -174,7 +177,8 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
                 Mistake.NEGATIVE_ADDS_MISCOUNTED,
                 "That is the result if negative adds are left out or counted with the wrong sign.")
             .withRemedy(
-                "Keep each node's increments and decrements in two totals, send both, and subtract once.")
+                "Keep each node's increments and decrements in two totals, send both, and subtract"
+                    + " once.")
             .citing(
                 history.addsAt(read.node()).stream()
                     .filter(add -> CounterHistory.deltaOf(add) < 0)

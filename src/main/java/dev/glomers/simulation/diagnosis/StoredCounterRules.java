@@ -154,7 +154,8 @@ final class StoredCounterRules {
     return Optional.of(
         Finding.of(
                 Mistake.STALE_LOCAL_READ,
-                "The store held the right sum, but %s replied from its own memory without reading it."
+                ("The store held the right sum, but %s replied from its own memory"
+                        + " without reading it.")
                     .formatted(read.node()))
             .withRemedy("Read the store for each request, or refresh the copy on a timer.")
             .citing(lastChange.request(), read.reply()));
@@ -175,7 +176,8 @@ final class StoredCounterRules {
       return Optional.of(
           Finding.of(
                   Mistake.PARTIAL_SUM,
-                  "The node read totals from the store that add up to the right sum, but returned only one of them.")
+                  "The node read totals from the store that add up to the right sum, but returned"
+                      + " only one of them.")
               .withRemedy("A read must add up the totals of all nodes.")
               .citing(seen.stream().map(StoreCall::reply).toList())
               .citing(read.reply()));
@@ -348,10 +350,13 @@ final class StoredCounterRules {
                                 total(call.valueAfter())))
                     .withRemedy(
                         total(call.valueAfter()) == 0
-                            ? "Do not initialize the key with a write, because other nodes may be using it already. Treat a missing key as 0, and pass create_if_not_exists with the cas."
-                            : "A node must not replace the stored total with one that it computed from"
-                                + " its own memory or an old read. Add to the stored value with cas, or"
-                                + " give each node a key that one handler writes at a time.")
+                            ? "Do not initialize the key with a write, because other nodes may be"
+                                + " using it already. Treat a missing key as 0, and pass"
+                                + " create_if_not_exists with the cas."
+                            : "A node must not replace the stored total with one that it computed"
+                                + " from its own memory or an old read. Add to the stored value"
+                                + " with cas, or give each node a key that one handler writes at"
+                                + " a time.")
                     .citing(
                         Objects.requireNonNull(call.previousChange()).request(), call.request()));
   }
@@ -382,7 +387,8 @@ final class StoredCounterRules {
                         .formatted(node, acknowledged, stored))
                 .withRemedy(
                     isShort
-                        ? "Each delta must end up in a write that succeeds. If the node buffers deltas, keep them until then."
+                        ? "Each delta must end up in a write that succeeds. If the node buffers"
+                            + " deltas, keep them until then."
                         : "Add each delta once. A cas that timed out may have succeeded, and a"
                             + " buffer of deltas must be cleared once it is stored."));
       }

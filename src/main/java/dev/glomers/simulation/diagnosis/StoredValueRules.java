@@ -174,10 +174,12 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
             stored ->
                 Finding.of(
                         Mistake.STALE_LOCAL_READ,
-                        "%s had stored %s, but %s later answered a %s from its own memory, without asking the store."
+                        ("%s had stored %s, but %s later answered a %s from its own"
+                                + " memory, without asking the store.")
                             .formatted(stored.node(), value, read.node(), read.type()))
                     .withRemedy(
-                        "A cached copy goes out of date whenever another handler or node writes. Read the store for each request.")
+                        "A cached copy goes out of date whenever another handler or node writes."
+                            + " Read the store for each request.")
                     .citing(stored.request())
                     .citing(read.messages()));
   }
@@ -209,7 +211,8 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
   static Finding lostUpdate(StoreCall write, StoreCall overwritten) {
     return Finding.of(
             Mistake.LOST_UPDATE,
-            "%s read %s and then wrote it without cas, and so replaced a write of %s that it had not seen."
+            ("%s read %s and then wrote it without cas, and so replaced a write of %s"
+                    + " that it had not seen.")
                 .formatted(
                     write.node(),
                     write.location(),
@@ -223,7 +226,8 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
   static Finding ignoredRefusal(StoreCall cas, ClientCall call) {
     return Finding.of(
             Mistake.IGNORES_REFUSED_CAS,
-            "%s refused the cas that %s sent for %s, and the node acknowledged the request all the same."
+            ("%s refused the cas that %s sent for %s, and the node acknowledged the"
+                    + " request all the same.")
                 .formatted(
                     cas.store(), cas.node(), call.hasType("add") ? "an add" : "a " + call.type()))
         .withRemedy(Remedies.REPEAT_CAS)

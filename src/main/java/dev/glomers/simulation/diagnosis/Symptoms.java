@@ -38,9 +38,11 @@ final class Symptoms {
           case "refused", "G1a", "dirty-update" ->
               Finding.of(
                       Mistake.REFUSED_WRITE_TOOK_EFFECT,
-                      "A node refused a write with an error that promises no effect, but the write took effect.")
+                      "A node refused a write with an error that promises no effect, but the write"
+                          + " took effect.")
                   .withRemedy(
-                      "Change nothing until the write is sure to succeed. If the outcome is unknown, reply with error 0 or 13.");
+                      "Change nothing until the write is sure to succeed. If the outcome is"
+                          + " unknown, reply with error 0 or 13.");
           default -> null;
         };
     return Optional.ofNullable(finding)
