@@ -103,6 +103,7 @@ class ArchitectureTest {
       simulation.search: part simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
       simulation.diagnosis: simulation.evidence part protocol simulation simulation.network simulation.workload
+          simulation.workload.linkv simulation.workload.transaction
       simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
           simulation.workload.set simulation.workload.rwregister simulation.world simulation.injection

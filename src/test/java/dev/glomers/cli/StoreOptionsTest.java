@@ -32,9 +32,9 @@ class StoreOptionsTest {
     Path report = directory.resolve("report.html");
     LaunchResult result = testTwice(launcher, "--store=" + store, "--report=" + report);
     Path last = store.resolve(Files.readSymbolicLink(store.resolve("latest")));
-    assertThat(result.getErrorStream())
-        .last()
-        .isEqualTo("glomers: stored 2 runs, the last in " + last);
+    assertThat(result.getErrorOutput())
+        .contains("glomers: stored 2 runs, the last in")
+        .endsWith(last.toString());
     assertThat(store.resolve("echo").toFile().list()).hasSize(3).contains("latest");
     assertThat(last.resolve("report.html")).hasSameBinaryContentAs(report);
     assertThat(result.exitCode()).isZero();

@@ -81,15 +81,15 @@ class EarlyEndTest {
   }
 
   @Test
-  void clientsGoOnForOneSecondAndOperationsInFlightThenGetHalfASecond() {
+  void runStopsThreeSecondsAfterAnAnomalyThatMaelstromMisses() {
     Run run = runEndingEarly(TEST, PhantomReader::new);
 
     long endNanos = run.endedEarlyAt().orElseThrow().plusMillis(1).toNanos();
     assertThat(run.history().orElseThrow().operations())
         .allMatch(Operation::hasEnded)
         .anyMatch(operation -> operation.invokedAtNanos() > endNanos)
-        .allMatch(operation -> operation.invokedAtNanos() < endNanos + 1_000_000_000)
-        .allMatch(operation -> operation.completedAtNanos() < endNanos + 1_500_000_000)
+        .allMatch(operation -> operation.invokedAtNanos() < endNanos + 2_500_000_000L)
+        .allMatch(operation -> operation.completedAtNanos() < endNanos + 3_000_000_000L)
         .anyMatch(operation -> operation.isOk() && operation.completedAtNanos() > endNanos)
         .anyMatch(operation -> operation.outcome() == Outcome.INFO);
   }

@@ -37,8 +37,9 @@ record ClientCall(TracedMessage request, JsonTree body, @Nullable Operation oper
 
   /** Returns when the client stopped waiting, because it had a reply or had timed out. */
   long deadlineNanos() {
-    boolean hasEnded = operation != null && operation.hasEnded();
-    return hasEnded ? Math.min(endNanos(), operation.completedAtNanos()) : endNanos();
+    return operation != null && operation.hasEnded()
+        ? Math.min(endNanos(), operation.completedAtNanos())
+        : endNanos();
   }
 
   /** Returns whether the node replied while the client was still waiting. */

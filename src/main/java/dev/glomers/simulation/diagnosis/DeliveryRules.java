@@ -1,7 +1,10 @@
 package dev.glomers.simulation.diagnosis;
 
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -177,9 +180,32 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
             ? "nobody sent it again"
             : "%s stopped after %d tries, at %s"
                 .formatted(last.src(), attempts, Phrases.time(last.timeNanos()));
+    Finding finding = Finding.of(Mistake.NO_RETRY, "%s, and %s.".formatted(loss, retries));
+    if (attempts > 1 || !someDroppedValueWasResent()) {
+      return Optional.of(finding.withRemedy(Remedies.RETRY));
+    }
     return Optional.of(
-        Finding.of(Mistake.NO_RETRY, "%s, and %s.".formatted(loss, retries))
-            .withRemedy(Remedies.RETRY));
+        finding
+            .and("The nodes did send some other dropped values again.")
+            .withRemedy(
+                "The retries miss this case. Track each value for each receiver, also when a node"
+                    + " only passes it on, and drop it only when that receiver acknowledges it."));
+  }
+
+  private boolean someDroppedValueWasResent() {
+    Map<List<String>, BitSet> droppedByLink = new HashMap<>();
+    for (TracedMessage message : record.peerMessages()) {
+      BitSet dropped =
+          droppedByLink.computeIfAbsent(
+              List.of(message.src(), message.dest()), unused -> new BitSet());
+      if (dropped.intersects(search.elementsOf(message))) {
+        return true;
+      }
+      if (message.wasDropped()) {
+        dropped.or(search.elementsOf(message));
+      }
+    }
+    return false;
   }
 
   /**

@@ -204,7 +204,7 @@ public final class Diagnosis {
       return List.of();
     }
     Anomaly first = anomalies.get(0);
-    DataRules rules = DataRules.forWorkloadOf(record);
+    DataRules rules = rulesForWorkload();
     for (Anomaly anomaly : anomalies) {
       Optional<Finding> finding =
           rules.findMistake(anomaly).or(() -> Symptoms.findSelfEvidentMistake(anomaly));
@@ -216,5 +216,30 @@ public final class Diagnosis {
       }
     }
     return List.of(new Explanation(first.kind(), rules.describe(first)));
+  }
+
+  /** Recognizes the workload by the clients' requests. */
+  private DataRules rulesForWorkload() {
+    if (record.transcript().isComplete()) {
+      for (ClientCall call : record.clientCalls()) {
+        DataRules rules =
+            switch (call.type()) {
+              case "generate" -> new IdRules(record);
+              case "broadcast" -> new SetRules(record);
+              case "add" ->
+                  call.body().get("delta").isMissing()
+                      ? new SetRules(record)
+                      : new CounterRules(record);
+              case "send" -> new LogRules(record);
+              case "txn" -> new TransactionRules(record);
+              case "write", "cas" -> new RegisterRules(record, new RequestRoutes(record));
+              default -> null;
+            };
+        if (rules != null) {
+          return rules;
+        }
+      }
+    }
+    return anomaly -> Optional.empty();
   }
 }

@@ -73,6 +73,12 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
         || !new RpcRules(record, call).wasIdle(later)) {
       return Optional.empty();
     }
+    if (record.peerMessages().stream()
+        .anyMatch(
+            message ->
+                message.src().equals(call.node()) && message.timeNanos() > call.deadlineNanos())) {
+      return Optional.of(ignoresClients(later.size()));
+    }
     Optional<TracedMessage> lastSent =
         record.messages().stream()
             .filter(message -> message.src().equals(call.node()))
@@ -111,6 +117,18 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
                 "Look for a deadlock in that handler or in the last one that ran: a lock that is"
                     + " taken twice or not released on some path, a channel that nobody reads, or"
                     + " an endless loop."));
+  }
+
+  private Finding ignoresClients(int unanswered) {
+    String claim =
+        ("%s replied to none of the %d requests that clients sent it from %s on, although it went"
+                + " on sending messages to its peers.")
+            .formatted(call.node(), unanswered, Phrases.time(call.startNanos()));
+    return Finding.of(Mistake.NEVER_REPLIES, claim)
+        .withRemedy(
+            "Follow a client's request through its handler. It may block on a lock that is never"
+                + " released, or be queued or passed on to a node that never answers it.")
+        .citing(call.request());
   }
 
   /** Finds a type of request that the node leaves unanswered while it replies to other types. */

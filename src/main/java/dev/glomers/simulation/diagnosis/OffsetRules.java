@@ -238,7 +238,7 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
         "Nodes cannot each count for themselves. Give each key one owner that assigns its offsets,"
             + " or take each offset from lin-kv with cas.";
     if (record.nodesNeverCommunicated()) {
-      return DataRules.findIsolation(record).map(finding -> finding.withRemedy(remedy));
+      return NoCommunicationRule.find(record).map(finding -> finding.withRemedy(remedy));
     }
     for (Send send : List.of(collision.second, collision.first)) {
       List<StoreCall> updates =

@@ -160,13 +160,16 @@ final class ProtocolRules {
           "Write messages with a JSON library, and under a lock if several threads write.";
       case BAD_SOURCE -> SOURCE_REMEDY;
       case BAD_ENVELOPE ->
-          "A message has src, dest and body, in lower case; everything else belongs in the body.";
+          "A message has src, dest and body, in lower case, and everything else belongs in the body."
+              + " If dest is missing, check where the node gets the receiver's id.";
     };
   }
 
   private static String remedyForReply(MalformedReplyException.Defect defect) {
     return switch (defect) {
-      case WRONG_TYPE -> "The type of a reply is that of its request with _ok at the end.";
+      case WRONG_TYPE ->
+          "The field type, in lower case, must be the request's type with _ok at the end. In Go, a"
+              + " struct needs json tags.";
       case UNKNOWN_FIELD ->
           "Leave that field out, or check its spelling: build a new body for the reply instead of"
               + " changing the request's.";

@@ -45,6 +45,7 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
     Case history =
         new Case(call, calls, new Counterfactual(record.history(), RequestRoutes.keyOf(call)));
     return Finding.first(
+            () -> findString(call),
             () -> findMissingReplication(anomaly),
             () -> findStaleStore(history),
             () -> findLocalRead(history, anomaly),
@@ -73,10 +74,22 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
         .collect(Collectors.toSet());
   }
 
+  private static Optional<Finding> findString(ClientCall call) {
+    if (!call.isOk() || !call.result("value").isString()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.GARBLED_VALUE,
+                call.node() + " returned a string, but clients write only integers.")
+            .withRemedy("Store each value as the number that arrived.")
+            .citing(call.messages()));
+  }
+
   private Optional<Finding> findMissingReplication(Anomaly anomaly) {
     boolean involvesSeveralNodes =
         anomaly.evidence().operations().stream().map(Operation::node).distinct().count() > 1;
-    return involvesSeveralNodes ? DataRules.findIsolation(record) : Optional.empty();
+    return involvesSeveralNodes ? NoCommunicationRule.find(record) : Optional.empty();
   }
 
   private Optional<Finding> findStaleStore(Case history) {

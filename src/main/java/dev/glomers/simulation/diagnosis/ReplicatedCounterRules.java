@@ -20,7 +20,7 @@ record ReplicatedCounterRules(CounterHistory history, ClientCall read) {
 
   Optional<Finding> find() {
     return Finding.first(
-        () -> read.isFinal() ? DataRules.findIsolation(record()) : Optional.empty(),
+        () -> read.isFinal() ? NoCommunicationRule.find(record()) : Optional.empty(),
         this::findUnreachablePeer,
         () -> Finding.firstAmong(fields(), this::findDroppedDeltas),
         new MergeRules(history, read)::find,

@@ -97,6 +97,6 @@ record StoreCall(
 
   @Override
   public String toString() {
-    return request.toString();
+    return request.type() + " of " + location();
   }
 }

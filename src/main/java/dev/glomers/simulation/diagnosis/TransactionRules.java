@@ -82,7 +82,7 @@ final class TransactionRules implements DataRules {
     if (calls.stream().map(ClientCall::node).distinct().count() < 2) {
       return Optional.empty();
     }
-    return DataRules.findIsolation(record)
+    return NoCommunicationRule.find(record)
         .map(finding -> finding.and("Each therefore runs transactions on a database of its own."))
         .map(finding -> finding.withDetails(Symptoms.linesOf(anomaly)));
   }

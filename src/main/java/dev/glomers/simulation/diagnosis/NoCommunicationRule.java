@@ -1,0 +1,20 @@
+package dev.glomers.simulation.diagnosis;
+
+import java.util.Optional;
+
+/** Explains wrong data, in any workload, by the absence of all messages between the servers. */
+final class NoCommunicationRule {
+  private NoCommunicationRule() {}
+
+  static Optional<Finding> find(RunRecord record) {
+    if (!record.nodesNeverCommunicated()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.NOT_REPLICATED,
+                "The %d nodes never exchanged a message, with each other or with a store."
+                    .formatted(record.nodes().size()))
+            .withRemedy(Remedies.REPLICATE));
+  }
+}
