@@ -234,12 +234,12 @@ final class PollContentRules {
               .citing(send.call().messages()));
     }
     // A poll that also shows the message at its right offset has mixed in some other entry.
-    // A poll that runs before a send is acknowledged may have made its entry up.
+    // A node that returns messages before they are sent may have made this entry up.
     if (sighting.batch.entries().contains(send.entry())
         || wrong.stream()
-            .allMatch(
+            .anyMatch(
                 other ->
-                    other.send.filter(its -> its.call().precedes(other.batch.call())).isEmpty())) {
+                    other.send.filter(its -> !other.batch.call().precedes(its.call())).isEmpty())) {
       return Optional.empty();
     }
     boolean onlyCopiesAreWrong =

@@ -109,8 +109,8 @@ final class SetRules implements DataRules {
       lastWithValue =
           ClientValue.returnedBy(reads.get(i)).contains(propagation.value()) ? i : lastWithValue;
     }
-    if (lastWithValue >= 0 && !propagation.write().precedes(reads.get(lastWithValue))) {
-      // The node may have made the value up, because its write had not been acknowledged yet.
+    if (lastWithValue >= 0 && !hadReceived(propagation, reads.get(lastWithValue))) {
+      // The node had only guessed the value, so it has not forgotten anything.
       return Optional.empty();
     }
     if (lastWithValue >= 0) {
@@ -142,6 +142,14 @@ final class SetRules implements DataRules {
                             + " test for duplicates, and its lock.")
                         .formatted(delivery.type()));
     return Optional.of(finding.citing(propagation.evidence()));
+  }
+
+  private static boolean hadReceived(Propagation propagation, ClientCall read) {
+    return propagation.write().precedes(read)
+        && propagation
+            .deliveryToReader()
+            .filter(delivery -> delivery.arrivedNanos() > read.endNanos())
+            .isEmpty();
   }
 
   private String describeWhatIsKept(ClientCall read) {

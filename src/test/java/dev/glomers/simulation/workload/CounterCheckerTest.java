@@ -120,8 +120,8 @@ class CounterCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          0 +3; heal 0 1 2; 1 =2                | n1 replied to read with 2 at 0.004 s (client 1, sent at 0.003 s), but the final sum is 3
-          0 +3; 0 +2?; 0 +-1?; heal 0 1 2; 1 =1 | n1 replied to read with 1 at 0.008 s (client 1, sent at 0.007 s), but the final sum is 3 plus any of the adds of unknown outcome (2 of them, giving sums from 2 to 5)
+          0 +3; heal 0 1 2; 1 =2                | n1 replied to read with 2 at 0.004 s (client 1, sent at 0.003 s), but the acknowledged adds sum to 3
+          0 +3; 0 +2?; 0 +-1?; heal 0 1 2; 1 =1 | n1 replied to read with 1 at 0.008 s (client 1, sent at 0.007 s), but the acknowledged adds sum to 3 plus any of the adds of unknown outcome (2 of them, giving sums from 2 to 5)
           0 +3; 0 +-1; 1 =4                     | n1 replied to read with 4 at 0.006 s (client 1, sent at 0.005 s), but the adds sent until then can only produce sums from -1 to 3
           """)
   void anomalyDescriptionStatesTheValuesThatTheReadCouldHaveReturned(

@@ -87,7 +87,8 @@ class LinKvCheckerTest {
     assertThat(onlyEvidence())
         .isEqualTo(new LinKvEvidence(1, operation(1), List.of(version(3, 0)), neverWritten(4)));
     assertThat(onlyEvidence().details())
-        .containsExactly("3 is possible because " + operation(0), "no operation had written 4");
+        .containsExactly(
+            "the key could hold 3 because " + operation(0), "no other operation had written 4");
   }
 
   @Test
@@ -95,7 +96,8 @@ class LinKvCheckerTest {
     play("0 w3; 0 w4; 1 r3");
     assertThat(onlyEvidence())
         .isEqualTo(new LinKvEvidence(1, operation(2), List.of(version(4, 1)), version(3, 0)));
-    assertThat(onlyEvidence().details()).endsWith("3 was last written when " + operation(0));
+    assertThat(onlyEvidence().details())
+        .endsWith("the last write of 3 that may precede it: " + operation(0));
     assertThat(onlyEvidence().operations())
         .containsExactly(operation(2), operation(1), operation(0));
   }
