@@ -222,11 +222,9 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
   }
 
   private boolean isOnlySendAtItsNode(Send send) {
-    return record.clientCalls("send").stream()
-        .filter(other -> other.node().equals(send.node()) && other.overlaps(send.call()))
-        .allMatch(
-            other ->
-                other.equals(send.call()) || !other.body().get("key").text().equals(send.key()));
+    return record.concurrentCalls(send.call()).stream()
+        .noneMatch(
+            other -> other.hasType("send") && other.body().get("key").text().equals(send.key()));
   }
 
   /** Finds two nodes that each chose an offset without the consent of any other server. */

@@ -52,14 +52,7 @@ record RetryRules(RunRecord record, ClientCall call) {
           .add(storeCall);
     }
     long answeredMeanwhile =
-        record.clientCalls().stream()
-            .filter(
-                other ->
-                    other.node().equals(call.node())
-                        && other.wasAnswered()
-                        && !other.precedes(call))
-            .filter(other -> other.startNanos() < call.deadlineNanos())
-            .count();
+        record.concurrentCalls(call).stream().filter(ClientCall::wasAnswered).count();
     return callsByLocation.values().stream()
         // Refusals that the node's other requests can account for need not be retries for this one.
         .filter(

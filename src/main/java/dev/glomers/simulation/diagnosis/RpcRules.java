@@ -95,22 +95,12 @@ record RpcRules(RunRecord record, ClientCall call) {
           rpcsOf(other).stream().filter(rpc -> rpc.hasType(rpcType)).toList();
       if (rpcs.stream().anyMatch(rpc -> rpc.replyArrivedNanos() <= other.endNanos())) {
         withRoundTrip++;
-      } else if (!rpcs.isEmpty() && !overlapsAnotherCall(other)) {
+      } else if (!rpcs.isEmpty() && record.concurrentCalls(other).isEmpty()) {
         return false;
       }
     }
     // A node that replies first and sends afterwards has no round trip within any request.
     return isSentOnlyForClients(rpcType) && (withRoundTrip > 0 || acknowledged.isEmpty());
-  }
-
-  private boolean overlapsAnotherCall(ClientCall one) {
-    return record.clientCalls().stream()
-        .anyMatch(
-            other ->
-                other.node().equals(one.node())
-                    && !other.equals(one)
-                    && !other.precedes(one)
-                    && other.startNanos() < one.deadlineNanos());
   }
 
   /** Returns whether each message of a type was sent while its sender owed somebody a reply. */
@@ -248,7 +238,7 @@ record RpcRules(RunRecord record, ClientCall call) {
     boolean repliedLate = call.timedOut() && call.request().reply().isPresent();
     // Among concurrent requests, only a long chain that ends in a reply belongs to this request.
     boolean isOwnChain =
-        overlapsAnotherCall(call)
+        !record.concurrentCalls(call).isEmpty()
             ? repliedLate && chain.size() >= MIN_SEQUENTIAL_RPCS
             : call.timedOut() && chain.size() > 2;
     if (!isOwnChain || 10 * busyNanos < 7 * waitNanos || !isAwaited(chain.get(0).type())) {

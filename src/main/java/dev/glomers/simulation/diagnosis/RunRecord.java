@@ -159,6 +159,17 @@ final class RunRecord {
     return clientCalls.stream().filter(call -> call.hasType(type) && call.isOk()).toList();
   }
 
+  /** Returns the other calls that a call's node was serving while that call's client waited. */
+  List<ClientCall> concurrentCalls(ClientCall call) {
+    return clientCalls.stream()
+        .filter(other -> other.node().equals(call.node()) && !other.equals(call))
+        .filter(
+            other ->
+                !other.precedes(call)
+                    && (other.request().id() < call.request().id() || call.spans(other.request())))
+        .toList();
+  }
+
   /** Returns the calls of an operation whose requests reached their node. */
   List<ClientCall> callsOf(Operation operation) {
     return callsByOperation.getOrDefault(operation, List.of());

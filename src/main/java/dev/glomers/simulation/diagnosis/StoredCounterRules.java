@@ -270,8 +270,7 @@ final class StoredCounterRules {
           || changes.get(0).valueAfter().integer().isEmpty()
           || increment(changes.get(0)) == CounterHistory.deltaOf(add)
           || !record.peerMessages().isEmpty()
-          || history.addsAt(add.node()).stream()
-              .anyMatch(other -> !other.equals(add) && other.overlaps(add))
+          || record.concurrentCalls(add).stream().anyMatch(other -> other.hasType("add"))
           || !makesOneCasPerAdd(add.node())) {
         continue;
       }

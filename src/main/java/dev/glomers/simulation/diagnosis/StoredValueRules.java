@@ -186,13 +186,7 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
 
   /** Finds that a reply lacks a value which the store had just given to the node. */
   Optional<Finding> findUnusedRead(ClientValue value, ClientCall read) {
-    boolean isAlone =
-        record.clientCalls().stream()
-            .noneMatch(
-                other ->
-                    other.node().equals(read.node())
-                        && !other.equals(read)
-                        && other.overlaps(read));
+    boolean isAlone = record.concurrentCalls(read).isEmpty();
     return record.storeCallsDuring(read).stream()
         .filter(call -> isAlone && call.isRead() && isListed(value, call, call.result()))
         .findFirst()

@@ -6,6 +6,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.diagnosis.BeginnerNode;
+import dev.glomers.simulation.diagnosis.BroadcastBug;
 import dev.glomers.simulation.diagnosis.Bug;
 import dev.glomers.simulation.diagnosis.Cause;
 import dev.glomers.simulation.diagnosis.Diagnosis;
@@ -44,7 +45,8 @@ class ProcessShrinkerTest {
 
   @Test
   void missingRetriesShrinkToTwoNodesOnePartitionAndOneBroadcast() throws Exception {
-    List<ProcessShrinker.Reproduction> runs = shrink(Bug.GOSSIPS_ONCE, Bug.GOSSIPS_ONCE);
+    List<ProcessShrinker.Reproduction> runs =
+        shrink(BroadcastBug.GOSSIPS_ONCE, BroadcastBug.GOSSIPS_ONCE);
     assertThat(runs).hasSize(ProcessShrinker.CONFIRMATION_RUNS);
     OfficialTest shrunk = runs.get(0).test();
     assertThat(shrunk.get(TestOption.NODES)).containsExactly("n0", "n1");
@@ -54,11 +56,11 @@ class ProcessShrinkerTest {
 
   @Test
   void valueLostThroughADifferentBugDoesNotCountAsAReproduction() throws Exception {
-    assertThat(shrink(Bug.GOSSIPS_ONCE, Bug.NEVER_GOSSIPS)).isEmpty();
+    assertThat(shrink(BroadcastBug.GOSSIPS_ONCE, BroadcastBug.NEVER_GOSSIPS)).isEmpty();
   }
 
   @Test
   void slowNodeThatFailsOnlyWithShortenedRecoveryIsNotReported() throws Exception {
-    assertThat(shrink(Bug.NEVER_GOSSIPS, Bug.GOSSIPS_LATE)).isEmpty();
+    assertThat(shrink(BroadcastBug.NEVER_GOSSIPS, BroadcastBug.GOSSIPS_LATE)).isEmpty();
   }
 }

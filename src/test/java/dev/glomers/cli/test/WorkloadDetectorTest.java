@@ -6,6 +6,8 @@ import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.diagnosis.BeginnerNode;
 import dev.glomers.simulation.diagnosis.Bug;
+import dev.glomers.simulation.diagnosis.CounterBug;
+import dev.glomers.simulation.diagnosis.TransactionBug;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.List;
@@ -21,18 +23,18 @@ class WorkloadDetectorTest {
     TestRunner nodes =
         (test, seed, trace) ->
             probedWorkloads.add(test.workload())
-                ? BeginnerNode.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, Trace.NONE)
+                ? BeginnerNode.run(CounterBug.COUNTER_TRUSTS_STALE_READS, test, seed, Trace.NONE)
                     .with(new Anomaly("no-init", "late"))
-                : BeginnerNode.run(Bug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
+                : BeginnerNode.run(CounterBug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
     assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("4"))).hasSize(1);
   }
 
   @Test
   void workloadsWithTheSameRequestTypesAreDistinguishedByTheirReplyValues() throws Exception {
-    assertThat(partsImplementedBy(Bug.COUNTER_TRUSTS_STALE_READS))
+    assertThat(partsImplementedBy(CounterBug.COUNTER_TRUSTS_STALE_READS))
         .contains("4-g-counter")
         .doesNotContain("g-set", "lin-kv");
-    assertThat(partsImplementedBy(Bug.TXN_LAST_ARRIVAL_WINS))
+    assertThat(partsImplementedBy(TransactionBug.TXN_LAST_ARRIVAL_WINS))
         .contains("6a-txn", "6c-txn")
         .doesNotContain("txn-list-append");
   }
