@@ -1,5 +1,6 @@
 package dev.glomers.processes;
 
+import dev.glomers.simulation.network.ThreadDump;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -7,10 +8,13 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
@@ -38,6 +42,9 @@ final class ChildProcess {
   /** How long a process may take to exit once it has closed its stdout. */
   private static final Duration GRACE_AFTER_STDOUT_CLOSED = Duration.ofSeconds(1);
 
+  /** How long a Go program may take to write the stacks of its goroutines. */
+  private static final Duration THREAD_DUMP_TIMEOUT = Duration.ofSeconds(3);
+
   /** A process that logs errors in a loop must not flood the simulation's thread with them. */
   private static final int MAX_REPORTED_ERRORS = 10_000;
 
@@ -61,6 +68,14 @@ final class ChildProcess {
 
   private final StderrBuffer stderr = new StderrBuffer();
   private final StderrErrors stderrErrors = new StderrErrors();
+
+  private final GoroutineDump goroutineDump = new GoroutineDump();
+
+  /** Opens when the last line of stderr has been read. */
+  private final CountDownLatch stderrEnded = new CountDownLatch(1);
+
+  /** Whether a requested dump has been read to its end. */
+  private volatile boolean isDumpComplete;
 
   /** The number of errors on stderr so far. Only the thread that reads stderr uses it. */
   private long errorCount;
@@ -116,10 +131,7 @@ final class ChildProcess {
     try {
       Process started = start(command);
       InputStream stderrPipe = stderrFilter.wrap(nodeId, started.getErrorStream());
-      daemonThread(
-              nodeId + " stderr",
-              () -> readLines(stderrPipe, new ByteArrayOutputStream(), this::onStderrLine))
-          .start();
+      daemonThread(nodeId + " stderr", () -> readStderr(stderrPipe)).start();
       daemonThread(nodeId + " stdout", () -> readStdout(started.getInputStream())).start();
       reportExitOf(started);
       process.complete(started);
@@ -217,7 +229,15 @@ final class ChildProcess {
     line.write(block, from, Math.min(to - from, StdoutLine.MAX_BYTES + 1 - line.size()));
   }
 
+  private void readStderr(InputStream pipe) {
+    readLines(pipe, new ByteArrayOutputStream(), this::onStderrLine);
+    stderrEnded.countDown();
+  }
+
   private void onStderrLine(String line) {
+    if (goroutineDump.accept(line)) {
+      return;
+    }
     if (echoStderr) {
       System.err.println(nodeId + ": " + line);
     }
@@ -261,23 +281,66 @@ final class ChildProcess {
 
   /** Sends a signal, such as {@code STOP}, to the process and its descendants. */
   void signal(String name) {
+    afterEarlierSignals(started -> send(name, withDescendants(started).toList()));
+  }
+
+  private static void send(String signal, List<ProcessHandle> receivers) {
+    StringBuilder kill = new StringBuilder("kill -" + signal);
+    receivers.forEach(handle -> kill.append(' ').append(handle.pid()));
+    try {
+      new ProcessBuilder("/bin/sh", "-c", kill.toString()).start().waitFor();
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /**
+   * Makes a Go program write the stacks of its goroutines and exit. Later signals wait for that. A
+   * program in another language receives no signal, because SIGQUIT would make it dump core.
+   */
+  void requestThreadDump() {
     afterEarlierSignals(
         started -> {
-          StringBuilder kill = new StringBuilder("kill -" + name);
-          withDescendants(started).forEach(handle -> kill.append(' ').append(handle.pid()));
-          try {
-            new ProcessBuilder("/bin/sh", "-c", kill.toString()).start().waitFor();
-          } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
+          // A script or "go run" may have started the node, so only the innermost process counts.
+          List<ProcessHandle> programs =
+              withDescendants(started)
+                  .filter(handle -> handle.children().findAny().isEmpty())
+                  .filter(ChildProcess::isGoProgram)
+                  .toList();
+          if (programs.size() == 1) {
+            send("QUIT", programs);
+            isDumpComplete = awaitEndOfStderr();
           }
         });
   }
 
+  private static boolean isGoProgram(ProcessHandle process) {
+    return process.info().command().map(Path::of).filter(GoExecutable::isGoExecutable).isPresent();
+  }
+
+  private boolean awaitEndOfStderr() {
+    try {
+      return stderrEnded.await(THREAD_DUMP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /**
+   * Returns the stacks that {@link #requestThreadDump} has obtained. The process must be killed.
+   */
+  Optional<ThreadDump> threadDump() {
+    lastSignal.handle((sent, failure) -> sent).join();
+    return isDumpComplete ? goroutineDump.result() : Optional.empty();
+  }
+
   void kill() {
-    stdinQueue.add(END_OF_INPUT);
-    // Process.destroyForcibly would block on closing the pipes; the handles' method does not.
     afterEarlierSignals(
-        started -> withDescendants(started).toList().forEach(ProcessHandle::destroyForcibly));
+        started -> {
+          stdinQueue.add(END_OF_INPUT);
+          // Process.destroyForcibly would block on closing the pipes; the handles' method does not.
+          withDescendants(started).toList().forEach(ProcessHandle::destroyForcibly);
+        });
   }
 
   private void afterEarlierSignals(Consumer<Process> signal) {

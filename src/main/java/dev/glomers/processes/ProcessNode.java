@@ -156,9 +156,19 @@ final class ProcessNode extends ServerNode implements ChildProcess.Listener {
   }
 
   @Override
+  protected void requestThreadDump() {
+    if (child != null && isAlive() && !isPaused()) {
+      child.requestThreadDump();
+    }
+  }
+
+  @Override
   protected void awaitEnd() {
     if (child != null) {
       child.awaitExit();
+      child
+          .threadDump()
+          .ifPresent(dump -> world.trace().dumpedThreads(world.nowNanos(), id(), dump));
     }
   }
 

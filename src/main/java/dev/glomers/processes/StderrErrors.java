@@ -3,6 +3,7 @@ package dev.glomers.processes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,10 @@ final class StderrErrors {
   /** An error in Node.js, Python or Ruby. A program may also log such a line and keep running. */
   static final Pattern ERROR =
       Pattern.compile("[\\w.]*(Error|Exception)( \\[\\w+])?(: |$)|\\S+:\\d+:in .*Error\\)$");
+
+  /** Python only warns when a program calls a coroutine without running it. */
+  private static final Pattern NEVER_AWAITED =
+      Pattern.compile("RuntimeWarning: coroutine .* was never awaited");
 
   private static final String PYTHON_TRACEBACK = "Traceback (most recent call last)";
   private static final int MAX_FRAME_LINES = 4;
@@ -84,9 +89,12 @@ final class StderrErrors {
     List<String> frames = traceback;
     String location = panicLocation;
     boolean isError = PANIC.matcher(line).lookingAt() || ERROR.matcher(line).lookingAt();
+    Matcher warning = NEVER_AWAITED.matcher(line);
     if (line.startsWith(PYTHON_TRACEBACK)) {
       traceback = new ArrayList<>();
       panicLocation = null;
+    } else if (warning.find()) {
+      return new Report(warning.group(), List.of(line.substring(0, warning.start()).strip()));
     } else if (location != null) {
       panicLocation = null;
       return new Report(location + " " + line, List.of());

@@ -155,6 +155,18 @@ final class Execution {
   /** Executes the run, and returns its result without the history and the plan. */
   Run runWithoutHistory() {
     try {
+      Run run = runAndCheck();
+      if (!run.valid()) {
+        servers.requestThreadDumps();
+      }
+      return run;
+    } finally {
+      servers.close();
+    }
+  }
+
+  private Run runAndCheck() {
+    try {
       return world.eventRunner().runMany(this::runToCompletion);
     } catch (Violation violation) {
       return checkAbortedRun(List.of(violation.anomaly()));
@@ -164,8 +176,6 @@ final class Execution {
       return checkCompleteRun(messageCounts(), Set.of());
     } catch (StopException e) {
       return checkAbortedRun(List.of());
-    } finally {
-      servers.close();
     }
   }
 

@@ -52,6 +52,15 @@ class StderrErrorsTest {
   }
 
   @Test
+  void coroutineThatNeverRanIsAnErrorAtTheLineThatCreatedIt() {
+    StderrErrors.Report error =
+        errorsIn("node.py:12: RuntimeWarning: coroutine 'gossip' was never awaited").get(0);
+
+    assertThat(error.headline()).isEqualTo("RuntimeWarning: coroutine 'gossip' was never awaited");
+    assertThat(error.frames()).containsExactly("node.py:12:");
+  }
+
+  @Test
   void rustPanicIsJoinedWithTheReasonOnItsNextLine() {
     assertThat(errorsIn("thread 'worker' panicked at src/main.rs:4:9:\nindex out of bounds"))
         .extracting(StderrErrors.Report::headline)

@@ -145,6 +145,9 @@ public interface Trace {
    */
   default void raised(long timeNanos, String node, String error, List<String> frames) {}
 
+  /** Reports what the threads of a node's process were doing at the end of a failed run. */
+  default void dumpedThreads(long timeNanos, String node, ThreadDump dump) {}
+
   /** Reports a log line from a node or a service, or from the simulator about a node. */
   default void logged(long timeNanos, String node, String line) {}
 }

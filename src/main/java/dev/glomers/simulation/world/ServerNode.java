@@ -77,6 +77,12 @@ public abstract class ServerNode {
     return true;
   }
 
+  /**
+   * Asks a real process for the stacks of its threads, which {@link #awaitEnd} then passes to the
+   * trace. The run must be over, because the process may exit.
+   */
+  protected void requestThreadDump() {}
+
   /** Blocks until the process that {@link #end} terminated is gone. */
   protected void awaitEnd() {}
 

@@ -53,6 +53,11 @@ public final class Servers {
     return nodes().allMatch(ServerNode::isReady);
   }
 
+  /** Asks all nodes what their threads are doing. Only {@link #close} may follow. */
+  public void requestThreadDumps() {
+    nodes().forEach(ServerNode::requestThreadDump);
+  }
+
   /** Terminates the processes of all nodes, and waits until they are gone. */
   public void close() {
     nodes().forEach(ServerNode::end);

@@ -1,0 +1,157 @@
+package dev.glomers.processes;
+
+import dev.glomers.simulation.network.ThreadDump;
+import dev.glomers.simulation.network.ThreadDump.Activity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the stacks that a Go program writes to stderr when it receives SIGQUIT. Each stack looks
+ * like this, with two lines for each frame and the innermost frame first:
+ *
+ * <pre>
+ * goroutine 5 gp=0xc000102a80 m=nil [sync.Mutex.Lock]:
+ * sync.(*Mutex).Lock(...)
+ *     /usr/local/go/src/sync/mutex.go:46
+ * main.(*store).add(0xc00001c0a0, 0x1)
+ *     /home/me/counter/main.go:45 +0x34
+ * created by main.main in goroutine 1
+ * </pre>
+ */
+final class GoroutineDump {
+  private static final String FIRST_LINE = "SIGQUIT: quit";
+  private static final String LIBRARY = "github.com/jepsen-io/maelstrom/demo/go.";
+  private static final Pattern HEADER = Pattern.compile("goroutine (\\d{1,18}) .*?\\[(.*)]:");
+  private static final Pattern PARENT = Pattern.compile("created by .* in goroutine (\\d{1,18})");
+  private static final Pattern LOCATION = Pattern.compile("\t(?:.*/)?([^/]+\\.go:\\d+).*");
+
+  /** The packages, apart from Maelstrom's library, in which a node's goroutines spend time. */
+  private static final Pattern STANDARD_FUNCTION =
+      Pattern.compile(
+          "(bufio|context|encoding/\\w+|fmt|golang.org/x/[\\w/]+|internal/[\\w/]+|io|log|log/slog"
+              + "|os|os/signal|reflect|runtime|sync|syscall|time|unique)\\.");
+
+  private static final int MAX_FRAMES = 2;
+  private static final int MAX_STACKS = 100_000;
+
+  /** The stack that is being read. */
+  private static final class Goroutine {
+    final long id;
+    final String state;
+    final List<String> ownFrames = new ArrayList<>();
+
+    /** The functions of Go and of Maelstrom's library that the program's own code has called. */
+    final List<String> calledFunctions = new ArrayList<>();
+
+    long parentId;
+    boolean isHandler;
+
+    Goroutine(long id, String state) {
+      this.id = id;
+      this.state = state;
+    }
+
+    boolean isIn(String prefix) {
+      return calledFunctions.stream().anyMatch(function -> function.startsWith(prefix));
+    }
+
+    Activity activity() {
+      if (isIn(LIBRARY + "(*Node).SyncRPC")) {
+        return Activity.WAITS_FOR_REPLY;
+      } else if (isIn("sync.(*WaitGroup).Wait")) {
+        return Activity.WAITS_FOR_THREADS;
+      } else if (state.contains("(nil chan)")) {
+        return Activity.WAITS_ON_NIL_CHANNEL;
+      } else if (state.startsWith("chan send")) {
+        return Activity.WAITS_TO_SEND;
+      } else if (state.startsWith("chan receive") || state.startsWith("select")) {
+        return Activity.WAITS_TO_RECEIVE;
+      } else if (state.startsWith("sleep")) {
+        return Activity.SLEEPS;
+      }
+      // A lock inside a logger or inside the library is not the program's own.
+      boolean waitsForOwnLock =
+          state.matches("(sync\\.\\w*Mutex|semacquire).*")
+              && calledFunctions.stream()
+                  .allMatch(function -> function.matches("(runtime|sync|internal/sync)\\..*"));
+      return waitsForOwnLock ? Activity.WAITS_FOR_LOCK : Activity.RUNS;
+    }
+  }
+
+  private final List<Goroutine> goroutines = new ArrayList<>();
+  private boolean hasBegun;
+  private boolean usesLibrary;
+
+  /** The function whose location is on the next line, or an empty text. */
+  private String function = "";
+
+  /** Takes the next line of stderr, and returns whether that line belongs to the dump. */
+  synchronized boolean accept(String line) {
+    hasBegun |= line.endsWith(FIRST_LINE);
+    if (!hasBegun || goroutines.size() > MAX_STACKS) {
+      return hasBegun;
+    }
+    Matcher header = HEADER.matcher(line);
+    if (header.matches()) {
+      goroutines.add(new Goroutine(Long.parseLong(header.group(1)), header.group(2)));
+    } else if (!goroutines.isEmpty()) {
+      addLine(goroutines.get(goroutines.size() - 1), line);
+    }
+    return true;
+  }
+
+  private void addLine(Goroutine goroutine, String line) {
+    Matcher parent = PARENT.matcher(line);
+    Matcher location = LOCATION.matcher(line);
+    if (parent.matches()) {
+      goroutine.parentId = Long.parseLong(parent.group(1));
+    } else if (location.matches() && !function.isEmpty()) {
+      addFrame(goroutine, location.group(1));
+    }
+    int arguments = line.lastIndexOf('(');
+    function = arguments > 0 && line.endsWith(")") ? line.substring(0, arguments) : "";
+  }
+
+  private void addFrame(Goroutine goroutine, String location) {
+    usesLibrary |= function.equals(LIBRARY + "(*Node).Run");
+    goroutine.isHandler |= function.equals(LIBRARY + "(*Node).handleMessage");
+    if (function.startsWith(LIBRARY) || STANDARD_FUNCTION.matcher(function).lookingAt()) {
+      if (goroutine.ownFrames.isEmpty()) {
+        goroutine.calledFunctions.add(function);
+      }
+    } else if (goroutine.ownFrames.size() < MAX_FRAMES) {
+      // The compiler adds "-fm" and more to the name of a method that is passed as a function.
+      String withoutPath =
+          function.substring(function.lastIndexOf('/') + 1).replaceAll("-fm.*", "");
+      goroutine.ownFrames.add(StdoutLine.abbreviate(withoutPath + " at " + location));
+    }
+  }
+
+  /**
+   * Returns the dump, unless it is missing or would mislead. Nobody reads a node's messages after
+   * the run, so a goroutine that sends many of them blocks, and others may then wait for it.
+   */
+  synchronized Optional<ThreadDump> result() {
+    if (goroutines.isEmpty()
+        || goroutines.size() > MAX_STACKS
+        || goroutines.stream().anyMatch(goroutine -> goroutine.isIn("syscall.Write"))) {
+      return Optional.empty();
+    }
+    List<ThreadDump.Stack> stacks =
+        goroutines.stream()
+            .filter(goroutine -> !goroutine.ownFrames.isEmpty())
+            .map(
+                goroutine ->
+                    new ThreadDump.Stack(
+                        goroutine.id,
+                        goroutine.parentId,
+                        goroutine.isHandler,
+                        goroutine.activity(),
+                        List.copyOf(goroutine.ownFrames)))
+            .toList();
+    return Optional.of(new ThreadDump(usesLibrary, stacks));
+  }
+}
