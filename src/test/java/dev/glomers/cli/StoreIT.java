@@ -33,6 +33,17 @@ class StoreIT extends LauncherFixture {
     }
   }
 
+  @Test
+  void interruptedRunBecomesTheLatestSoThatNoScriptReadsOlderResults() throws Exception {
+    String interruptsGlomers = "kill -TERM $PPID; cat >/dev/null";
+
+    run(Map.of(), "", glomers("test", "1", "--bin", "sh", "--", "-c", interruptsGlomers));
+
+    Path latest = workDirectory.resolve("store/latest");
+    assertThat(latest.resolve("node-logs")).isDirectory();
+    assertThat(latest.resolve("results.edn")).doesNotExist();
+  }
+
   private static String download(URI url) throws Exception {
     try (InputStream in = url.toURL().openStream()) {
       return new String(in.readAllBytes(), UTF_8);
