@@ -1,10 +1,7 @@
 package dev.glomers.simulation.diagnosis;
 
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,7 +25,7 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
         .or(
             () ->
                 wasReturnedElsewhere()
-                    ? findDroppedMessages().or(this::findOmission)
+                    ? findDroppedMessages().or(new OmissionRules(record, search, propagation)::find)
                     : Optional.empty());
   }
 
@@ -67,16 +64,20 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
           Finding.of(
                   Mistake.NOT_REPLICATED,
                   "%s and sent nothing to any other server, so %s never received it."
-                      .formatted(theWrite(), reader()))
+                      .formatted(propagation.describeWrite(), reader()))
               .withRemedy(
-                  Remedies.REPLICATE + " If your code does so, is its list of peers empty?"));
+                  Remedies.REPLICATE
+                      + " If your code does so, its list of peers may be empty: check how it"
+                      + " decodes the topology, and that it does not read its id or its peers"
+                      + " before init. Also check that the code that sends is started at all."));
     }
     TracedMessage last = sent.get(sent.size() - 1);
     return Optional.of(
         Finding.of(
                 Mistake.VALUE_NOT_SENT,
                 "%s, but had stopped sending to other servers at %s, so %s never received it."
-                    .formatted(theWrite(), Phrases.time(last.timeNanos()), reader()))
+                    .formatted(
+                        propagation.describeWrite(), Phrases.time(last.timeNanos()), reader()))
             .withRemedy("Check that the code that sends updates runs again and cannot block.")
             .citing(last));
   }
@@ -92,9 +93,10 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
     if (survivors.isEmpty()) {
       String claim =
           propagation.holders().size() == 1
-              ? "%s and was killed before any other server had received it.".formatted(theWrite())
+              ? "%s and was killed before any other server had received it."
+                  .formatted(propagation.describeWrite())
               : "%s, and then all nodes that had it (%s) were killed."
-                  .formatted(theWrite(), Phrases.nodeList(propagation.holders()));
+                  .formatted(propagation.describeWrite(), Phrases.nodeList(propagation.holders()));
       return Optional.of(Finding.of(Mistake.LOST_IN_KILL, claim).withRemedy(Remedies.PERSIST));
     }
     return propagation
@@ -139,7 +141,9 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
 
   private Optional<Finding> findDroppedMessages() {
     List<TracedMessage> dropped = propagation.droppedCarriers();
-    if (dropped.isEmpty() || wasSentToReader() || propagation.holders().contains(reader())) {
+    if (dropped.isEmpty()
+        || propagation.wasSentToReader()
+        || propagation.holders().contains(reader())) {
       return Optional.empty();
     }
     TracedMessage last = dropped.get(dropped.size() - 1);
@@ -153,9 +157,9 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
                 message -> message.src().equals(last.src()) && message.dest().equals(last.dest()))
             .count();
     String loss =
-        "%s, but %s never received it: %s dropped the %s that carried it to %s"
+        "%s, but %s had not received it by its last read: %s dropped the %s that carried it to %s"
             .formatted(
-                theWrite(),
+                propagation.describeWrite(),
                 reader(),
                 last.droppedBy(),
                 dropped.size() == 1 ? "only message" : dropped.size() + " messages",
@@ -177,35 +181,14 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
     }
     String retries =
         attempts == 1
-            ? "nobody sent it again"
-            : "%s stopped after %d tries, at %s"
+            ? "nobody had sent it again"
+            : "%s had stopped after %d tries, at %s"
                 .formatted(last.src(), attempts, Phrases.time(last.timeNanos()));
     Finding finding = Finding.of(Mistake.NO_RETRY, "%s, and %s.".formatted(loss, retries));
-    if (attempts > 1 || !someDroppedValueWasResent()) {
-      return Optional.of(finding.withRemedy(Remedies.RETRY));
-    }
     return Optional.of(
-        finding
-            .and("The nodes did send some other dropped values again.")
-            .withRemedy(
-                "The retries miss this case. Track each value for each receiver, also when a node"
-                    + " only passes it on, and drop it only when that receiver acknowledges it."));
-  }
-
-  private boolean someDroppedValueWasResent() {
-    Map<List<String>, BitSet> droppedByLink = new HashMap<>();
-    for (TracedMessage message : record.peerMessages()) {
-      BitSet dropped =
-          droppedByLink.computeIfAbsent(
-              List.of(message.src(), message.dest()), unused -> new BitSet());
-      if (dropped.intersects(search.elementsOf(message))) {
-        return true;
-      }
-      if (message.wasDropped()) {
-        dropped.or(search.elementsOf(message));
-      }
-    }
-    return false;
+        propagation.value().hasKey()
+            ? finding.withRemedy(Remedies.RETRY)
+            : new ResendRules(record, search, last, propagation).explain(finding));
   }
 
   /**
@@ -221,104 +204,6 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
           .forEach(message -> reached.add(message.dest()));
     }
     return reached.contains(reader());
-  }
-
-  /**
-   * Returns whether some message with the value was on its way to the reader, or reached it late.
-   */
-  private boolean wasSentToReader() {
-    return propagation.carriers().stream()
-        .anyMatch(message -> message.dest().equals(reader()) && !message.wasDropped());
-  }
-
-  /** Finds that the holders, which all stayed up, simply did not send the value to the reader. */
-  private Optional<Finding> findOmission() {
-    Set<String> holders = propagation.holders();
-    if (wasSentToReader()
-        || holders.contains(reader())
-        || holders.stream().anyMatch(holder -> !record.nodes().contains(holder))
-        || holders.stream().anyMatch(record.transcript()::wasKilledOrPaused)
-        || propagation.carriers().stream()
-            .anyMatch(message -> !message.hasArrived() && !message.wasDropped())) {
-      return Optional.empty();
-    }
-    List<TracedMessage> fromHolders =
-        record.peerMessages().stream()
-            .filter(
-                message ->
-                    holders.contains(message.src())
-                        && !holders.contains(message.dest())
-                        && isUpdate(message))
-            .toList();
-    Finding omission =
-        Finding.of(
-            Mistake.VALUE_NOT_SENT,
-            "%s, but nobody sent it to %s: only %s had it."
-                .formatted(theWrite(), reader(), Phrases.nodeList(holders)));
-    if (record.peerMessages().stream()
-        .noneMatch(message -> message.dest().equals(reader()) && isUpdate(message))) {
-      return Optional.of(
-          omission
-              .and("No node ever sent %s anything but acknowledgements.".formatted(reader()))
-              .withRemedy("Check how a node computes the ids of the peers that it sends to."));
-    }
-    if (holders.size() > 1 && holdersNeverForward()) {
-      return Optional.of(
-          omission
-              .and(
-                  "The nodes that received it from %s passed it on to nobody."
-                      .formatted(propagation.origin()))
-              .withRemedy(
-                  "Send each value to all nodes, or let each node pass on the values that are new"
-                      + " to it."));
-    }
-    if (fromHolders.isEmpty()) {
-      return Optional.of(
-          omission
-              .and("They never sent the other nodes anything but acknowledgements.")
-              .withRemedy("The links that the nodes use must connect each node to every other."));
-    }
-
-    List<TracedMessage> sinceWrite =
-        fromHolders.stream()
-            .filter(message -> message.id() > propagation.write().request().id())
-            .toList();
-    if (sinceWrite.isEmpty()) {
-      TracedMessage last = fromHolders.get(fromHolders.size() - 1);
-      return Optional.of(
-          omission
-              .and(
-                  "They had last sent another node an update at %s."
-                      .formatted(Phrases.time(last.timeNanos())))
-              .withRemedy(
-                  "Check that updates are sent, or asked for, again and again, and that nothing"
-                      + " clears a pending value before it is sent.")
-              .citing(last));
-    }
-    return Optional.of(
-        omission
-            .and(
-                "Their %s to the other nodes left it out."
-                    .formatted(Phrases.count(sinceWrite.size(), "later message")))
-            .withRemedy(
-                "Check how a node chooses the receivers and the contents of a message. A value"
-                    + " may be skipped, or be marked as sent or cleared from a batch too early.")
-            .citing(sinceWrite.get(0)));
-  }
-
-  private boolean isUpdate(TracedMessage message) {
-    boolean isAcknowledgement =
-        (message.isReply() || message.type().endsWith("_ok"))
-            && search.elementsOf(message).isEmpty();
-    return !isAcknowledgement;
-  }
-
-  private boolean holdersNeverForward() {
-    return propagation.carriers().stream()
-        .allMatch(
-            message ->
-                message.src().equals(propagation.origin())
-                    || message.dest().equals(propagation.origin()));
   }
 
   /** Says how far the value got. This is the description if no rule finds a mistake. */
@@ -337,18 +222,12 @@ record DeliveryRules(RunRecord record, ValueSearch search, Propagation propagati
     return Finding.of(
             Mistake.UNPROVEN,
             "%s, but a %s at %s lacks it."
-                .formatted(theWrite(), propagation.read().type(), reader()))
+                .formatted(propagation.describeWrite(), propagation.read().type(), reader()))
         .and(progress)
         .citing(propagation.evidence());
   }
 
   private String reader() {
     return propagation.reader();
-  }
-
-  /** Returns a clause such as "n0 acknowledged value 9". */
-  private String theWrite() {
-    String verb = propagation.write().isOk() ? " acknowledged " : " was given ";
-    return propagation.origin() + verb + propagation.value();
   }
 }

@@ -148,7 +148,12 @@ public final class Diagnosis {
       return List.of(new Explanation(Cause.TOO_MANY_MESSAGES, flood.get()));
     }
     if (failures.isEmpty()) {
-      return explainWrongData(wrongData);
+      List<Explanation> explanations = new ArrayList<>(explainWrongData(wrongData));
+      Explanation first = explanations.get(0);
+      explanations.set(
+          0, new Explanation(first.kind(), new HaltedWorkRules(record).complete(first.finding())));
+      findHiddenDeadlock().ifPresent(explanations::add);
+      return explanations;
     }
 
     List<Explanation> explanations = new ArrayList<>();
@@ -166,6 +171,15 @@ public final class Diagnosis {
         Comparator.comparing((Explanation explanation) -> !explanation.finding().isProven())
             .thenComparingLong(explanation -> explanation.finding().lastEventNanos()));
     return explanations;
+  }
+
+  /** Finds blocked handlers whose clients had not timed out yet when the run ended early. */
+  private Optional<Explanation> findHiddenDeadlock() {
+    return Finding.firstAmong(
+            List.copyOf(record.nodes()),
+            node -> new BlockedThreadRules(record, node).findDeadlock())
+        .filter(finding -> run.endedEarlyAt().isPresent())
+        .map(finding -> new Explanation("unanswered", finding));
   }
 
   /** Explains a violation, and before it any reply that had already failed to reach its client. */
@@ -207,7 +221,10 @@ public final class Diagnosis {
     DataRules rules = rulesForWorkload();
     for (Anomaly anomaly : anomalies) {
       Optional<Finding> finding =
-          rules.findMistake(anomaly).or(() -> Symptoms.findSelfEvidentMistake(anomaly));
+          Finding.first(
+              () -> findWrongDestinations(anomaly),
+              () -> rules.findMistake(anomaly),
+              () -> Symptoms.findSelfEvidentMistake(anomaly));
       if (finding.isPresent()) {
         Explanation proven = new Explanation(anomaly.kind(), finding.get());
         return anomaly.beyondMaelstrom() == first.beyondMaelstrom()
@@ -216,6 +233,12 @@ public final class Diagnosis {
       }
     }
     return List.of(new Explanation(first.kind(), rules.describe(first)));
+  }
+
+  private Optional<Finding> findWrongDestinations(Anomaly anomaly) {
+    return MISSING_DATA_KINDS.contains(anomaly.kind())
+        ? new DestinationRule(record).find()
+        : Optional.empty();
   }
 
   /** Recognizes the workload by the clients' requests. */

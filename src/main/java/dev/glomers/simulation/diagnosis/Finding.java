@@ -47,6 +47,10 @@ record Finding(
     return Optional.empty();
   }
 
+  Finding withMistake(Mistake newMistake) {
+    return new Finding(newMistake, claim, remedy, evidence, details);
+  }
+
   Finding withRemedy(String newRemedy) {
     return new Finding(mistake, claim, newRemedy, evidence, details);
   }

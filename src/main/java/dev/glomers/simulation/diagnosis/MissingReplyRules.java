@@ -18,6 +18,8 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
             this::findLoggedError,
             () -> new RetryRules(record, call).find().map(found -> found.after(noReply())),
             () -> new RpcRules(record, call).find().map(found -> found.after(noReply())),
+            () -> new BlockedThreadRules(record, call.node()).findBlockedHandlers(),
+            this::findHandlerWithoutReply,
             this::findStuckNode,
             this::findUnansweredType)
         .orElseGet(this::describe);
@@ -58,6 +60,32 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
                             .formatted(noReply(), error.headline()))
                     .withRemedy("Fix the line that the stack trace names.")
                     .citing(call.request(), error));
+  }
+
+  /** Finds that the request's handler has returned, so that nothing is blocked. */
+  private Optional<Finding> findHandlerWithoutReply() {
+    if (call.request().reply().isPresent()
+        || !record.wasAlwaysUp(call.node())
+        || !new NodeThreads(record, call.node()).allHandlersReturned()) {
+      return Optional.empty();
+    }
+    List<ClientCall> sameType =
+        callsAtNode().stream().filter(other -> other.hasType(call.type())).toList();
+    long answered = sameType.stream().filter(ClientCall::wasAnswered).count();
+    Finding returned =
+        Finding.of(Mistake.NEVER_REPLIES, noReply())
+            .and(
+                ("The handler returned without replying: no handler was running at the end. The"
+                        + " node replied to %d of %d such requests.")
+                    .formatted(answered, sameType.size()))
+            .withRemedy(
+                "Returning nil sends nothing, and neither does a Reply whose error is ignored."
+                    + " Every path through the handler must reply, or leave that to a callback or a"
+                    + " queue that is sure to run.")
+            .citing(call.request());
+    return new BlockedThreadRules(record, call.node())
+        .addStalledThreads(returned)
+        .or(() -> Optional.of(returned));
   }
 
   /** Finds a node that replied to no client from this call on, although it kept running. */

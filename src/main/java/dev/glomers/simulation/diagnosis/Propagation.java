@@ -18,6 +18,9 @@ final class Propagation {
   /** The most messages that the evidence shows. */
   private static final int MAX_SHOWN_MESSAGES = 5;
 
+  /** A value that is younger than this at a final read may simply be on its way. */
+  private static final long MIN_WITHHOLDING_NANOS = 1_500_000_000;
+
   private final RunRecord record;
   private final ClientValue value;
   private final ClientCall write;
@@ -52,7 +55,18 @@ final class Propagation {
     this.write = write;
     this.read = read;
     lastReceivedNanos.put(origin(), write.startNanos());
-    search.carriersOf(value).forEachOrdered(this::addCarrier);
+    List<TracedMessage> all = search.carriersOf(value).toList();
+    // The probes that follow the final reads may make a node send what it had withheld until then.
+    boolean wasWithheld =
+        read.isFinal()
+            && !value.hasKey()
+            && all.stream()
+                .filter(message -> message.dest().equals(reader()) && !message.wasDropped())
+                .allMatch(message -> message.id() > read.request().id())
+            && read.startNanos() - write.startNanos() > MIN_WITHHOLDING_NANOS;
+    all.stream()
+        .filter(message -> !wasWithheld || message.id() < read.request().id())
+        .forEachOrdered(this::addCarrier);
   }
 
   private void addCarrier(TracedMessage message) {
@@ -108,7 +122,29 @@ final class Propagation {
 
   /** Returns the message that first delivered the value to the reader, even after the read. */
   Optional<TracedMessage> deliveryToReader() {
-    return Optional.ofNullable(firstDeliveries.get(reader()));
+    return deliveryTo(reader());
+  }
+
+  /** Returns the message that first delivered the value to a server other than the origin. */
+  Optional<TracedMessage> deliveryTo(String server) {
+    return Optional.ofNullable(firstDeliveries.get(server));
+  }
+
+  /** Returns when a holder first received the value. */
+  long receivedNanos(String holder) {
+    TracedMessage delivery = firstDeliveries.get(holder);
+    return delivery == null ? write.request().arrivedNanos() : delivery.arrivedNanos();
+  }
+
+  /** Returns whether a message with the value reached the reader or was on its way there. */
+  boolean wasSentToReader() {
+    return carriers.stream()
+        .anyMatch(message -> message.dest().equals(reader()) && !message.wasDropped());
+  }
+
+  /** Returns a clause such as "n0 acknowledged value 9". */
+  String describeWrite() {
+    return origin() + (write.isOk() ? " acknowledged " : " was given ") + value;
   }
 
   /** Returns whether the reader received the value before the read and was not killed since. */

@@ -6,6 +6,7 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,20 @@ final class ProtocolRules {
               "interface conversion",
               "In Go, JSON numbers arrive as float64, lists as []any and missing fields as nil:"
                   + " decode the body into a struct."),
+          new StderrHint(
+              "KeyDoesNotExist|key does not exist",
+              "A key does not exist until it is written. Treat that error as an empty value."),
+          new StderrHint(
+              "PreconditionFailed",
+              "A cas fails whenever another write was quicker. Read again and repeat it."),
+          new StderrHint(
+              "context deadline exceeded",
+              "A timeout is normal when messages can be lost. Retry or carry on instead of"
+                  + " exiting."),
+          new StderrHint(
+              "No handler for(?!.*in_reply_to).*_ok\"",
+              "That message has no in_reply_to, so it is no reply. Check whether a handler passes"
+                  + " on a body whose type it has already changed for its reply."),
           new StderrHint(
               "No handler for.*_ok\"",
               "That is the reply to a message without a msg_id: send the message with RPC instead"
@@ -58,16 +73,19 @@ final class ProtocolRules {
   static Finding explain(Anomaly anomaly, RunRecord record) {
     Evidence evidence = anomaly.evidence();
     if (evidence instanceof ProtocolViolation violation) {
-      return Finding.of(Mistake.BREAKS_PROTOCOL, headline(violation))
-          .withRemedy(remedy(violation))
-          .citing(
-              violation.operations().stream()
-                  .flatMap(operation -> record.callsOf(operation).stream())
-                  .reduce((earlier, later) -> later)
-                  .map(ClientCall::request)
-                  .stream()
-                  .toList())
-          .withDetails(violation.details());
+      Optional<ClientCall> call =
+          violation.operations().stream()
+              .flatMap(operation -> record.callsOf(operation).stream())
+              .reduce((earlier, later) -> later);
+      Finding finding =
+          Finding.of(Mistake.BREAKS_PROTOCOL, headline(violation))
+              .withRemedy(remedy(violation))
+              .citing(call.map(ClientCall::request).stream().toList())
+              .withDetails(violation.details());
+      if (violation instanceof ProtocolViolation.MalformedReply reply && call.isPresent()) {
+        return new MalformedReplyRules(call.get(), reply.failure().defect()).find().orElse(finding);
+      }
+      return new TriggerRules(record, violation).explain(finding);
     }
     // The evidence against a simulated node names a line of its code, and has the fix as details.
     return Finding.of(Mistake.BREAKS_PROTOCOL, evidence.summary())
@@ -160,8 +178,8 @@ final class ProtocolRules {
           "Write messages with a JSON library, and under a lock if several threads write.";
       case BAD_SOURCE -> SOURCE_REMEDY;
       case BAD_ENVELOPE ->
-          "A message has src, dest and body, in lower case, and everything else belongs in the body."
-              + " If dest is missing, check where the node gets the receiver's id.";
+          "A message has src, dest and body, in lower case, and everything else belongs in the"
+              + " body. If dest is missing, check where the node gets the receiver's id.";
     };
   }
 

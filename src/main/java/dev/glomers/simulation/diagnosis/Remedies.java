@@ -27,6 +27,10 @@ final class Remedies {
           + " value, to any key, before a read that must be fresh. A cas or write that changes"
           + " nothing does not help. lin-kv is never stale.";
 
+  static final String LOOP_VARIABLE =
+      "Callbacks and goroutines share their loop's variable in Python, and in Go if go.mod names a"
+          + " version before 1.22.";
+
   static final String DECODE =
       "Decoding is a common reason: JSON turns the keys of a map into strings, and in Go a list"
           + " arrives as []any and a number as float64.";

@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
  *       the RPC is not sent in the background.
  * </ol>
  *
+ * <p>It is enough instead if every write was acknowledged only after its RPCs had been answered.
+ *
  * <p>An RPC belongs to a request if it carries the value that the client wrote. A request without a
  * value, such as a read, can own any RPC that the node sent while it served that request.
  */
@@ -29,19 +31,26 @@ record RpcRules(RunRecord record, ClientCall call) {
   /** The fewest RPCs in a row that count as a reason for a slow reply. */
   private static final int MIN_SEQUENTIAL_RPCS = 10;
 
+  /** The fewest acknowledged writes that show the order of their steps to be no accident. */
+  private static final int MIN_ACKNOWLEDGED_WRITES = 4;
+
   /** The time in which a node may still finish the work that it had begun before it blocked. */
   private static final long SETTLING_NANOS = 200_000_000;
+
+  private static final String REPLY_FIRST =
+      "A client must not depend on a server that may be unreachable. Reply first and send in the"
+          + " background, or wait with a short timeout and carry on without the reply.";
 
   Optional<Finding> find() {
     List<TracedMessage> rpcs = rpcsOf(call);
     Map<String, Boolean> awaitedByType = new HashMap<>();
-    for (TracedMessage rpc : rpcs) {
-      if (isOutstanding(rpc, call, rpcs)
-          && awaitedByType.computeIfAbsent(rpc.type(), this::isAwaited)) {
-        return explainOutstanding(rpc).or(() -> findLongChain(rpcs));
-      }
-    }
-    return findLongChain(rpcs);
+    List<TracedMessage> awaited =
+        rpcs.stream()
+            .filter(rpc -> isOutstanding(rpc, call, rpcs))
+            .filter(rpc -> awaitedByType.computeIfAbsent(rpc.type(), this::isAwaited))
+            .limit(record.nodes().size())
+            .toList();
+    return Finding.firstAmong(awaited, this::explainOutstanding).or(() -> findLongChain(rpcs));
   }
 
   /**
@@ -85,6 +94,29 @@ record RpcRules(RunRecord record, ClientCall call) {
   }
 
   private boolean isAwaited(String rpcType) {
+    return precedesEveryAcknowledgement(rpcType) || isAwaitedAtThisNode(rpcType);
+  }
+
+  /**
+   * Returns whether each write was acknowledged only after all RPCs with its value were answered.
+   */
+  private boolean precedesEveryAcknowledgement(String rpcType) {
+    List<ClientCall> writes = record.successfulCalls(call.type());
+    return writes.size() >= MIN_ACKNOWLEDGED_WRITES
+        && !ClientValue.writtenBy(call).isEmpty()
+        && writes.stream()
+            .allMatch(
+                write -> {
+                  List<TracedMessage> rpcs =
+                      rpcsOf(write).stream()
+                          .filter(rpc -> rpc.hasType(rpcType) && !rpc.isToStore())
+                          .toList();
+                  return !rpcs.isEmpty()
+                      && rpcs.stream().noneMatch(rpc -> isOutstanding(rpc, write, rpcs));
+                });
+  }
+
+  private boolean isAwaitedAtThisNode(String rpcType) {
     List<ClientCall> acknowledged =
         record.successfulCalls(call.type()).stream()
             .filter(other -> other.node().equals(call.node()))
@@ -131,22 +163,45 @@ record RpcRules(RunRecord record, ClientCall call) {
           "%s and was waiting for the reply, but %s dropped %s."
               .formatted(sent, lastLeg.droppedBy(), rpc.reply().isPresent() ? "it" : "the request");
       finding =
-          Optional.of(
-              Finding.of(Mistake.WAITS_FOR_LOST_MESSAGE, claim)
-                  .withRemedy(
-                      "A client must not depend on a server that may be unreachable. Reply first"
-                          + " and send in the background, or wait with a short timeout and carry"
-                          + " on without the reply."));
-    } else if (rpc.reply().isPresent() || !rpc.hasArrived()) {
+          Optional.of(Finding.of(Mistake.WAITS_FOR_LOST_MESSAGE, claim).withRemedy(REPLY_FIRST));
+    } else if (!rpc.hasArrived()) {
       finding = Optional.empty();
+    } else if (rpc.reply().isPresent()) {
+      finding = findLossDownstream(rpc, sent);
     } else {
       finding =
           Finding.first(
               () -> new ReplyAddressRule(record).check(rpc).map(found -> found.after(sent + ".")),
+              () -> findLossDownstream(rpc, sent),
               () -> findDeadlock(rpc, sent),
               () -> findIgnoredType(rpc, sent));
     }
     return finding.map(found -> found.citing(call.request()).citing(rpc.withReply()));
+  }
+
+  /** Finds that the receiver was itself waiting for an RPC with the value, which was dropped. */
+  private Optional<Finding> findLossDownstream(TracedMessage rpc, String sent) {
+    List<ClientValue> values = ClientValue.writtenBy(call);
+    Set<String> waiting = new HashSet<>(List.of(rpc.dest()));
+    for (TracedMessage next : record.messagesDuring(call)) {
+      if (!next.isRpc()
+          || !next.hasType(rpc.type())
+          || !waiting.contains(next.src())
+          || next.replyArrivedNanos() <= call.deadlineNanos()
+          || values.stream().noneMatch(value -> value.isIn(next))) {
+        continue;
+      }
+      if (next.wasDropped() && wasEverAnswered(rpc.type())) {
+        String claim =
+            ("%s, which passed the value on instead of replying, and %s dropped it between %s"
+                    + " and %s.")
+                .formatted(sent, next.droppedBy(), next.src(), next.dest());
+        return Optional.of(
+            Finding.of(Mistake.WAITS_FOR_LOST_MESSAGE, claim).withRemedy(REPLY_FIRST).citing(next));
+      }
+      waiting.add(next.dest());
+    }
+    return Optional.empty();
   }
 
   /** Finds a chain of unanswered RPCs that leads back to the node, in which nobody moves again. */

@@ -12,11 +12,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +48,8 @@ final class RunRecord {
   private final Map<Operation, List<ClientCall>> callsByOperation = new HashMap<>();
   private final Set<String> nodes = new LinkedHashSet<>();
 
+  private final long endNanos;
+
   RunRecord(Run run, Transcript transcript) {
     this.run = run;
     this.transcript = transcript;
@@ -71,6 +75,12 @@ final class RunRecord {
       }
     }
     peerMessages = serverMessages.stream().filter(this::isBetweenNodes).toList();
+    endNanos =
+        Stream.concat(
+                messages().stream().map(TracedMessage::timeNanos),
+                clientCalls.stream().map(ClientCall::deadlineNanos))
+            .filter(nanos -> nanos != TracedMessage.NEVER)
+            .reduce(0L, Math::max);
   }
 
   private void addClientCall(TracedMessage request) {
@@ -122,6 +132,11 @@ final class RunRecord {
     return transcript.messages();
   }
 
+  /** Returns the time of the last message or timeout, at which the run was still in progress. */
+  long endNanos() {
+    return endNanos;
+  }
+
   /** Returns the messages that were sent during a call, by anyone. */
   List<TracedMessage> messagesDuring(ClientCall call) {
     List<TracedMessage> all = messages();
@@ -157,6 +172,14 @@ final class RunRecord {
 
   List<ClientCall> successfulCalls(String type) {
     return clientCalls.stream().filter(call -> call.hasType(type) && call.isOk()).toList();
+  }
+
+  /** Returns the first read that each node answered after the faults had ended. */
+  List<ClientCall> firstFinalReads() {
+    Set<String> readers = new HashSet<>();
+    return successfulCalls("read").stream()
+        .filter(read -> read.isFinal() && readers.add(read.node()))
+        .toList();
   }
 
   /** Returns the other calls that a call's node was serving while that call's client waited. */

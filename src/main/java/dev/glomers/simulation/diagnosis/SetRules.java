@@ -19,10 +19,12 @@ final class SetRules implements DataRules {
 
   private final RunRecord record;
   private final ValueSearch search;
+  private final ReceiverRules receiverRules;
 
   SetRules(RunRecord record) {
     this.record = record;
     this.search = new ValueSearch(record);
+    this.receiverRules = new ReceiverRules(record, search);
   }
 
   @Override
@@ -30,10 +32,15 @@ final class SetRules implements DataRules {
     Optional<ClientCall> read =
         anomaly.evidence().operations().stream().findFirst().flatMap(record::firstCallOf);
     return switch (anomaly.kind()) {
-      case "phantom" -> read.flatMap(this::findPadding).or(() -> read.flatMap(this::findWrongType));
+      case "phantom" -> read.flatMap(this::findGarbledList);
       case "duplicate" ->
-          read.flatMap(
-              call -> findDuplicate(call, anomaly.evidence().subjectValue().orElseThrow()));
+          read.flatMap(this::findGarbledList)
+              .or(
+                  () ->
+                      read.flatMap(
+                          call ->
+                              findDuplicate(
+                                  call, anomaly.evidence().subjectValue().orElseThrow())));
       case "lost", "missing", "went-back" ->
           traceMissingValue(anomaly).flatMap(this::explainMissingValue);
       default -> Optional.empty();
@@ -56,10 +63,11 @@ final class SetRules implements DataRules {
   private Optional<Finding> explainMissingValue(Propagation propagation) {
     StoredValueRules storeRules = new StoredValueRules(record, search);
     return Finding.first(
-        () -> findPadding(propagation.read()).or(() -> findWrongType(propagation.read())),
+        () -> findGarbledList(propagation.read()),
         () -> storeRules.findLoss(propagation.value()),
         () -> storeRules.findStaleRead(propagation.value(), propagation.read()),
         () -> storeRules.findUnusedRead(propagation.value(), propagation.read()),
+        receiverRules::findFaultyHandler,
         () -> findDiscardingHolder(propagation),
         () -> new DeliveryRules(record, search, propagation).find(),
         () -> findDiscardedValue(propagation));
@@ -72,9 +80,7 @@ final class SetRules implements DataRules {
    */
   private Optional<Finding> findDiscardingHolder(Propagation missing) {
     Map<String, ClientCall> lastReads = new HashMap<>();
-    record.successfulCalls("read").stream()
-        .filter(ClientCall::isFinal)
-        .forEach(read -> lastReads.putIfAbsent(read.node(), read));
+    record.firstFinalReads().forEach(read -> lastReads.put(read.node(), read));
     Set<ClientValue> returned = new HashSet<>(ClientValue.returnedBy(missing.read()));
     Optional<Propagation> greatest =
         record.clientCalls().stream()
@@ -133,14 +139,16 @@ final class SetRules implements DataRules {
             ? Finding.of(Mistake.VALUE_NOT_RETURNED, received + ", but replied with an error.")
                 .withRemedy("Look at the handler of " + delivery.type() + ".")
                 .citing(delivery.withReply())
-            : Finding.of(
-                    Mistake.VALUE_NOT_RETURNED, received + ", but no read there ever returned it.")
-                .and(describeWhatIsKept(read))
-                .withRemedy(
-                    ("The handler of %s must add each value to the set that read returns, and"
-                            + " nothing may replace that set. Check the field that it reads, its"
-                            + " test for duplicates, and its lock.")
-                        .formatted(delivery.type()));
+            : receiverRules
+                .findDeduplicationByMsgId(read)
+                .orElseGet(
+                    () ->
+                        receiverRules.explainDiscarded(
+                            Finding.of(
+                                Mistake.VALUE_NOT_RETURNED,
+                                received + ", but no read there ever returned it."),
+                            delivery,
+                            read));
     return Optional.of(finding.citing(propagation.evidence()));
   }
 
@@ -150,15 +158,6 @@ final class SetRules implements DataRules {
             .deliveryToReader()
             .filter(delivery -> delivery.arrivedNanos() > read.endNanos())
             .isEmpty();
-  }
-
-  private String describeWhatIsKept(ClientCall read) {
-    if (listOf(read).isEmpty()) {
-      return "Its read is empty, so it keeps no value at all.";
-    }
-    return record.nodes().size() > 1 && search.foreignValuesOf(read).isEmpty()
-        ? "Its read has no value that came from another node."
-        : "";
   }
 
   private Finding forgotten(ClientValue value, ClientCall before, ClientCall after) {
@@ -180,6 +179,10 @@ final class SetRules implements DataRules {
         .citing(withoutValue.stream().toList());
   }
 
+  private Optional<Finding> findGarbledList(ClientCall read) {
+    return findPadding(read).or(() -> findWrongType(read)).or(receiverRules::findStoredIndexes);
+  }
+
   /** Finds a list that begins with one null or zero for each value that follows. */
   private Optional<Finding> findPadding(ClientCall read) {
     List<JsonTree> list = listOf(read);
@@ -189,7 +192,7 @@ final class SetRules implements DataRules {
         reads.stream()
             .map(SetRules::listOf)
             .anyMatch(other -> other.size() > 2 || other.stream().anyMatch(JsonTree::isNull));
-    if (list.isEmpty() || !isUnambiguous || !reads.stream().allMatch(this::isPadded)) {
+    if (list.isEmpty() || !isUnambiguous || !reads.stream().allMatch(SetRules::isPadded)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -203,8 +206,8 @@ final class SetRules implements DataRules {
             .citing(read.reply()));
   }
 
-  /** Returns whether a read has a first half of padding, and a second half that is right. */
-  private boolean isPadded(ClientCall read) {
+  /** Returns whether a read has a first half of padding, and a second half without repeats. */
+  private static boolean isPadded(ClientCall read) {
     List<JsonTree> list = listOf(read);
     int half = list.size() / 2;
     if (list.size() % 2 != 0
@@ -214,11 +217,7 @@ final class SetRules implements DataRules {
     }
     Set<String> values =
         list.subList(half, list.size()).stream().map(JsonTree::text).collect(Collectors.toSet());
-    return values.size() == half
-        && record.clientCalls().stream()
-            .filter(call -> call.node().equals(read.node()) && call.isOk() && call.precedes(read))
-            .flatMap(call -> ClientValue.writtenBy(call).stream())
-            .allMatch(value -> values.contains(String.valueOf(value.value())));
+    return values.size() == half;
   }
 
   /** Finds a list with something other than the integers that clients add. */
@@ -240,7 +239,7 @@ final class SetRules implements DataRules {
 
   /** Finds a node that received a value more than once, and kept more than one copy. */
   private Optional<Finding> findDuplicate(ClientCall read, long element) {
-    Optional<Finding> padding = findPadding(read);
+
     ClientValue value = new ClientValue(Clue.NO_KEY, (int) element);
     List<TracedMessage> deliveries =
         Stream.concat(
@@ -249,8 +248,8 @@ final class SetRules implements DataRules {
             .filter(message -> message.arrivedNanos() <= read.endNanos())
             .toList();
     long copies = listOf(read).stream().filter(listed -> listed.isInteger(element)).count();
-    if (padding.isPresent() || deliveries.size() < copies) {
-      return padding;
+    if (deliveries.size() < copies) {
+      return Optional.empty();
     }
     return Optional.of(
         Finding.of(

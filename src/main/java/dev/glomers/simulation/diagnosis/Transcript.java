@@ -2,6 +2,7 @@ package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.simulation.network.KvAccess;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,7 @@ public final class Transcript implements Trace {
 
   private final List<Event.Kill> kills = new ArrayList<>();
   private final List<Event.LoggedError> errors = new ArrayList<>();
+  private final Map<String, ThreadDump> threadDumps = new HashMap<>();
   private final Set<String> killedOrPausedNodes = new HashSet<>();
 
   /** The operation on whose behalf each client sends requests at present. */
@@ -102,6 +105,11 @@ public final class Transcript implements Trace {
     errors.add(new Event.LoggedError(timeNanos, node, error, frames));
   }
 
+  @Override
+  public void dumpedThreads(long timeNanos, String node, ThreadDump dump) {
+    threadDumps.put(node, dump);
+  }
+
   /**
    * Returns whether every message was recorded. An incomplete transcript cannot prove that a
    * message was never sent.
@@ -121,6 +129,10 @@ public final class Transcript implements Trace {
 
   List<Event.LoggedError> errors() {
     return errors;
+  }
+
+  Optional<ThreadDump> threadDumpOf(String node) {
+    return Optional.ofNullable(threadDumps.get(node));
   }
 
   boolean wasKilledOrPaused(String node) {

@@ -4,7 +4,8 @@
  * <p>A checker sees only what the clients saw, so it can say that a value was lost but not where.
  * The diagnosis also reads the messages between the servers, which a {@link
  * dev.glomers.simulation.diagnosis.Transcript} records. It works for nodes in any language, so it
- * knows neither their code nor the format of their messages.
+ * knows neither their code nor the format of their messages. Only a Go node also reveals the stacks
+ * of its goroutines.
  *
  * <p>A false cause costs its reader more time than no cause. Every rule therefore keeps to these
  * principles:
