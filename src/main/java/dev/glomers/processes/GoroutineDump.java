@@ -1,5 +1,7 @@
 package dev.glomers.processes;
 
+import static dev.glomers.processes.GoFrame.LIBRARY;
+
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import java.util.ArrayList;
@@ -23,16 +25,9 @@ import java.util.regex.Pattern;
  */
 final class GoroutineDump {
   private static final String FIRST_LINE = "SIGQUIT: quit";
-  private static final String LIBRARY = "github.com/jepsen-io/maelstrom/demo/go.";
+
   private static final Pattern HEADER = Pattern.compile("goroutine (\\d{1,18}) .*?\\[(.*)]:");
   private static final Pattern PARENT = Pattern.compile("created by .* in goroutine (\\d{1,18})");
-  private static final Pattern LOCATION = Pattern.compile("\t(?:.*/)?([^/]+\\.go:\\d+).*");
-
-  /** The packages, apart from Maelstrom's library, in which a node's goroutines spend time. */
-  private static final Pattern STANDARD_FUNCTION =
-      Pattern.compile(
-          "(bufio|context|encoding/\\w+|fmt|golang.org/x/[\\w/]+|internal/[\\w/]+|io|log|log/slog"
-              + "|os|os/signal|reflect|runtime|sync|syscall|time|unique)\\.");
 
   private static final int MAX_FRAMES = 2;
   private static final int MAX_STACKS = 100_000;
@@ -85,8 +80,7 @@ final class GoroutineDump {
   private boolean hasBegun;
   private boolean usesLibrary;
 
-  /** The function whose location is on the next line, or an empty text. */
-  private String function = "";
+  private String previousLine = "";
 
   /** Takes the next line of stderr, and returns whether that line belongs to the dump. */
   synchronized boolean accept(String line) {
@@ -105,28 +99,20 @@ final class GoroutineDump {
 
   private void addLine(Goroutine goroutine, String line) {
     Matcher parent = PARENT.matcher(line);
-    Matcher location = LOCATION.matcher(line);
     if (parent.matches()) {
       goroutine.parentId = Long.parseLong(parent.group(1));
-    } else if (location.matches() && !function.isEmpty()) {
-      addFrame(goroutine, location.group(1));
     }
-    int arguments = line.lastIndexOf('(');
-    function = arguments > 0 && line.endsWith(")") ? line.substring(0, arguments) : "";
+    GoFrame.parse(previousLine, line).ifPresent(frame -> addFrame(goroutine, frame));
+    previousLine = line;
   }
 
-  private void addFrame(Goroutine goroutine, String location) {
-    usesLibrary |= function.equals(LIBRARY + "(*Node).Run");
-    goroutine.isHandler |= function.equals(LIBRARY + "(*Node).handleMessage");
-    if (function.startsWith(LIBRARY) || STANDARD_FUNCTION.matcher(function).lookingAt()) {
-      if (goroutine.ownFrames.isEmpty()) {
-        goroutine.calledFunctions.add(function);
-      }
-    } else if (goroutine.ownFrames.size() < MAX_FRAMES) {
-      // The compiler adds "-fm" and more to the name of a method that is passed as a function.
-      String withoutPath =
-          function.substring(function.lastIndexOf('/') + 1).replaceAll("-fm.*", "");
-      goroutine.ownFrames.add(StdoutLine.abbreviate(withoutPath + " at " + location));
+  private void addFrame(Goroutine goroutine, GoFrame frame) {
+    usesLibrary |= frame.function().equals(LIBRARY + "(*Node).Run");
+    goroutine.isHandler |= frame.function().equals(LIBRARY + "(*Node).handleMessage");
+    if (!frame.isOwnCode() && goroutine.ownFrames.isEmpty()) {
+      goroutine.calledFunctions.add(frame.function());
+    } else if (frame.isOwnCode() && goroutine.ownFrames.size() < MAX_FRAMES) {
+      goroutine.ownFrames.add(frame.describe());
     }
   }
 

@@ -17,12 +17,22 @@ final class StderrBuffer {
               + " *\\d+: (__rust|rust_|core::|std::)| *at /rustc/");
 
   private static final int MAX_SHOWN_LINES = 6;
+  private static final int MAX_GO_FRAMES = 3;
   private static final int MAX_KEPT_LINES = 40;
 
   private final List<String> lines = new ArrayList<>();
   private boolean panicked;
 
+  /** The frames of the node's own code in the first stack of a Go panic. */
+  private final List<String> goFrames = new ArrayList<>();
+
+  private int goStackCount;
+  private String previousLine = "";
+
   synchronized void add(String line) {
+    if (panicked) {
+      addToGoStack(line);
+    }
     String text = StdoutLine.abbreviate(line);
     if (!panicked && StderrErrors.PANIC.matcher(text).lookingAt()) {
       panicked = true;
@@ -39,6 +49,17 @@ final class StderrBuffer {
     }
   }
 
+  private void addToGoStack(String line) {
+    if (line.startsWith("goroutine ")) {
+      goStackCount++;
+    }
+    GoFrame.parse(previousLine, line)
+        .filter(frame -> frame.isOwnCode() && goStackCount == 1 && goFrames.size() < MAX_GO_FRAMES)
+        .ifPresent(
+            frame -> goFrames.add((goFrames.isEmpty() ? "in " : "called by ") + frame.describe()));
+    previousLine = line;
+  }
+
   /** Returns the line that best says why the process exited, and the lines around it. */
   synchronized StderrExcerpt explainExit() {
     if (lines.isEmpty()) {
@@ -48,7 +69,10 @@ final class StderrBuffer {
       // Rust ends the first line with a colon and gives the reason on the second line.
       int headlineLength = lines.get(0).endsWith(":") ? Math.min(2, lines.size()) : 1;
       String headline = String.join(" ", lines.subList(0, headlineLength));
-      return new StderrExcerpt(headline, true, slice(headlineLength, lines.size()));
+      return new StderrExcerpt(
+          headline,
+          true,
+          goFrames.isEmpty() ? slice(headlineLength, lines.size()) : List.copyOf(goFrames));
     }
     int last = lines.size() - 1;
     for (int i = last; i >= 0; i--) {

@@ -5,10 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import java.util.Collections;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StderrBufferTest {
+  @Test
+  void goPanicShowsOnlyTheNodesOwnFramesOfTheFailingGoroutine() {
+    StderrBuffer stderr = new StderrBuffer();
+    """
+    panic: runtime error: invalid memory address or nil pointer dereference
+
+    goroutine 7 [running]:
+    sync.(*Mutex).Lock(...)
+    \t/usr/local/go/src/sync/mutex.go:46
+    main.(*state).add(0xc00001c0a0, {0x1, 0x2})
+    \t/home/me/node/state.go:21 +0x34
+    main.main.func1()
+    \t/home/me/node/main.go:9 +0x46
+
+    goroutine 1 [syscall]:
+    main.main()
+    \t/home/me/node/main.go:30 +0x46
+    """
+        .lines()
+        .forEach(stderr::add);
+
+    assertThat(stderr.explainExit().context())
+        .containsExactly(
+            "in main.(*state).add at state.go:21", "called by main.main.func1 at main.go:9");
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

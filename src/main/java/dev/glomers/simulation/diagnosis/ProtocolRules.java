@@ -26,6 +26,13 @@ final class ProtocolRules {
               "concurrent map",
               "Go's library runs handlers at the same time: guard the map with a mutex, also while"
                   + " it is read or sent."),
+          new StderrHint(
+              "nil pointer dereference",
+              "A pointer on the line below is nil. Check that it is set before the first message"
+                  + " arrives, and that a lookup or a call has not failed."),
+          new StderrHint(
+              "index out of range|slice bounds out of range",
+              "Check the index on the line below against the length, also for an empty list."),
           new StderrHint("nil map", "Create the map with make before you write to it."),
           new StderrHint(
               "interface conversion",
