@@ -32,7 +32,7 @@ record KeyCollisionRule(RunRecord record) {
         (call, write) -> write.proposal().isInteger(ClientValue.writtenBy(call).get(0).value()),
         // A key that only names the log may be its counter, which happens to equal the message.
         (first, second) ->
-            Numbers.in(second.write.access().key().toString()).size() > 1
+            second.write.keyNumbers().size() > 1
                 || !first
                     .call
                     .body()

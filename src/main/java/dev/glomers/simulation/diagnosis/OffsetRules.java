@@ -1,45 +1,22 @@
 package dev.glomers.simulation.diagnosis;
 
+import dev.glomers.simulation.diagnosis.LogHistory.Commit;
 import dev.glomers.simulation.diagnosis.LogHistory.Send;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Explains why two sends to one key were acknowledged with the same offset. */
-record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
-  /** The number of collisions in which the rules look for a deeper reason. */
-  private static final int MAX_EXAMINED_COLLISIONS = 20;
-
-  /** Two sends with the same offset, in the order in which clients sent them. */
-  private record Collision(Send first, Send second) {
-    boolean isAtOneNode() {
-      return first.node().equals(second.node());
-    }
-
-    /** Adds the two sends to a finding that says why they collided. */
-    Finding explainedBy(Finding reason) {
-      String nodes = isAtOneNode() ? first.node() : first.node() + " and " + second.node();
-      return reason
-          .after(
-              "%s gave out offset %d of key %s twice, to the messages %d and %d."
-                  .formatted(
-                      nodes,
-                      first.offset(),
-                      first.key(),
-                      first.entry().message(),
-                      second.entry().message()))
-          .citing(first.call().messages())
-          .citing(second.call().messages());
-    }
-  }
+/** Explains why the offsets that sends to one key receive repeat or go backwards. */
+record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSearch search) {
+  private static final String SHARE_COUNTER =
+      "Nodes cannot each count for themselves. Give each key one owner that assigns its offsets,"
+          + " or take each offset from lin-kv with cas.";
 
   /**
    * Explains the first collision, if there is one.
@@ -47,59 +24,53 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
    * @param wrongReplyRule finds a log that is intact, so that only the replies collide
    */
   Optional<Finding> find(Supplier<Optional<Finding>> wrongReplyRule) {
-    List<Collision> collisions = collisionsAmong(history.sends());
-    if (collisions.isEmpty()) {
-      return findInAny(collisionsAmong(history.allSends()), this::findKill);
+    List<OffsetCollision> all = OffsetCollision.among(history.sends());
+    if (all.isEmpty()) {
+      return findInAny(OffsetCollision.among(history.allSends()), this::findKill)
+          .or(this::findSeparateSequences);
     }
-    Collision first = collisions.get(0);
+    OffsetCollision first = all.get(0);
+    StoredOffsetRules storeRules =
+        new StoredOffsetRules(record, store, new StoredValueRules(record, search));
     return Finding.first(
             () -> findKill(first).map(first::explainedBy),
-            () -> findInAny(collisions, this::findStoreMistake),
-            () -> findInAny(collisions, this::findStandingCounter),
-            () -> findInAny(collisions, this::findLocalCounting),
-            wrongReplyRule,
+            () -> findInAny(all, storeRules::find),
+            () -> wrongReplyRule.get().filter(found -> findInAny(all, this::findTwoOwners).isEmpty()),
+            () -> findInAny(all, collision -> findStandingCounter(collision, storeRules)),
+            () -> findInAny(all, this::findTwoOwners),
+            () -> findInAny(all, storeRules::findEarlyReply),
+            () -> findRegularity(all).map(first::explainedBy))
+        .or(
             () ->
-                findInAny(
-                    collisions.subList(0, 1),
-                    collision -> findMistakeOfOneNode(collision, collisions)))
-        .or(() -> Optional.of(first.explainedBy(reusedOffset(""))));
+                Optional.of(
+                    first.explainedBy(
+                        reusedOffset(
+                            "",
+                            "Each offset may be given out once. Take it from a counter that all"
+                                + " sends to the key share, and advance that counter in the same"
+                                + " step."))));
   }
 
   private static Optional<Finding> findInAny(
-      List<Collision> collisions, Function<Collision, Optional<Finding>> rule) {
+      List<OffsetCollision> collisions, Function<OffsetCollision, Optional<Finding>> rule) {
     return Finding.firstAmong(
         collisions, collision -> rule.apply(collision).map(collision::explainedBy));
   }
 
-  private static List<Collision> collisionsAmong(List<Send> sends) {
-    Map<List<Object>, Send> latestByPlace = new HashMap<>();
-    List<Collision> collisions = new ArrayList<>();
-    for (Send send : sends) {
-      Send earlier = latestByPlace.put(List.of(send.key(), send.offset()), send);
-      if (earlier != null && collisions.size() < MAX_EXAMINED_COLLISIONS) {
-        collisions.add(new Collision(earlier, send));
-      }
-    }
-    return collisions;
+  private static Finding reusedOffset(String reason, String remedy) {
+    return Finding.of(Mistake.OFFSET_REUSED, reason).withRemedy(remedy);
   }
 
-  private static Finding reusedOffset(String reason) {
-    return Finding.of(Mistake.OFFSET_REUSED, reason)
-        .withRemedy(
-            "Each offset may be given out once. Take it from a counter that all sends to the key"
-                + " share, and advance that counter in the same step.");
-  }
-
-  private Optional<Finding> findKill(Collision collision) {
-    Set<String> involved = new HashSet<>(List.of(collision.first.node(), collision.second.node()));
-    search
-        .carriersOf(collision.first.value())
-        .filter(collision.first.call()::spans)
+  private Optional<Finding> findKill(OffsetCollision collision) {
+    Send first = collision.first();
+    Set<String> involved = new HashSet<>(List.of(first.node(), collision.second().node()));
+    record.messagesDuring(first.call()).stream()
+        .filter(message -> message.isBetweenServers() && first.value().isIn(message))
         .forEach(message -> involved.add(message.dest()));
     return record.transcript().kills().stream()
         .filter(kill -> involved.contains(kill.node()) && record.storeCalls().isEmpty())
-        .filter(kill -> kill.timeNanos() >= collision.first.call().startNanos())
-        .filter(kill -> kill.timeNanos() <= collision.second.call().endNanos())
+        .filter(kill -> kill.timeNanos() >= first.call().startNanos())
+        .filter(kill -> kill.timeNanos() <= collision.second().call().endNanos())
         .filter(kill -> collision.isAtOneNode() || !record.nodesNeverCommunicated())
         .findFirst()
         .map(
@@ -109,221 +80,161 @@ record OffsetRules(RunRecord record, LogHistory history, ValueSearch search) {
                     .citing(kill));
   }
 
-  private Optional<Finding> findStoreMistake(Collision collision) {
-    StoredValueRules rules = new StoredValueRules(record, search);
-    return Finding.first(
-        () -> rules.findLoss(collision.first.value()),
-        () -> rules.findLoss(collision.second.value()),
-        () -> findSharedRead(collision),
-        () -> findCounterMistake(collision.first, collision.second),
-        () -> findCounterMistake(collision.second, collision.first));
-  }
-
-  /** Finds that both sends read the same contents of a key, and then each wrote it without cas. */
-  private Optional<Finding> findSharedRead(Collision collision) {
-    for (Update first : updatesOf(collision.first)) {
-      for (Update second : updatesOf(collision.second)) {
-        if (first.write.hasSameLocation(second.write)
-            && !first.read.equals(second.read)
-            && !first.write.equals(second.write)
-            && Objects.equals(first.read.access().result(), second.read.access().result())) {
-          boolean inOrder = first.write.reply().id() < second.write.reply().id();
-          Update winner = inOrder ? first : second;
-          Update loser = inOrder ? second : first;
-          if (loser.read.reply().id() < winner.write.reply().id() || loser.read.isStale()) {
-            return Optional.of(
-                StoredValueRules.lostUpdate(loser.write, winner.write)
-                    .citing(winner.read.reply(), loser.read.reply()));
-          }
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** A read of a key in a store, and a later plain write of that key. */
-  private record Update(StoreCall read, StoreCall write) {}
-
-  /** Returns the updates, during a send, of keys that are named after the send's key. */
-  private List<Update> updatesOf(Send send) {
-    List<StoreCall> calls =
-        record.storeCallsDuring(send.call()).stream()
-            .filter(
-                call ->
-                    Numbers.in(call.access().key().toString()).equals(Numbers.in(send.key()))
-                        && !call.location().contains("commit"))
-            .toList();
-    List<Update> updates = new ArrayList<>();
-    for (StoreCall write : calls) {
-      calls.stream()
-          .filter(
-              read ->
-                  write.isPlainWrite()
-                      && read.isRead()
-                      && read.hasSameLocation(write)
-                      && read.reply().id() < write.request().id())
-          .forEach(read -> updates.add(new Update(read, write)));
-    }
-    return updates;
-  }
-
-  /** Finds that two sends tried to move a counter in a store to the same value, and one lost. */
-  private Optional<Finding> findCounterMistake(Send winner, Send loser) {
-    List<StoreCall> ofLoser = counterUpdates(loser);
-    for (StoreCall won : counterUpdates(winner)) {
-      for (StoreCall lost : ofLoser) {
-        if (!won.changedValue()
-            || !won.hasSameLocation(lost)
-            || won.reply().id() >= lost.reply().id()
-            || !won.proposal().toString().equals(lost.proposal().toString())) {
-          continue;
-        }
-        if (lost.isPlainWrite()) {
-          return Optional.of(StoredValueRules.lostUpdate(lost, won));
-        }
-        List<StoreCall> later =
-            record.storeCallsDuring(loser.call()).stream()
-                .filter(
-                    call -> call.hasSameLocation(lost) && call.request().id() > lost.reply().id())
-                .filter(StoreCall::changedValue)
-                .toList();
-        if (lost.isRefusedCas() && later.isEmpty()) {
-          return Optional.of(StoredValueRules.ignoredRefusal(lost, loser.call()));
-        }
-        if (lost.isRefusedCas() && isOnlySendAtItsNode(loser)) {
-          return Optional.of(
-              Finding.of(
-                      Mistake.OFFSET_REUSED,
-                      ("%s repeated its refused cas with success, but replied with the"
-                              + " offset of the refused attempt.")
-                          .formatted(loser.node()))
-                  .withRemedy("Compute the offset again in each attempt.")
-                  .citing(lost.reply(), later.get(0).request()));
-        }
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Returns the writes during a send that set a counter to the send's offset or to the next. */
-  private List<StoreCall> counterUpdates(Send send) {
-    return record.storeCallsDuring(send.call()).stream()
-        .filter(call -> !call.isRead() && !call.location().contains("commit"))
-        .filter(
-            call ->
-                call.proposal().isInteger(send.offset())
-                    || call.proposal().isInteger(send.offset() + 1))
-        .filter(
-            call -> {
-              List<Integer> numbers = Numbers.in(call.access().key().toString());
-              return numbers.isEmpty() || numbers.equals(Numbers.in(send.key()));
-            })
-        .toList();
-  }
-
-  private boolean isOnlySendAtItsNode(Send send) {
-    return record.concurrentCalls(send.call()).stream()
-        .noneMatch(
-            other -> other.hasType("send") && other.body().get("key").text().equals(send.key()));
-  }
-
-  /** Finds two nodes that each chose an offset without the consent of any other server. */
-  private Optional<Finding> findLocalCounting(Collision collision) {
-    if (collision.isAtOneNode()) {
+  /** Finds a key whose sends all received one offset. */
+  private Optional<Finding> findStandingCounter(
+      OffsetCollision collision, StoredOffsetRules storeRules) {
+    List<Send> log = history.logOf(collision.key());
+    if (log.size() <= record.nodes().size() + 1
+        || log.stream().anyMatch(send -> send.offset() != collision.offset())
+        || !log.get(0).call().precedes(log.get(log.size() - 1).call())) {
       return Optional.empty();
     }
-    String remedy =
-        "Nodes cannot each count for themselves. Give each key one owner that assigns its offsets,"
-            + " or take each offset from lin-kv with cas.";
+    Finding finding =
+        reusedOffset(
+            "All %d sends to that key received this offset, so the counter never advances."
+                .formatted(log.size()),
+            "Add one to the counter, or a message to the log, and store the result where the next"
+                + " send finds it. Look for an update of a copy, or a result that is thrown away.");
+    return Optional.of(storeRules.explainStandingCounter(finding, log.get(log.size() - 1)));
+  }
+
+  /** Finds that the two offsets came from two nodes, each of which chose its offset alone. */
+  private Optional<Finding> findTwoOwners(OffsetCollision collision) {
     if (record.nodesNeverCommunicated()) {
-      return NoCommunicationRule.find(record).map(finding -> finding.withRemedy(remedy));
+      return NoCommunicationRule.find(record)
+          .filter(finding -> !collision.isAtOneNode())
+          .map(finding -> finding.withRemedy(SHARE_COUNTER));
     }
-    for (Send send : List.of(collision.second, collision.first)) {
-      List<StoreCall> updates =
-          record.storeCallsDuring(send.call()).stream()
-              .filter(
-                  call ->
-                      !call.isRead()
-                          && send.value().isStoredAs(call.access().key(), call.proposal()))
-              .toList();
-      if (!updates.isEmpty() && updates.stream().allMatch(StoreCall::isRefusedCas)) {
-        return Optional.of(StoredValueRules.ignoredRefusal(updates.get(0), send.call()));
+    Optional<String> first = assignerOf(collision.first());
+    Optional<String> second = assignerOf(collision.second());
+    if (first.isEmpty() || second.isEmpty() || first.equals(second)) {
+      return Optional.empty();
+    }
+    if (history.sends().stream().anyMatch(send -> replyWithOffset(send).isPresent())) {
+      return Optional.of(
+          reusedOffset(
+              "The nodes do pass sends on, but both %s and %s assigned offsets of that key."
+                  .formatted(first.get(), second.get()),
+              "All nodes must agree on the owner of a key, also when it does not answer. Derive it"
+                  + " from the sorted node ids, with a hash that is the same in every process."));
+    }
+    return Optional.of(
+        reusedOffset("Each node chose the offset alone, without asking another server.", SHARE_COUNTER));
+  }
+
+  /** Returns the node that chose the offset of a send, if the messages leave no doubt. */
+  private Optional<String> assignerOf(Send send) {
+    List<TracedMessage> during = record.messagesDuring(send.call());
+    Optional<String> peer = replyWithOffset(send).map(TracedMessage::src);
+    String node = peer.orElse(send.node());
+    Set<String> asked = new HashSet<>();
+    for (TracedMessage message : during) {
+      if (message.src().equals(node) && message.isBetweenServers() && !message.isReply()) {
+        asked.add(message.dest());
+      } else if (message.dest().equals(node)
+          && asked.contains(message.src())
+          && message.arrivedNanos() <= send.call().endNanos()
+          && !isBareAcknowledgement(message)
+          && !message.isRpc()) {
+        return Optional.empty();
       }
     }
-    boolean bothDecidedAlone =
-        Stream.of(collision.first, collision.second)
-            .allMatch(
-                send ->
-                    record.messagesDuring(send.call()).stream()
-                        .noneMatch(
-                            message ->
-                                message.dest().equals(send.node())
-                                    && message.isBetweenServers()
-                                    && message.hasArrived()
-                                    && !message.hasType("write_ok")));
-    return bothDecidedAlone
-        ? Optional.of(
-            Finding.of(
-                    Mistake.OFFSET_REUSED,
-                    "Each node chose the offset alone, without asking another server.")
-                .withRemedy(remedy))
+    return Optional.of(node);
+  }
+
+  /** Returns whether a reply says nothing but that its request has arrived. */
+  private static boolean isBareAcknowledgement(TracedMessage message) {
+    return message.isReply()
+        && !message.hasType("cas_ok")
+        && List.of("type", "in_reply_to", "msg_id").containsAll(message.body().fieldNames());
+  }
+
+  /** Returns the reply in which a peer reported the offset for a send that was passed on to it. */
+  private Optional<TracedMessage> replyWithOffset(Send send) {
+    return record.messagesDuring(send.call()).stream()
+        .filter(message -> message.src().equals(send.node()) && record.isBetweenNodes(message))
+        .filter(message -> message.replyArrivedNanos() <= send.call().endNanos())
+        .filter(message -> message.body().get("offset").isMissing() && send.value().isIn(message))
+        .flatMap(message -> message.reply().stream())
+        .filter(reply -> reply.body().get("offset").isInteger(send.offset()))
+        .findFirst();
+  }
+
+  /** Finds what all collisions have in common. */
+  private Optional<Finding> findRegularity(List<OffsetCollision> all) {
+    boolean allOverlap = all.stream().allMatch(each -> each.first().call().overlaps(each.second().call()));
+    boolean allAreAtStart =
+        all.size() > 1
+            && all.stream()
+                .allMatch(each -> history.logOf(each.key()).get(0).offset() == each.offset());
+    if (allAreAtStart && !allOverlap) {
+      return Optional.of(
+          reusedOffset(
+              "Only the first offset of a key is ever given out twice.",
+              "The send that finds no log or counter for its key must leave the same state behind"
+                  + " as any other send. Do not mistake a counter of 0 for a missing one."));
+    }
+    if (allOverlap) {
+      return Optional.of(
+          reusedOffset(
+              "Offsets repeat only between sends that were in progress at the same time.",
+              "Reading the counter and advancing it must be one atomic step. Hold one exclusive"
+                  + " lock across both, or use cas if several nodes share the counter."));
+    }
+    return all.stream().allMatch(each -> each.isAtOneNode() && commitBetween(each).isPresent())
+        ? commitBetween(all.get(0))
+            .map(
+                commit ->
+                    reusedOffset(
+                            "Offsets repeat only after a client has committed an offset of that"
+                                + " key.",
+                            "A commit must change neither the counter for a key's sends nor the"
+                                + " length of its log. Keep the committed offset apart.")
+                        .citing(commit.toEvent()))
         : Optional.empty();
   }
 
-  /** Finds a key whose sends all received one offset. */
-  private Optional<Finding> findStandingCounter(Collision collision) {
-    List<Send> log = history.logOf(collision.first.key());
-    if (log.size() <= record.nodes().size() + 1
-        || log.stream().anyMatch(send -> send.offset() != collision.first.offset())) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        reusedOffset(
-                "All %d sends to that key received this offset, so the counter never advances."
-                    .formatted(log.size()))
-            .withRemedy(
-                "Add one to the counter, or a message to the log, and store the result where the"
-                    + " next send finds it."));
-  }
-
-  /** Looks for the reason why a node that counts in its own memory repeated an offset. */
-  private Optional<Finding> findMistakeOfOneNode(Collision collision, List<Collision> all) {
-    if (!collision.isAtOneNode()) {
-      return Optional.empty();
-    }
-
-    if (all.stream().allMatch(other -> other.first.call().overlaps(other.second.call()))) {
-      return Optional.of(reusedOffset("The two sends were in progress at the same time."));
-    }
-    if (all.stream().allMatch(other -> commitBehind(other).isPresent())) {
-      return Optional.of(
-          reusedOffset(
-                  "In between, a client had committed the offset from which the node then counted"
-                      + " on.")
-              .withRemedy(
-                  "Keep the committed offset of a key apart from the counter for its sends.")
-              .citing(commitBehind(collision).orElseThrow().request()));
-    }
-    return Optional.empty();
-  }
-
-  /** Returns a commit, between the two sends, of the repeated offset or of a lower one. */
-  private Optional<ClientCall> commitBehind(Collision collision) {
-    return record.clientCalls("commit_offsets").stream()
-        .filter(commit -> commit.node().equals(collision.second.node()))
-        .filter(
-            commit ->
-                !commit.precedes(collision.first.call())
-                    && !collision.second.call().precedes(commit))
-        .filter(
-            commit ->
-                commit
-                        .body()
-                        .get("offsets")
-                        .get(collision.second.key())
-                        .integer()
-                        .orElse(Long.MAX_VALUE)
-                    <= collision.second.offset())
+  /** Returns the last commit of the key at the second send's node that could affect that send. */
+  private Optional<Commit> commitBetween(OffsetCollision collision) {
+    ClientCall second = collision.second().call();
+    return history.commitsOf(collision.key()).stream()
+        .filter(commit -> commit.call().node().equals(second.node()))
+        .filter(commit -> !commit.call().precedes(collision.first().call()))
+        .filter(commit -> !second.precedes(commit.call()))
         .reduce((earlier, later) -> later);
+  }
+
+  /** Finds that offsets ascend at each node, but that one node's offsets lag behind another's. */
+  private Optional<Finding> findSeparateSequences() {
+    Map<List<String>, Send> latestAtNode = new HashMap<>();
+    Map<String, Send> highestByKey = new HashMap<>();
+    Optional<Finding> found = Optional.empty();
+    for (Send send : history.sends()) {
+      if (goesBack(latestAtNode.put(List.of(send.node(), send.key()), send), send)) {
+        return Optional.empty();
+      }
+      Send highest =
+          highestByKey.merge(send.key(), send, (a, b) -> a.offset() > b.offset() ? a : b);
+      if (found.isEmpty() && goesBack(highest, send)) {
+        found =
+            Optional.of(
+                reusedOffset(
+                        ("%s gave out offset %d of key %s after %s had given out offset %d. The"
+                                + " offsets ascend at each node, but not across the nodes.")
+                            .formatted(
+                                send.node(), send.offset(), send.key(), highest.node(), highest.offset()),
+                        "Unique offsets are not enough, because a poll never returns to a lower"
+                            + " offset. " + SHARE_COUNTER)
+                    .citing(highest.call().messages())
+                    .citing(send.call().messages()));
+      }
+    }
+    return found;
+  }
+
+  private static boolean goesBack(@Nullable Send earlier, Send later) {
+    return earlier != null
+        && earlier.call().precedes(later.call())
+        && earlier.offset() > later.offset();
   }
 }

@@ -5,47 +5,49 @@ import dev.glomers.simulation.diagnosis.LogHistory.Entry;
 import dev.glomers.simulation.diagnosis.LogHistory.Send;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /** Explains polls that show entries other than those that the sends were acknowledged with. */
 final class PollContentRules {
-  /** An entry in a poll, with the acknowledged send of its message if there is one. */
-  private record Sighting(Batch batch, Entry entry, Optional<Send> send) {
+  /** An entry in a poll, with its index there and the acknowledged send of its message. */
+  private record Sighting(Batch batch, int index, Entry entry, Optional<Send> send) {
     long shift() {
       return entry.offset() - send.orElseThrow().offset();
     }
   }
 
+  /** A way in which a poll handler may number its entries. */
+  private record Numbering(Predicate<Sighting> fits, String claim, String remedy) {}
+
   private final RunRecord record;
   private final LogHistory history;
+  private final LogStore store;
+  private final ValueSearch search;
   private final List<Sighting> sightings = new ArrayList<>();
 
-  /** The sightings of a message at another offset than its send's, or that nobody sent. */
-  private final List<Sighting> wrong = new ArrayList<>();
+  /** The sightings of a message that no client had sent to the key. */
+  private final List<Sighting> invented = new ArrayList<>();
 
-  PollContentRules(RunRecord record, LogHistory history) {
+  /** The sightings of a message at another offset than its send's. */
+  private final List<Sighting> misplaced = new ArrayList<>();
+
+  PollContentRules(RunRecord record, LogHistory history, LogStore store, ValueSearch search) {
     this.record = record;
     this.history = history;
-    Set<List<Object>> sent = new HashSet<>();
-    record
-        .clientCalls("send")
-        .forEach(
-            call ->
-                sent.add(
-                    List.of(
-                        call.body().get("key").text(),
-                        call.body().get("msg").integer().orElse(-1L))));
+    this.store = store;
+    this.search = search;
     for (Batch batch : history.batches()) {
-      for (Entry entry : batch.entries()) {
+      for (int index = 0; index < batch.entries().size(); index++) {
+        Entry entry = batch.entries().get(index);
         Sighting sighting =
-            new Sighting(batch, entry, history.sendOf(batch.key(), entry.message()));
-        if (!sent.contains(List.of(batch.key(), entry.message()))
-            || (sighting.send.isPresent() && sighting.shift() != 0)) {
-          wrong.add(sighting);
+            new Sighting(batch, index, entry, history.sendOf(batch.key(), entry.message()));
+        if (!history.wasSentBefore(batch, entry.message())) {
+          invented.add(sighting);
+        } else if (sighting.send.isPresent() && sighting.shift() != 0) {
+          misplaced.add(sighting);
         }
         sightings.add(sighting);
       }
@@ -53,21 +55,22 @@ final class PollContentRules {
   }
 
   boolean pollsAgreeWithSends() {
-    return wrong.isEmpty();
+    return invented.isEmpty() && misplaced.isEmpty();
   }
 
   Optional<Finding> find() {
-    if (wrong.isEmpty()) {
+    if (!invented.isEmpty()) {
+      return new InventedEntryRules(history, store).find();
+    }
+    if (misplaced.isEmpty()) {
       return Optional.empty();
     }
-    Sighting first = wrong.get(0);
+    Sighting first = misplaced.get(0);
+    Finding mismatch = mismatch(first, first.send.orElseThrow());
     return Finding.first(
-            this::findSwappedPairs,
-            () ->
-                first.send.isEmpty()
-                    ? findInventedEntry(first)
-                    : findWrongOffset(first, first.send.get()))
-        .map(finding -> finding.citing(first.batch.toEvent()));
+        () -> findNumbering(mismatch, first),
+        new DuplicateEntryRule(record, history, store, search)::find,
+        () -> findReordering(mismatch, first));
   }
 
   /** Finds that all polls agree on one log, in which a message is not where its send_ok said. */
@@ -85,8 +88,8 @@ final class PollContentRules {
         return Optional.empty();
       }
     }
-    return wrong.stream()
-        .filter(sighting -> sighting.send.isPresent() && !record.nodesNeverCommunicated())
+    return misplaced.stream()
+        .filter(sighting -> !record.nodesNeverCommunicated())
         .findFirst()
         .map(sighting -> wrongSendReply(sighting, sighting.send.orElseThrow()));
   }
@@ -116,146 +119,113 @@ final class PollContentRules {
           .withRemedy("Copy the offset from the owner's reply into the reply to the client.")
           .citing(ownersReply.get());
     }
-    boolean retried =
-        record.storeCallsDuring(send.call()).stream().anyMatch(StoreCall::isRefusedCas);
-    return finding.withRemedy(
-        "Reply with the offset at which the message was really stored. "
-            + (retried
-                ? "Compute it again when a cas is repeated."
-                : "Determine it in the same step that stores the message."));
-  }
-
-  private Optional<Finding> findSwappedPairs() {
-    boolean allAreSwapped =
-        sightings.stream()
-            .allMatch(
-                sighting ->
-                    history
-                        .sendOf(sighting.batch.key(), sighting.entry.offset())
-                        .filter(send -> send.offset() == sighting.entry.message())
-                        .isPresent());
-    // If message m always has offset m + 1, a swapped pair looks like a shifted one.
-    boolean couldBeShift = sightings.stream().allMatch(sighting -> sighting.send.isPresent());
-    return allAreSwapped && !couldBeShift
-        ? garbled("Polls return each entry as [message, offset].", "An entry is [offset, message].")
-        : Optional.empty();
-  }
-
-  private Optional<Finding> findInventedEntry(Sighting sighting) {
-    String claim =
-        "%s returned message %d for key %s, but no client had sent it to that key."
-            .formatted(sighting.batch.node(), sighting.entry.message(), sighting.batch.key());
-    if (sighting.entry.message() == 0) {
-      Optional<StoreCall> missingEntry =
-          record.storeCallsDuring(sighting.batch.call()).stream()
-              .filter(call -> call.isRead() && call.request().wasRefused())
-              .filter(
-                  call ->
-                      Numbers.in(call.access().key().toString())
-                          .equals(Numbers.in(sighting.batch.key() + " " + sighting.entry.offset())))
-              .findFirst();
-      if (missingEntry.isPresent()) {
-        return garbled(
-                claim + " The store had replied that this entry does not exist.",
-                "A poll must stop at the first entry that is not stored yet.")
-            .map(finding -> finding.citing(missingEntry.get().messages()));
-      }
-      return garbled(
-          claim,
-          "0 is the value of an entry that was never filled in. Leave out the offsets that hold no"
-              + " message, and in Go do not append to a slice that make has already given a"
-              + " length.");
+    if (history.allSends().stream().allMatch(other -> other.offset() == send.offset())) {
+      return finding
+          .and("Every send was acknowledged with that offset.")
+          .withRemedy("Check that the offset of the new entry gets into the reply.");
     }
-    return otherBatchWith(sighting)
-        .filter(batch -> wrong.stream().allMatch(other -> otherBatchWith(other).isPresent()))
-        .flatMap(
-            batch ->
-                garbled(
-                        claim + " The same reply has that entry for key " + batch.key() + " too.",
-                        "Start a new list for each key of a reply, and keep a separate log for each"
-                            + " key.")
-                    .map(finding -> finding.citing(batch.toEvent())));
+    if (misplaced.stream().allMatch(other -> hadRefusedCas(other.send.orElseThrow()))) {
+      return finding
+          .and("That happens only to sends that had to repeat a refused cas.")
+          .withRemedy("Compute the offset again in each attempt, and reply with the last one.");
+    }
+    return finding.withRemedy(
+        "Reply with the offset at which the message was really stored. Determine it in the same"
+            + " step that stores the message, under the same lock or with the same cas.");
   }
 
-  /** Returns a batch for another key, in the same reply, that has the same entry. */
-  private Optional<Batch> otherBatchWith(Sighting sighting) {
-    return history.batchesOf(sighting.batch.call()).stream()
-        .filter(
-            batch ->
-                !batch.key().equals(sighting.batch.key())
-                    && batch.entries().contains(sighting.entry))
-        .findFirst();
+  private boolean hadRefusedCas(Send send) {
+    return store.callsFor(send.key(), send.call()).stream().anyMatch(StoreCall::isRefusedCas);
   }
 
-  private static Optional<Finding> garbled(String claim, String remedy) {
-    return Optional.of(Finding.of(Mistake.GARBLED_VALUE, claim).withRemedy(remedy));
+  private static Finding mismatch(Sighting sighting, Send send) {
+    return Finding.of(
+            Mistake.OFFSETS_DISAGREE,
+            "%s acknowledged %s with offset %d, but a poll at %s shows it at offset %d."
+                .formatted(
+                    send.node(), send, send.offset(), sighting.batch.node(), sighting.entry.offset()))
+        .citing(send.call().messages())
+        .citing(sighting.batch.toEvent());
   }
 
-  private Optional<Finding> findWrongOffset(Sighting sighting, Send send) {
-    if (sighting.batch.call().precedes(send.call())) {
+  /** Finds one formula that gives the offset of every entry in every poll. */
+  private Optional<Finding> findNumbering(Finding mismatch, Sighting first) {
+    List<Sighting> known = sightings.stream().filter(each -> each.send.isPresent()).toList();
+    return numberings(first).stream()
+        .filter(numbering -> known.stream().allMatch(numbering.fits))
+        .findFirst()
+        .map(numbering -> mismatch.and(numbering.claim).withRemedy(numbering.remedy));
+  }
+
+  private List<Numbering> numberings(Sighting first) {
+    long shift = first.shift();
+    long base = first.entry.offset() - first.index;
+    return List.of(
+        new Numbering(
+            each -> each.shift() == shift,
+            "Every poll shows every message %d %s than its send."
+                .formatted(Math.abs(shift), shift > 0 ? "higher" : "lower"),
+            "Send and poll must count alike. Check whether send takes the offset before or after"
+                + " it appends, and whether both begin at the same number."),
+        new Numbering(
+            each -> each.entry.offset() == history.positionOf(each.send.orElseThrow()),
+            "Polls return a message's index in its log, but sends take their offsets from"
+                + " another counter.",
+            "Store the offset with the message, or let send reply with the index."),
+        new Numbering(
+            each -> each.entry.offset() == base + each.index,
+            "Every poll numbers its messages from %d, whatever offset was requested."
+                .formatted(base),
+            "Add the requested offset to the index within the slice."),
+        new Numbering(
+            each -> each.entry.offset() == each.batch.from(),
+            "Every poll gives all its messages the requested offset.",
+            "Advance the offset in the loop that builds the reply."),
+        new Numbering(
+            each -> each.shift() == each.batch.from(),
+            "Every poll shows each message too high by just the requested offset.",
+            "Poll adds the requested offset to an index that counts from the start of the log."
+                + " Skip the entries before that offset instead."));
+  }
+
+  /** Finds which messages end up at other offsets, if the polls follow no formula. */
+  private Optional<Finding> findReordering(Finding mismatch, Sighting first) {
+    // A poll that also shows the message at its right offset has mixed in some other entry.
+    if (first.batch.entries().contains(first.send.orElseThrow().entry())) {
       return Optional.empty();
     }
-    String claim =
-        "%s acknowledged %s with offset %d, but a poll at %s shows it at offset %d."
-            .formatted(
-                send.node(), send, send.offset(), sighting.batch.node(), sighting.entry.offset());
-    List<Sighting> known = sightings.stream().filter(other -> other.send.isPresent()).toList();
-    Finding mismatch = Finding.of(Mistake.OFFSETS_DISAGREE, claim).citing(send.call().messages());
-    if (known.stream().allMatch(other -> other.shift() == sighting.shift())) {
+    if (misplaced.stream().allMatch(this::tradedPlacesWithConcurrentSend)) {
       return Optional.of(
           mismatch
               .and(
-                  "Every poll shows every message %d %s than its send."
-                      .formatted(
-                          Math.abs(sighting.shift()), sighting.shift() > 0 ? "higher" : "lower"))
+                  "Only sends that were in progress at the same time trade places, so a log holds"
+                      + " them in another order than they took their offsets.")
               .withRemedy(
-                  "Send and poll must count alike. Check whether send takes the offset before or"
-                      + " after it appends."));
+                  "Take the offset and append the message in one atomic step, or store each"
+                      + " message under its offset. Send the offset along with every copy."));
     }
-    if (known.stream().allMatch(other -> other.shift() == -other.batch.from())) {
+    if (misplaced.stream()
+        .noneMatch(each -> each.send.orElseThrow().node().equals(each.batch.node()))) {
       return Optional.of(
           mismatch
-              .and("Every poll numbers its messages from 0, whatever offset was requested.")
-              .withRemedy("Add the requested offset to the index within the slice."));
-    }
-    if (sighting.batch.entries().stream()
-                .filter(entry -> entry.message() == sighting.entry.message())
-                .count()
-            > 1
-        && history.logOf(send.key()).stream()
-            .noneMatch(other -> other.offset() == sighting.entry.offset())) {
-      return Optional.of(
-          Finding.of(
-                  Mistake.APPLIED_TWICE,
-                  "A poll at %s shows %s twice, although it was sent once."
-                      .formatted(sighting.batch.node(), send))
+              .and("Only messages that were sent to another node appear at wrong offsets.")
               .withRemedy(
-                  "Append a message once. A request that is retried or passed on can arrive again.")
-              .citing(send.call().messages()));
+                  "A node must keep the offset that a message was given at another node. Send the"
+                      + " offset along with the message, and store the copy under that offset."));
     }
-    // A poll that also shows the message at its right offset has mixed in some other entry.
-    // A node that returns messages before they are sent may have made this entry up.
-    if (sighting.batch.entries().contains(send.entry())
-        || wrong.stream()
-            .anyMatch(
-                other ->
-                    other.send.filter(its -> !other.batch.call().precedes(its.call())).isEmpty())) {
-      return Optional.empty();
-    }
-    boolean onlyCopiesAreWrong =
-        wrong.stream()
-            .allMatch(
-                other ->
-                    other
-                        .send
-                        .filter(origin -> !origin.node().equals(other.batch.node()))
-                        .isPresent());
-    return Optional.of(
-        mismatch.withRemedy(
-            onlyCopiesAreWrong
-                ? "A node must keep the offset that a message was given at another node. Send the"
-                    + " offset along with the message."
-                : "Store each message together with the offset that its send returns, in one step,"
-                    + " and let poll return that offset."));
+    return findWrongSendReply()
+        .or(
+            () ->
+                Optional.of(
+                    mismatch.withRemedy(
+                        "Store each message together with the offset that its send returns, in one"
+                            + " step, and let poll return that offset.")));
+  }
+
+  private boolean tradedPlacesWithConcurrentSend(Sighting sighting) {
+    Send send = sighting.send.orElseThrow();
+    return history.logOf(send.key()).stream()
+        .anyMatch(
+            other -> other.offset() == sighting.entry.offset() && other.call().overlaps(send.call()));
   }
 }

@@ -4,6 +4,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.KvAccess;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ record StoreCall(
     KvAccess access,
     @Nullable Json before,
     @Nullable StoreCall previousChange) {
+  private static final Pattern NODE_ID = Pattern.compile("[^A-Za-z]n\\d+");
+  private static final Pattern NON_DIGITS = Pattern.compile("\\D+");
+
   String node() {
     return request.src();
   }
@@ -32,6 +36,15 @@ record StoreCall(
   /** Names the key and its store, such as {@code "sum" in seq-kv}. */
   String location() {
     return Phrases.abbreviate(access.key().toString()) + " in " + store();
+  }
+
+  /**
+   * Returns the numbers in the key's name, apart from node ids. For example, {@code log.9/n1/4}
+   * contains 9 and 4.
+   */
+  List<Integer> keyNumbers() {
+    String name = NODE_ID.matcher(access.key().toString()).replaceAll(" ");
+    return Numbers.in(NON_DIGITS.matcher(name).replaceAll(" "));
   }
 
   boolean hasSameLocation(StoreCall other) {

@@ -1,5 +1,6 @@
 package dev.glomers.simulation.diagnosis;
 
+import dev.glomers.protocol.Json;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -55,9 +56,15 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
         tree.descendants().stream().anyMatch(JsonTree::isArray)
             || Numbers.in(tree.text()).size() > 1
             || (tree.isObject()
-                && value.namesKey(call.access().key().toString())
+                && value.namesKey(plainKey(call).toString())
                 && !tree.get("0").isMissing());
-    return isCollection && value.isStoredAs(call.access().key(), tree);
+    return isCollection && value.isStoredAs(plainKey(call), tree);
+  }
+
+  /** Returns a key's name, or only its number if that is all that varies, as in "log.9". */
+  private static Json plainKey(StoreCall call) {
+    List<Integer> numbers = call.keyNumbers();
+    return numbers.size() == 1 ? Json.of(numbers.get(0).toString()) : call.access().key();
   }
 
   private Finding erased(ClientValue value, StoreCall erasure) {
@@ -147,7 +154,7 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
                 .filter(
                     write -> write.node().equals(change.node()) && write.spans(change.request()))
                 .isPresent();
-    return value.isStoredAs(call.access().key(), contents)
+    return value.isStoredAs(plainKey(call), contents)
         || (wasWrittenForValue
             && contents.elements().stream().anyMatch(element -> element.isInteger(value.value())));
   }
