@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Explains a wrong reply to {@code list_committed_offsets}.
@@ -13,31 +14,51 @@ import java.util.Set;
  * @param listing the call with the wrong reply
  */
 record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientCall listing) {
-  /** The number of keys that must fit a formula before a rule states it. */
-  private static final int MIN_KEYS = 2;
+  /** The number of forgotten commits in which the rules look for a reason. */
+  private static final int MAX_EXAMINED_COMMITS = 8;
 
   Optional<Finding> find(String anomalyKind) {
-    JsonTree offsets = listing.result("offsets");
-    boolean isTooHigh = anomalyKind.equals("commit-beyond") || anomalyKind.equals("commit-skip");
     List<String> keys = listing.body().get("keys").elements().stream().map(JsonTree::text).toList();
+    if (anomalyKind.equals("commit-beyond") || anomalyKind.equals("commit-skip")) {
+      return Finding.firstAmong(
+          keys,
+          key -> findUncommitted(key, listedOffset(key)).map(found -> found.citing(reply(key))));
+    }
+    List<Commit> forgotten =
+        keys.stream()
+            .flatMap(key -> forgottenCommit(key, anomalyKind.equals("lost-commit")).stream())
+            .limit(MAX_EXAMINED_COMMITS)
+            .toList();
+    Optional<Finding> formula = new CommitFormulaRule(record, history).find();
+    return Finding.first(
+        () -> findInAny(forgotten, new StoredCommitRules(store, listing)::find),
+        () -> findInAny(forgotten, this::findKill),
+        () -> findInAny(forgotten, this::findListingAtNonOwner),
+        () -> findInAny(forgotten, this::findNotShared),
+        () -> findInAny(forgotten, commit -> formula),
+        () -> findInAny(forgotten, this::findLowerCommit),
+        () -> findInAny(forgotten, this::findNothingListed));
+  }
+
+  private Optional<Finding> findInAny(
+      List<Commit> commits, Function<Commit, Optional<Finding>> rule) {
     return Finding.firstAmong(
-        keys,
-        key -> {
-          Optional<Long> listed = offsets.get(key).integer();
-          Event reply =
-              new Event.Note(
-                  listing.endNanos(),
-                  "%s lists %s for key %s"
-                      .formatted(
-                          listing.node(),
-                          listed.map(offset -> "offset " + offset).orElse("no offset"),
-                          key));
-          Optional<Finding> finding =
-              isTooHigh
-                  ? listed.flatMap(offset -> findUncommitted(key, offset))
-                  : findForgotten(key, listed.orElse(-1L), anomalyKind.equals("lost-commit"));
-          return finding.map(found -> found.citing(reply));
-        });
+        commits,
+        commit ->
+            rule.apply(commit).map(found -> found.citing(commit.toEvent(), reply(commit.key()))));
+  }
+
+  /** Returns the offset that the listing has for a key, or -1 if it has none. */
+  private long listedOffset(String key) {
+    return listing.result("offsets").get(key).integer().orElse(-1L);
+  }
+
+  private Event reply(String key) {
+    long listed = listedOffset(key);
+    return new Event.Note(
+        listing.endNanos(),
+        "%s lists %s for key %s"
+            .formatted(listing.node(), listed < 0 ? "no offset" : "offset " + listed, key));
   }
 
   /** Returns the commits of a key that clients had sent before the listing was answered. */
@@ -48,8 +69,9 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
   }
 
   private Optional<Finding> findUncommitted(String key, long listed) {
-    Optional<Commit> highest = commitsOf(key).stream().max(Comparator.comparingLong(Commit::offset));
-    if (highest.filter(commit -> commit.offset() >= listed).isPresent()) {
+    Optional<Commit> highest =
+        commitsOf(key).stream().max(Comparator.comparingLong(Commit::offset));
+    if (listed < 0 || highest.filter(commit -> commit.offset() >= listed).isPresent()) {
       return Optional.empty();
     }
     Finding finding =
@@ -82,7 +104,10 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
             .filter(send -> !listing.precedes(send.call()))
             .anyMatch(
                 send ->
-                    history.successorOf(send, 1).filter(next -> next.call().precedes(listing)).isEmpty());
+                    history
+                        .successorOf(send, 1)
+                        .filter(next -> next.call().precedes(listing))
+                        .isEmpty());
     return Optional.of(
         finding
             .and(isEndOfLog ? "That is where the log of the key ended." : "")
@@ -91,118 +116,14 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
                     + " counter for the key's sends, and from the offsets of other keys."));
   }
 
-  /** Explains a listed offset, or -1 for none, that is lower than an acknowledged commit. */
-  private Optional<Finding> findForgotten(String key, long listed, boolean atAnyNode) {
-    List<Commit> commits = commitsOf(key);
-    Optional<Commit> forgotten =
-        commits.stream()
-            .filter(
-                commit ->
-                    commit.call().isOk() && commit.call().precedes(listing) && commit.offset() > listed)
-            .filter(commit -> atAnyNode || commit.call().node().equals(listing.node()))
-            .max(Comparator.comparingLong(Commit::offset));
-    return forgotten.flatMap(
-        commit ->
-            Finding.first(
-                    () -> findStaleRead(commit),
-                    () -> findKill(commit),
-                    () -> findStoreMistake(commit),
-                    () -> findNotShared(commit),
-                    this::findFormula,
-                    () -> findLowerCommit(commit, commits, listed),
-                    this::findNothingListed)
-                .map(finding -> finding.citing(commit.toEvent())));
-  }
-
-  private Optional<Finding> findStaleRead(Commit commit) {
-    return store.callsFor(commit.key(), listing).stream()
-        .filter(call -> call.isRead() && call.isStale() && call.previousChange() != null)
-        .filter(call -> call.valueAfter().isInteger(commit.offset()))
-        .findFirst()
-        .map(StoredValueRules::staleRead);
-  }
-
-  /** Follows a commit into a store and back out. */
-  private Optional<Finding> findStoreMistake(Commit commit) {
-    List<StoreCall> writes =
-        store.callsFor(commit.key(), commit.call()).stream()
-            .filter(call -> !call.isRead() && call.keyNumbers().size() == 1)
-            .filter(call -> call.proposal().isInteger(commit.offset()))
-            .toList();
-    if (writes.isEmpty()) {
-      return Optional.empty();
-    }
-    StoreCall write = writes.get(writes.size() - 1);
-    List<StoreCall> reads =
-        store.callsFor(commit.key(), listing).stream()
-            .filter(call -> call.isRead() && call.hasSameLocation(write))
-            .toList();
-    if (writes.stream().allMatch(StoreCall::isRefusedCas)) {
-      boolean stayedLower =
-          store.callsAt(write).stream()
-              .filter(call -> call.reply().id() < listing.request().id())
-              .allMatch(call -> call.valueAfter().integer().orElse(-1L) < commit.offset());
-      return stayedLower && !reads.isEmpty()
-          ? Optional.of(StoredValueRules.ignoredRefusal(write, commit.call()))
-          : Optional.empty();
-    }
-    if (reads.isEmpty()) {
-      return store.findWrongKey("the committed offset", write, commit.key(), listing);
-    }
-    boolean allHaveCommit =
-        reads.stream().allMatch(read -> read.result().integer().orElse(-1L) >= commit.offset());
-    return allHaveCommit && store.hadNoRival(listing) && findFormula().isEmpty()
-        ? Optional.of(
-            Finding.of(
-                    Mistake.VALUE_NOT_RETURNED,
-                    "%s read the committed offset %s from %s, but its reply does not list it."
-                        .formatted(listing.node(), reads.get(0).result(), write.location()))
-                .withRemedy("Check how the value gets into the reply. " + Remedies.DECODE)
-                .citing(reads.get(0).messages()))
-        : Optional.empty();
-  }
-
-  /** Finds one rule that gives every listed offset of the run from the commits before it. */
-  private Optional<Finding> findFormula() {
-    boolean allAreFirst = true;
-    boolean allAreOneLess = true;
-    Set<String> keysListedTooLow = new HashSet<>();
-    for (ClientCall call : record.successfulCalls("list_committed_offsets")) {
-      JsonTree offsets = call.result("offsets");
-      for (String key : offsets.fieldNames()) {
-        long listed = offsets.get(key).integer().orElse(-1L);
-        List<Commit> commits = history.commitsOf(key);
-        long highest =
-            commits.stream()
-                .filter(commit -> commit.call().isOk() && commit.call().precedes(call))
-                .mapToLong(Commit::offset)
-                .max()
-                .orElse(-1);
-        if (highest > 0) {
-          ClientCall first = commits.get(0).call();
-          allAreFirst &=
-              commits.stream()
-                  .anyMatch(commit -> commit.offset() == listed && !first.precedes(commit.call()));
-          allAreOneLess &= listed + 1 == highest;
-          if (listed < highest && listed > 0) {
-            keysListedTooLow.add(key);
-          }
-        }
-      }
-    }
-    if (keysListedTooLow.size() < MIN_KEYS || allAreFirst == allAreOneLess) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        allAreFirst
-            ? Finding.of(
-                    Mistake.VALUE_NOT_RETURNED,
-                    "The nodes always list the first commit of a key, and never a later one.")
-                .withRemedy(
-                    "Check the comparison in commit_offsets: a higher offset must replace the"
-                        + " stored one.")
-            : Finding.of(Mistake.GARBLED_VALUE, "The nodes always list one less than was committed.")
-                .withRemedy("List exactly the offset that commit_offsets was given."));
+  /** Returns the highest acknowledged commit of a key, if the listing has less. */
+  private Optional<Commit> forgottenCommit(String key, boolean atAnyNode) {
+    long listed = listedOffset(key);
+    return commitsOf(key).stream()
+        .filter(commit -> commit.call().isOk() && commit.call().precedes(listing))
+        .filter(commit -> commit.offset() > listed)
+        .filter(commit -> atAnyNode || commit.call().node().equals(listing.node()))
+        .max(Comparator.comparingLong(Commit::offset));
   }
 
   private Optional<Finding> findKill(Commit commit) {
@@ -224,7 +145,7 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
 
   /** Finds that no node ever listed an offset that was committed only at another node. */
   private Optional<Finding> findNotShared(Commit commit) {
-    if (commit.call().node().equals(listing.node()) || findNothingListed().isPresent()) {
+    if (commit.call().node().equals(listing.node()) || !listsAnything()) {
       return Optional.empty();
     }
     Set<List<String>> commits = new HashSet<>();
@@ -246,9 +167,9 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
     }
     boolean isSent =
         record.messagesDuring(commit.call()).stream()
-            .filter(message -> message.src().equals(commit.call().node()))
-            .anyMatch(TracedMessage::isBetweenServers)
-        && record.concurrentCalls(commit.call()).isEmpty();
+                .filter(message -> message.src().equals(commit.call().node()))
+                .anyMatch(TracedMessage::isBetweenServers)
+            && record.concurrentCalls(commit.call()).isEmpty();
     return Optional.of(
         Finding.of(
                 Mistake.NOT_REPLICATED,
@@ -260,12 +181,13 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
                     : "Keep committed offsets in a store, or send them to the other nodes."));
   }
 
-  private Optional<Finding> findLowerCommit(Commit higher, List<Commit> commits, long listed) {
+  private Optional<Finding> findLowerCommit(Commit higher) {
+    long listed = listedOffset(higher.key());
     if (record.peerMessages().stream().anyMatch(TracedMessage::wasDropped)) {
       // The higher commit may never have reached the node.
       return Optional.empty();
     }
-    return commits.stream()
+    return commitsOf(higher.key()).stream()
         .filter(lower -> lower.offset() == listed && !lower.call().precedes(higher.call()))
         .reduce((earlier, later) -> later)
         .map(
@@ -280,19 +202,53 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
                     .citing(lower.toEvent()));
   }
 
-  private Optional<Finding> findNothingListed() {
-    boolean listsAnything =
-        record.successfulCalls("list_committed_offsets").stream()
-            .flatMap(call -> call.result("offsets").elements().stream())
-            .anyMatch(offset -> !offset.isInteger(0));
-    return listsAnything
-        ? Optional.empty()
-        : Optional.of(
-            Finding.of(
-                    Mistake.VALUE_NOT_RETURNED,
-                    "No node ever listed an offset that a client had committed.")
-                .withRemedy(
-                    "Check that commit_offsets stores the offsets where list_committed_offsets"
-                        + " looks for them."));
+  /** Finds a node that passes commits on to a peer, but never asks for them or lists any. */
+  private Optional<Finding> findListingAtNonOwner(Commit commit) {
+    String node = listing.node();
+    boolean asksNobody =
+        record.messagesDuring(listing).stream()
+            .noneMatch(message -> message.src().equals(node) && message.isBetweenServers());
+    boolean passesCommitsOn =
+        history.commitsOf(commit.key()).stream()
+            .map(Commit::call)
+            .anyMatch(call -> call.node().equals(node) && record.consultedPeer(call));
+    if (!asksNobody || !passesCommitsOn || listedOffset(commit.key()) > 0 || !listsAnything()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.of(
+                Mistake.VALUE_NOT_RETURNED,
+                ("%s passes the commits of key %s on to another node, but answers"
+                        + " list_committed_offsets from its own memory, which lacks them.")
+                    .formatted(node, commit.key()))
+            .withRemedy("Ask the node that keeps the committed offset, or keep a copy of it."));
+  }
+
+  private Optional<Finding> findNothingListed(Commit commit) {
+    if (listsAnything()) {
+      return Optional.empty();
+    }
+    String unusedKey =
+        store.callsFor(commit.key(), listing).stream()
+            .filter(store::readsUnusedKey)
+            .findFirst()
+            .filter(read -> store.hadNoRival(listing, commit.key()))
+            .map(read -> "The node reads %s, which no node ever writes.".formatted(read.location()))
+            .orElse("");
+    return Optional.of(
+        Finding.of(
+                Mistake.VALUE_NOT_RETURNED,
+                "No node ever listed an offset that a client had committed.")
+            .and(unusedKey)
+            .withRemedy(
+                "Check that commit_offsets stores an offset, also for a key that has none yet, and"
+                    + " that list_committed_offsets reads the field keys and looks in the same"
+                    + " place."));
+  }
+
+  private boolean listsAnything() {
+    return record.successfulCalls("list_committed_offsets").stream()
+        .flatMap(call -> call.result("offsets").elements().stream())
+        .anyMatch(offset -> offset.integer().orElse(0L) > 0);
   }
 }

@@ -54,7 +54,8 @@ record DuplicateEntryRule(
     if (all.size() > 1 && all.stream().allMatch(each -> history.positionOf(each) == 0)) {
       return finding
           .and("That happens only to the first message of a key.")
-          .withRemedy("Create a new log empty. It seems to start with the message and append it too.");
+          .withRemedy(
+              "Create a new log empty. It seems to start with the message and append it too.");
     }
     Optional<StoreCall> write = store.writeOf(send);
     if (write.isPresent()) {

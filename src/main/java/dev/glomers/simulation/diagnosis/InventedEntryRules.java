@@ -53,7 +53,8 @@ final class InventedEntryRules {
       return garbled(
           "Polls return the offsets, but 0 in place of every message.",
           "Check that send reads the field msg of its request, and that the stored message is"
-              + " decoded. " + Remedies.DECODE);
+              + " decoded. "
+              + Remedies.DECODE);
     }
     if (holdsForAll(each -> each.entry.message() == each.entry.offset())
         && !holdsForAll(this::isAllZero)

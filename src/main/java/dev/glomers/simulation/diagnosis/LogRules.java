@@ -27,7 +27,9 @@ final class LogRules implements DataRules {
     this.missingEntryRules = new MissingEntryRules(record, history, store, search);
     this.inconsistency =
         Finding.first(
-            () -> new OffsetRules(record, history, store, search).find(contentRules::findWrongSendReply),
+            () ->
+                new OffsetRules(record, history, store, search)
+                    .find(contentRules::findWrongSendReply),
             new KeyCollisionRule(record)::findAmongLogEntries,
             contentRules::find);
   }

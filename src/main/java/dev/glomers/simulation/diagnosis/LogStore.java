@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Says what the nodes of a Kafka-style log keep in key-value stores. A key of a store belongs to a
@@ -79,7 +78,8 @@ final class LogStore {
           && tree.text().equals(String.valueOf(message));
     }
     // In a pair or an object, one number alone may as well be the offset of another message.
-    return (tree.isArray() && hasElement(tree, message))
+    boolean mayBePair = keyNumbers.size() == 2 && tree.elements().size() == 2;
+    return (tree.isArray() && !mayBePair && hasElement(tree, message))
         || tree.descendants().stream().anyMatch(part -> isEntry(part, send));
   }
 
@@ -109,19 +109,26 @@ final class LogStore {
     return call.isRead() && !writtenLocations.contains(call.location());
   }
 
-  /** Returns whether all calls that a node was serving beside one call asked for the same. */
-  boolean hadNoRival(ClientCall call) {
+  /**
+   * Returns whether a node's messages about one log can be attributed to a call. They can if every
+   * other call about that log, which the node was serving meanwhile, asked for the same.
+   */
+  boolean hadNoRival(ClientCall call, String key) {
+    String arguments = argumentsFor(call, key);
     return record.concurrentCalls(call).stream()
-        .allMatch(
-            other ->
-                other.hasType(call.type())
-                    && arguments(other).equals(arguments(call)));
+        .map(other -> argumentsFor(other, key))
+        .allMatch(other -> other.isEmpty() || other.equals(arguments));
   }
 
-  private static List<String> arguments(ClientCall call) {
-    return Stream.of("key", "offsets", "keys")
-        .map(field -> call.body().get(field).toString())
-        .toList();
+  /** Returns what a call asks of one log, or an empty text if it does not concern that log. */
+  private static String argumentsFor(ClientCall call, String key) {
+    JsonTree body = call.body();
+    JsonTree offset = body.get("offsets").get(key);
+    boolean namesKey =
+        body.get("key").text().equals(key)
+            || !offset.isMissing()
+            || body.get("keys").elements().stream().anyMatch(name -> name.text().equals(key));
+    return namesKey ? call.type() + " " + offset : "";
   }
 
   /** Finds that a handler looked for some data under another key than the one that holds it. */
@@ -131,7 +138,7 @@ final class LogStore {
       return Optional.empty();
     }
     StoreCall last = calls.get(calls.size() - 1);
-    if (!readsUnusedKey(last) || !hadNoRival(reader)) {
+    if (!readsUnusedKey(last) || !hadNoRival(reader, key)) {
       return Optional.empty();
     }
     boolean isOtherOffset = last.keyNumbers().size() == 2 && write.keyNumbers().size() == 2;

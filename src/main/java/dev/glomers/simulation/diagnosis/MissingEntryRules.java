@@ -26,8 +26,8 @@ final class MissingEntryRules {
     this.history = history;
     this.omissions = new Omissions(record, history);
     this.valueRules = new StoredValueRules(record, search);
-    this.storeRules = new StoredEntryRules(store, valueRules);
-    this.peerRules = new ReplicatedEntryRules(record, history, omissions, search);
+    this.storeRules = new StoredEntryRules(record, store, omissions, valueRules);
+    this.peerRules = new ReplicatedEntryRules(record, history, store, omissions, search);
   }
 
   /** Explains polls that returned an entry, but not an entry before it. */
@@ -110,14 +110,14 @@ final class MissingEntryRules {
                       + " message where poll looks for it."));
     }
     boolean namesKey = !example.batch().call().result("msgs").get(example.key()).isMissing();
+    boolean offsetsAdvance = history.sends().stream().anyMatch(send -> send.offset() > 0);
     return Optional.of(
         finding
+            .and(offsetsAdvance ? "The offsets advance, so send does keep its count." : "")
             .and(
-                "The offsets of the sends advance, so send keeps its count, but poll %s."
-                    .formatted(
-                        namesKey
-                            ? "returns an empty list for each requested key"
-                            : "leaves the requested keys out of its reply"))
+                namesKey
+                    ? "The reply names the requested key, but has no entry for it."
+                    : "The reply does not even name the requested key.")
             .withRemedy(
                 "Look for a result that is thrown away: send may append to a copy of the log or"
                     + " its index, or poll to a copy of its reply. "

@@ -35,10 +35,11 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
     return Finding.first(
             () -> findKill(first).map(first::explainedBy),
             () -> findInAny(all, storeRules::find),
-            () -> wrongReplyRule.get().filter(found -> findInAny(all, this::findTwoOwners).isEmpty()),
-            () -> findInAny(all, collision -> findStandingCounter(collision, storeRules)),
+            () ->
+                wrongReplyRule.get().filter(found -> findInAny(all, this::findTwoOwners).isEmpty()),
+            () -> findInAny(all, this::findStandingCounter),
             () -> findInAny(all, this::findTwoOwners),
-            () -> findInAny(all, storeRules::findEarlyReply),
+            () -> findInAny(all, new UnclaimedOffsetRules(record, store)::find),
             () -> findRegularity(all).map(first::explainedBy))
         .or(
             () ->
@@ -81,8 +82,7 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
   }
 
   /** Finds a key whose sends all received one offset. */
-  private Optional<Finding> findStandingCounter(
-      OffsetCollision collision, StoredOffsetRules storeRules) {
+  private Optional<Finding> findStandingCounter(OffsetCollision collision) {
     List<Send> log = history.logOf(collision.key());
     if (log.size() <= record.nodes().size() + 1
         || log.stream().anyMatch(send -> send.offset() != collision.offset())
@@ -95,7 +95,9 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
                 .formatted(log.size()),
             "Add one to the counter, or a message to the log, and store the result where the next"
                 + " send finds it. Look for an update of a copy, or a result that is thrown away.");
-    return Optional.of(storeRules.explainStandingCounter(finding, log.get(log.size() - 1)));
+    return Optional.of(
+        new UnclaimedOffsetRules(record, store)
+            .explainStandingCounter(finding, log.get(log.size() - 1)));
   }
 
   /** Finds that the two offsets came from two nodes, each of which chose its offset alone. */
@@ -119,7 +121,8 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
                   + " from the sorted node ids, with a hash that is the same in every process."));
     }
     return Optional.of(
-        reusedOffset("Each node chose the offset alone, without asking another server.", SHARE_COUNTER));
+        reusedOffset(
+            "Each node chose the offset alone, without asking another server.", SHARE_COUNTER));
   }
 
   /** Returns the node that chose the offset of a send, if the messages leave no doubt. */
@@ -128,18 +131,21 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
     Optional<String> peer = replyWithOffset(send).map(TracedMessage::src);
     String node = peer.orElse(send.node());
     Set<String> asked = new HashSet<>();
+    Set<String> ownTypes = new HashSet<>();
     for (TracedMessage message : during) {
       if (message.src().equals(node) && message.isBetweenServers() && !message.isReply()) {
         asked.add(message.dest());
-      } else if (message.dest().equals(node)
-          && asked.contains(message.src())
-          && message.arrivedNanos() <= send.call().endNanos()
-          && !isBareAcknowledgement(message)
-          && !message.isRpc()) {
-        return Optional.empty();
+        ownTypes.add(message.type());
       }
     }
-    return Optional.of(node);
+    // A message of a type that the node sends too is a peer's own update, and not an answer.
+    boolean mayHaveBeenTold =
+        during.stream()
+            .filter(message -> message.dest().equals(node) && asked.contains(message.src()))
+            .filter(message -> message.arrivedNanos() <= send.call().endNanos())
+            .anyMatch(
+                message -> !isBareAcknowledgement(message) && !ownTypes.contains(message.type()));
+    return mayHaveBeenTold ? Optional.empty() : Optional.of(node);
   }
 
   /** Returns whether a reply says nothing but that its request has arrived. */
@@ -162,7 +168,8 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
 
   /** Finds what all collisions have in common. */
   private Optional<Finding> findRegularity(List<OffsetCollision> all) {
-    boolean allOverlap = all.stream().allMatch(each -> each.first().call().overlaps(each.second().call()));
+    boolean allOverlap =
+        all.stream().allMatch(each -> each.first().call().overlaps(each.second().call()));
     boolean allAreAtStart =
         all.size() > 1
             && all.stream()
@@ -222,9 +229,14 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
                         ("%s gave out offset %d of key %s after %s had given out offset %d. The"
                                 + " offsets ascend at each node, but not across the nodes.")
                             .formatted(
-                                send.node(), send.offset(), send.key(), highest.node(), highest.offset()),
+                                send.node(),
+                                send.offset(),
+                                send.key(),
+                                highest.node(),
+                                highest.offset()),
                         "Unique offsets are not enough, because a poll never returns to a lower"
-                            + " offset. " + SHARE_COUNTER)
+                            + " offset. "
+                            + SHARE_COUNTER)
                     .citing(highest.call().messages())
                     .citing(send.call().messages()));
       }

@@ -44,7 +44,7 @@ final class Omissions {
       return isSkip()
           ? "A poll at %s from offset %d of key %s skipped offset %d."
               .formatted(node(), batch.from(), key(), send.offset())
-          : "The last poll of key %s at %s returned nothing, although there is an entry at offset %d."
+          : "The last poll of key %s at %s returned nothing, but there is an entry at offset %d."
               .formatted(key(), node(), send.offset());
     }
 

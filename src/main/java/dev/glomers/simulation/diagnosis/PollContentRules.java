@@ -19,8 +19,14 @@ final class PollContentRules {
     }
   }
 
-  /** A way in which a poll handler may number its entries. */
-  private record Numbering(Predicate<Sighting> fits, String claim, String remedy) {}
+  /**
+   * A way in which a poll handler may number its entries.
+   *
+   * @param fits must hold for every entry
+   * @param isTelling must hold for some entry, because a correct poll may fit as well
+   */
+  private record Numbering(
+      Predicate<Sighting> fits, Predicate<Sighting> isTelling, String claim, String remedy) {}
 
   private final RunRecord record;
   private final LogHistory history;
@@ -129,9 +135,12 @@ final class PollContentRules {
           .and("That happens only to sends that had to repeat a refused cas.")
           .withRemedy("Compute the offset again in each attempt, and reply with the last one.");
     }
-    return finding.withRemedy(
-        "Reply with the offset at which the message was really stored. Determine it in the same"
-            + " step that stores the message, under the same lock or with the same cas.");
+    boolean onlyInRaces = misplaced.stream().allMatch(this::racedForItsOffset);
+    return finding
+        .and(onlyInRaces ? "That happens only if sends to one key are in progress together." : "")
+        .withRemedy(
+            "Reply with the offset at which the message was really stored. Determine it in the same"
+                + " step that stores the message, under the same lock or with the same cas.");
   }
 
   private boolean hadRefusedCas(Send send) {
@@ -143,7 +152,11 @@ final class PollContentRules {
             Mistake.OFFSETS_DISAGREE,
             "%s acknowledged %s with offset %d, but a poll at %s shows it at offset %d."
                 .formatted(
-                    send.node(), send, send.offset(), sighting.batch.node(), sighting.entry.offset()))
+                    send.node(),
+                    send,
+                    send.offset(),
+                    sighting.batch.node(),
+                    sighting.entry.offset()))
         .citing(send.call().messages())
         .citing(sighting.batch.toEvent());
   }
@@ -153,6 +166,7 @@ final class PollContentRules {
     List<Sighting> known = sightings.stream().filter(each -> each.send.isPresent()).toList();
     return numberings(first).stream()
         .filter(numbering -> known.stream().allMatch(numbering.fits))
+        .filter(numbering -> known.stream().anyMatch(numbering.isTelling))
         .findFirst()
         .map(numbering -> mismatch.and(numbering.claim).withRemedy(numbering.remedy));
   }
@@ -163,26 +177,31 @@ final class PollContentRules {
     return List.of(
         new Numbering(
             each -> each.shift() == shift,
+            each -> true,
             "Every poll shows every message %d %s than its send."
                 .formatted(Math.abs(shift), shift > 0 ? "higher" : "lower"),
             "Send and poll must count alike. Check whether send takes the offset before or after"
                 + " it appends, and whether both begin at the same number."),
         new Numbering(
             each -> each.entry.offset() == history.positionOf(each.send.orElseThrow()),
+            each -> true,
             "Polls return a message's index in its log, but sends take their offsets from"
                 + " another counter.",
             "Store the offset with the message, or let send reply with the index."),
         new Numbering(
             each -> each.entry.offset() == base + each.index,
+            each -> each.batch.from() > base,
             "Every poll numbers its messages from %d, whatever offset was requested."
                 .formatted(base),
             "Add the requested offset to the index within the slice."),
         new Numbering(
             each -> each.entry.offset() == each.batch.from(),
+            each -> each.index > 0,
             "Every poll gives all its messages the requested offset.",
             "Advance the offset in the loop that builds the reply."),
         new Numbering(
             each -> each.shift() == each.batch.from(),
+            each -> each.batch.from() > 1,
             "Every poll shows each message too high by just the requested offset.",
             "Poll adds the requested offset to an index that counts from the start of the log."
                 + " Skip the entries before that offset instead."));
@@ -194,7 +213,7 @@ final class PollContentRules {
     if (first.batch.entries().contains(first.send.orElseThrow().entry())) {
       return Optional.empty();
     }
-    if (misplaced.stream().allMatch(this::tradedPlacesWithConcurrentSend)) {
+    if (misplaced.stream().allMatch(this::racedForItsOffset)) {
       return Optional.of(
           mismatch
               .and(
@@ -222,10 +241,12 @@ final class PollContentRules {
                             + " step, and let poll return that offset.")));
   }
 
-  private boolean tradedPlacesWithConcurrentSend(Sighting sighting) {
+  /** Returns whether a concurrent send received one of the two offsets of a misplaced message. */
+  private boolean racedForItsOffset(Sighting sighting) {
     Send send = sighting.send.orElseThrow();
     return history.logOf(send.key()).stream()
+        .filter(other -> !other.equals(send) && other.call().overlaps(send.call()))
         .anyMatch(
-            other -> other.offset() == sighting.entry.offset() && other.call().overlaps(send.call()));
+            other -> other.offset() == sighting.entry.offset() || other.offset() == send.offset());
   }
 }

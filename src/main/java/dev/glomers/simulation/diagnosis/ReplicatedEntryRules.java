@@ -3,6 +3,7 @@ package dev.glomers.simulation.diagnosis;
 import dev.glomers.simulation.diagnosis.LogHistory.Batch;
 import dev.glomers.simulation.diagnosis.LogHistory.Send;
 import dev.glomers.simulation.diagnosis.Omissions.Omission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,7 +12,7 @@ import java.util.Optional;
  * node must either pass its polls on, or receive a copy of the entry.
  */
 record ReplicatedEntryRules(
-    RunRecord record, LogHistory history, Omissions omissions, ValueSearch search) {
+    RunRecord record, LogHistory history, LogStore store, Omissions omissions, ValueSearch search) {
   /** The number of earlier entries on which a rule checks how entries usually travel. */
   private static final int MAX_EARLIER_ENTRIES = 16;
 
@@ -50,7 +51,7 @@ record ReplicatedEntryRules(
                 reply.body().descendants().stream()
                     .anyMatch(part -> part.get(omission.key()).toString().contains(pair)))
         .findFirst()
-        .filter(reply -> record.concurrentCalls(poll).isEmpty())
+        .filter(reply -> store.hadNoRival(poll, omission.key()))
         .map(
             reply ->
                 Finding.of(
@@ -111,6 +112,7 @@ record ReplicatedEntryRules(
     return copies.stream()
         .filter(copy -> copy.arrivedNanos() < omission.batch().call().startNanos())
         .filter(copy -> !copy.isReply() && !omission.isSkip())
+        .filter(copy -> hasOffsetAndMessage(copy, omission.send()))
         .findFirst()
         .map(
             copy ->
@@ -123,6 +125,15 @@ record ReplicatedEntryRules(
                                 + " looks, also if entries arrive out of order.")
                             .formatted(copy.type()))
                     .citing(copy.withReply()));
+  }
+
+  /** Tells a copy of an entry from a message in which some offset happens to equal the message. */
+  private static boolean hasOffsetAndMessage(TracedMessage copy, Send send) {
+    List<Long> numbers = new ArrayList<>();
+    JsonTree body = copy.body();
+    body.descendants().forEach(part -> part.integer().ifPresent(numbers::add));
+    body.get("msg_id").integer().ifPresent(numbers::remove);
+    return numbers.remove(Long.valueOf(send.offset())) && numbers.contains(send.entry().message());
   }
 
   /** Finds that a node received the start of a log in one message, and never anything more. */

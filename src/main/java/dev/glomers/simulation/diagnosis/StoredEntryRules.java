@@ -9,7 +9,8 @@ import java.util.Optional;
  * Follows an entry that a poll lacks through a store: where the send wrote the entry, whether the
  * poll read that key, and what the store replied.
  */
-record StoredEntryRules(LogStore store, StoredValueRules valueRules) {
+record StoredEntryRules(
+    RunRecord record, LogStore store, Omissions omissions, StoredValueRules valueRules) {
   static final String STOP_AT_GAP =
       "An offset can be taken before its message is stored or replicated. A poll must stop at the"
           + " first offset that it lacks, because the client never comes back to it.";
@@ -18,16 +19,14 @@ record StoredEntryRules(LogStore store, StoredValueRules valueRules) {
     ClientValue value = omission.send().value();
     ClientCall poll = omission.batch().call();
     Optional<StoreCall> write = store.writeOf(omission.send());
+    if (write.isPresent()) {
+      return findInReads(omission, write.get()).map(omission::explainedBy);
+    }
+    // The store may hold the logs in a form that LogStore does not know.
     return Finding.first(
-        () -> write.flatMap(stored -> findInReads(omission, stored)).map(omission::explainedBy),
-        () -> valueRules.findAnswerFromMemory(value, poll).filter(found -> !omission.isSkip()),
-        () ->
-            write.isPresent()
-                ? Optional.empty()
-                : Finding.first(
-                        () -> findRefusedWrite(omission.send()),
-                        () -> valueRules.findStaleRead(value, poll))
-                    .map(omission::explainedBy));
+        () -> findRefusedWrite(omission.send()).map(omission::explainedBy),
+        () -> valueRules.findStaleRead(value, poll).map(omission::explainedBy),
+        () -> valueRules.findAnswerFromMemory(value, poll).filter(found -> !omission.isSkip()));
   }
 
   private Optional<Finding> findRefusedWrite(Send send) {
@@ -78,13 +77,14 @@ record StoredEntryRules(LogStore store, StoredValueRules valueRules) {
   }
 
   private Optional<Finding> findUnusedRead(Omission omission, StoreCall read) {
-    if (!store.hadNoRival(omission.batch().call())) {
+    if (!store.hadNoRival(omission.batch().call(), omission.key())) {
       return Optional.empty();
     }
     return Optional.of(
         Finding.of(
                 Mistake.VALUE_NOT_RETURNED,
-                "The poll had read that entry from %s, so it is lost between that read and the reply."
+                ("The poll had read that entry from %s, so it is lost between that read and the"
+                        + " reply.")
                     .formatted(read.location()))
             .after(omission.describe())
             .withRemedy(
@@ -96,22 +96,27 @@ record StoredEntryRules(LogStore store, StoredValueRules valueRules) {
   /** Explains a poll that did not ask for the key at which the entry was stored. */
   private Optional<Finding> findNotRead(Omission omission, StoreCall write, List<StoreCall> reads) {
     ClientCall poll = omission.batch().call();
-    Optional<StoreCall> stale =
-        reads.stream().filter(read -> read.isStale() && read.previousChange() != null).findFirst();
-    if (stale.isPresent() && !omission.isSkip()) {
-      return stale.map(StoredValueRules::staleRead);
+    if (record.consultedPeer(poll) || !store.hadNoRival(poll, omission.key())) {
+      return Optional.empty();
     }
     Optional<Finding> wrongKey =
         store.findWrongKey(omission.send().toString(), write, omission.key(), poll);
-    if (wrongKey.isPresent() || omission.isSkip() || !store.hadNoRival(poll)) {
+    if (wrongKey.isPresent() || omission.isSkip()) {
       return wrongKey;
+    }
+    if (reads.isEmpty()) {
+      return store.callsFor("", poll).isEmpty()
+          ? Optional.of(withoutRead(omission, write))
+          : Optional.empty();
+    }
+    Optional<StoreCall> stale =
+        reads.stream().filter(read -> read.isStale() && read.previousChange() != null).findFirst();
+    if (stale.isPresent()) {
+      return stale.map(StoredValueRules::staleRead);
     }
     String claim =
         "That entry is stored at %s, but the poll did not read that key."
             .formatted(write.location());
-    if (reads.isEmpty()) {
-      return Optional.empty();
-    }
     StoreCall last = reads.get(reads.size() - 1);
     return Optional.of(
         Finding.of(Mistake.POLL_WRONG_RANGE, claim)
@@ -128,5 +133,27 @@ record StoredEntryRules(LogStore store, StoredValueRules valueRules) {
                     + " the value up to date.")
             .citing(write.request())
             .citing(last.messages()));
+  }
+
+  private Finding withoutRead(Omission omission, StoreCall write) {
+    String stored =
+        "%s had stored %s at %s".formatted(write.node(), omission.send(), write.location());
+    Finding finding =
+        omissions.allPollsAreEmpty()
+            ? Finding.of(
+                    Mistake.VALUE_NOT_RETURNED,
+                    stored + ", but polls return nothing and do not even read that log.")
+                .withRemedy(
+                    "Check that poll reads the field offsets of its request, and that it does not"
+                        + " look in the node's memory for what send puts into the store.")
+            : Finding.of(
+                    Mistake.STALE_LOCAL_READ,
+                    ("%s, but %s later answered a poll of that key from its own memory, without"
+                            + " asking the store.")
+                        .formatted(stored, omission.node()))
+                .withRemedy(
+                    "A node's copy of a log, or of its last offset, goes out of date whenever"
+                        + " another node appends. Read the store for each poll.");
+    return finding.citing(write.request());
   }
 }

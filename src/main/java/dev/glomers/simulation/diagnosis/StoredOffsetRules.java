@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Explains two sends with the same offset, for nodes that keep a log or its counter in a store. */
 record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valueRules) {
@@ -80,7 +81,7 @@ record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valu
             && won.hasSameLocation(lost)
             && won.reply().id() < lost.reply().id()
             && won.proposal().toString().equals(lost.proposal().toString())) {
-          Optional<Finding> finding = explainLostRace(won, lost, loser);
+          Optional<Finding> finding = explainLostRace(won, lost, winner, loser);
           if (finding.isPresent()) {
             return finding;
           }
@@ -90,7 +91,8 @@ record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valu
     return Optional.empty();
   }
 
-  private Optional<Finding> explainLostRace(StoreCall won, StoreCall lost, Send loser) {
+  private Optional<Finding> explainLostRace(
+      StoreCall won, StoreCall lost, Send winner, Send loser) {
     List<StoreCall> calls =
         record.storeCallsDuring(loser.call()).stream().filter(lost::hasSameLocation).toList();
     if (lost.isPlainWrite()) {
@@ -108,11 +110,18 @@ record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valu
           .findFirst()
           .map(read -> StoredValueRules.lostUpdate(lost, won));
     }
-    if (!lost.isRefusedCas()) {
+    // If the counter was set back, another cas to the same value may have succeeded before.
+    boolean succeededToo =
+        calls.stream()
+            .filter(call -> call.changedValue() && !call.equals(won))
+            .anyMatch(call -> call.proposal().toString().equals(lost.proposal().toString()));
+    if (!lost.isRefusedCas() || succeededToo) {
       return Optional.empty();
     }
+    // If one node served both sends, the refused cas may belong to either.
     Optional<StoreCall> retry =
-        calls.stream()
+        Stream.concat(calls.stream(), record.storeCallsDuring(winner.call()).stream())
+            .filter(call -> call.node().equals(lost.node()) && call.hasSameLocation(lost))
             .filter(call -> call.request().id() > lost.reply().id() && call.changedValue())
             .findFirst();
     if (retry.isEmpty()) {
@@ -173,8 +182,7 @@ record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valu
         if (update.changedValue()
             && write.reply().id() > update.reply().id()
             && write.reply().id() < collision.second().call().reply().id()
-            && after < before
-) {
+            && after < before) {
           return Optional.of(counterSetBack(write, collision.key()));
         }
       }
@@ -229,63 +237,6 @@ record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valu
 
   private boolean isPrivate(StoreCall update) {
     return store.callsAt(update).stream().allMatch(call -> call.node().equals(update.node()));
-  }
-
-  /** Finds that a node acknowledged a send first, and advanced the counter or the log later. */
-  Optional<Finding> findEarlyReply(OffsetCollision collision) {
-    Send send = collision.first();
-    List<StoreCall> calls = store.callsFor(send.key(), send.call());
-    if (calls.isEmpty() || !calls.stream().allMatch(StoreCall::isRead)) {
-      return Optional.empty();
-    }
-    return store.callsFor(send.key()).stream()
-        .filter(write -> !write.isRead() && write.node().equals(send.node()))
-        .filter(write -> write.reply().id() > send.call().request().id())
-        .filter(write -> calls.stream().anyMatch(write::hasSameLocation))
-        .filter(write -> store.commitBehind(write, send.key()).isEmpty())
-        .findFirst()
-        .map(
-            write ->
-                reusedOffset(
-                        "%s read %s and acknowledged its send before it had changed that key."
-                            .formatted(send.node(), write.location()),
-                        "Claim the offset with a cas, and reply only after the cas has succeeded.")
-                    .citing(write.request()));
-  }
-
-  /** Adds what a send did in the store to the finding that its key's counter never advances. */
-  Finding explainStandingCounter(Finding finding, Send send) {
-    List<StoreCall> calls = store.callsFor(send.key(), send.call());
-    for (StoreCall call : calls) {
-      if (store.readsUnusedKey(call) && calls.get(0).equals(call) && store.hadNoRival(send.call())) {
-        return finding
-            .and("A send reads %s, which no node ever writes.".formatted(call.location()))
-            .withRemedy("Write the new value to the same key and store from which you read it.")
-            .citing(call.messages());
-      }
-      boolean isCounter =
-          !call.isRead()
-              && call.keyNumbers().size() == 1
-              && call.proposal().integer().isPresent()
-              && store.commitBehind(call, send.key()).isEmpty();
-      if (isCounter && call.isRefusedCas() && call.valueAfter().isMissing()) {
-        return finding
-            .and("The store refuses the cas on %s, which does not exist.".formatted(call.location()))
-            .withRemedy("Set create_if_not_exists, and do not ignore the error of a cas.")
-            .citing(call.messages());
-      }
-      if (isCounter && !call.isRefusedCas() && !call.changedValue()) {
-        return finding
-            .and(
-                "A send sets %s to %s, the value that it already has."
-                    .formatted(call.location(), call.proposal()))
-            .withRemedy(
-                "Add one to the value that you read. If you do, check that the read succeeds and"
-                    + " that its number is decoded.")
-            .citing(call.request());
-      }
-    }
-    return finding;
   }
 
   private static Finding reusedOffset(String reason, String remedy) {
