@@ -1,6 +1,8 @@
 package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.simulation.workload.Anomaly;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -9,11 +11,29 @@ import java.util.Optional;
  * sends share an offset, no reply could be right.
  */
 final class LogRules implements DataRules {
+  /** What a poll does wrong. The checker has several kinds of anomalies for each. */
+  private enum PollFault {
+    GOES_BACK,
+    SKIPS,
+    ENDS_EARLY
+  }
+
+  private static final Map<String, PollFault> POLL_FAULTS =
+      Map.of(
+          "nonmonotonic-poll", PollFault.GOES_BACK,
+          "int-nonmonotonic-poll", PollFault.GOES_BACK,
+          "poll-skip", PollFault.SKIPS,
+          "int-poll-skip", PollFault.SKIPS,
+          "lost-write", PollFault.SKIPS,
+          "unseen", PollFault.ENDS_EARLY,
+          "unreached", PollFault.ENDS_EARLY);
+
   private final RunRecord record;
   private final LogHistory history;
   private final LogStore store;
   private final PollContentRules contentRules;
   private final MissingEntryRules missingEntryRules;
+  private final Map<PollFault, Optional<Finding>> pollMistakes = new HashMap<>();
 
   /** The reason why there is no single log for each key. It explains every anomaly of a poll. */
   private final Optional<Finding> inconsistency;
@@ -43,19 +63,21 @@ final class LogRules implements DataRules {
               .flatMap(record::firstCallOf)
               .flatMap(
                   listing -> new CommitRules(record, history, store, listing).find(anomaly.kind()));
-      default -> inconsistency.or(() -> findWrongRange(anomaly.kind()));
+      default -> inconsistency.or(() -> findPollMistake(anomaly.kind()));
     };
   }
 
-  private Optional<Finding> findWrongRange(String anomalyKind) {
-    if (!contentRules.pollsAgreeWithSends()) {
-      return Optional.empty();
-    }
-    return switch (anomalyKind) {
-      case "int-nonmonotonic-poll", "nonmonotonic-poll" -> new PollOrderRules(history).find();
-      case "poll-skip", "int-poll-skip", "lost-write" -> missingEntryRules.findSkip();
-      case "unseen", "unreached" -> missingEntryRules.findMissingTail();
-      default -> Optional.empty();
+  private Optional<Finding> findPollMistake(String anomalyKind) {
+    return Optional.ofNullable(POLL_FAULTS.get(anomalyKind))
+        .filter(fault -> contentRules.pollsAgreeWithSends())
+        .flatMap(fault -> pollMistakes.computeIfAbsent(fault, this::explain));
+  }
+
+  private Optional<Finding> explain(PollFault fault) {
+    return switch (fault) {
+      case GOES_BACK -> new PollOrderRules(history).find();
+      case SKIPS -> missingEntryRules.findSkip();
+      case ENDS_EARLY -> missingEntryRules.findMissingTail();
     };
   }
 }

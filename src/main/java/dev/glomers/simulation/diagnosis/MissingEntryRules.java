@@ -68,6 +68,17 @@ final class MissingEntryRules {
       return Optional.empty();
     }
     Omission first = skips.get(0);
+    if (first.batch().call().precedes(first.send().call())) {
+      return Optional.of(
+          first.explainedBy(
+              Finding.of(
+                      Mistake.POLL_PASSES_GAP,
+                      "That offset was given to a message that a client sent only after the poll.")
+                  .after(first.describe())
+                  .withRemedy(
+                      "The offsets of a key must ascend in the order in which they are given out,"
+                          + " because a client never comes back to a lower offset.")));
+    }
     boolean wasComplete = first.send().call().precedes(first.batch().call());
     boolean wasOnItsWay =
         omissions.firstSighting(first.node(), first.send()).isPresent()

@@ -110,6 +110,11 @@ final class Omissions {
     return Optional.ofNullable(firstSightings.get(List.<Object>of(node, send.key(), send.entry())));
   }
 
+  /** Returns whether a poll at any node returned the entry of a send. */
+  boolean wasEverReturned(Send send) {
+    return record.nodes().stream().anyMatch(node -> firstSighting(node, send).isPresent());
+  }
+
   /** Returns whether the polled node had acknowledged or returned the entry before the poll. */
   boolean nodeHadEntry(Omission omission) {
     return !record.transcript().wasKilledOrPaused(omission.node())

@@ -11,9 +11,9 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the rule by which polls leave out entries that their node has, such as "never the last
- * entry". Each candidate is a {@link BlindSpot}. It is accepted if most omitted entries lie in it,
- * and no poll of the whole run has returned an entry that lies in it.
+ * Finds the rule by which polls leave out entries, such as "never the last entry". Each candidate
+ * is a {@link BlindSpot}. It is accepted if most omitted entries lie in it, and no poll of the
+ * whole run has returned an entry that lies in it.
  */
 record PollRangeRules(LogHistory history, Omissions omissions) {
   /** The number of polls with entries that makes it telling that none reaches a blind spot. */
@@ -34,9 +34,10 @@ record PollRangeRules(LogHistory history, Omissions omissions) {
   }
 
   Optional<Finding> find() {
+    // An entry that only other nodes return may simply not have reached the polled node.
     List<Omission> known =
         Stream.concat(omissions.skipped().stream(), omissions.stuck().stream())
-            .filter(omissions::nodeHadEntry)
+            .filter(each -> omissions.nodeHadEntry(each) || !omissions.wasEverReturned(each.send()))
             .toList();
     List<Batch> filled = history.batches().stream().filter(batch -> !batch.isEmpty()).toList();
     if (known.isEmpty() || filled.isEmpty()) {

@@ -118,11 +118,12 @@ record ReplicatedEntryRules(
             copy ->
                 Finding.of(
                         Mistake.VALUE_NOT_RETURNED,
-                        "%s received %s in a %s message from %s, but none of its polls returns it."
+                        "%s received %s in the %s message of %s, but none of its polls returns it."
                             .formatted(node, omission.send(), copy.type(), copy.src()))
                     .withRemedy(
                         ("Check that the handler for %s decodes the entry and stores it where poll"
-                                + " looks, also if entries arrive out of order.")
+                                + " looks, also if entries arrive out of order. Then check where poll"
+                                + " ends.")
                             .formatted(copy.type()))
                     .citing(copy.withReply()));
   }

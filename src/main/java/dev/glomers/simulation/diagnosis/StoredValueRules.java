@@ -69,6 +69,14 @@ record StoredValueRules(RunRecord record, ValueSearch search) {
 
   private Finding erased(ClientValue value, StoreCall erasure) {
     StoreCall overwritten = Objects.requireNonNull(erasure.previousChange());
+    if (erasure.valueAfter().integer().isPresent()) {
+      return Finding.of(
+              Mistake.STORE_KEY_COLLISION,
+              "%s replaced the list at %s, which held %s, with the number %s."
+                  .formatted(erasure.node(), erasure.location(), value, erasure.valueAfter()))
+          .withRemedy("Keep a list, and a counter or a committed offset, under different keys.")
+          .citing(overwritten.request(), erasure.request());
+    }
     List<StoreCall> reads =
         record.storeCalls().stream()
             .filter(
