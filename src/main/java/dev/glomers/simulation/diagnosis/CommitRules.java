@@ -31,7 +31,7 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
             .toList();
     Optional<Finding> formula = new CommitFormulaRule(record, history).find();
     return Finding.first(
-        () -> findInAny(forgotten, new StoredCommitRules(store, listing)::find),
+        () -> findInAny(forgotten, new StoredCommitRules(record, store, listing)::find),
         () -> findInAny(forgotten, this::findKill),
         () -> findInAny(forgotten, this::findListingAtNonOwner),
         () -> findInAny(forgotten, this::findNotShared),
@@ -165,20 +165,38 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
         }
       }
     }
-    boolean isSent =
-        record.messagesDuring(commit.call()).stream()
-                .filter(message -> message.src().equals(commit.call().node()))
-                .anyMatch(TracedMessage::isBetweenServers)
-            && record.concurrentCalls(commit.call()).isEmpty();
-    return Optional.of(
+    Finding finding =
         Finding.of(
                 Mistake.NOT_REPLICATED,
                 "Each node lists only the offsets that were committed at that node.")
-            .withRemedy(
-                isSent
-                    ? "commit_offsets does contact another server. Check that the offsets are"
-                        + " stored there, and that list_committed_offsets reads them from there."
-                    : "Keep committed offsets in a store, or send them to the other nodes."));
+            .withRemedy("Keep committed offsets in a store, or send them to the other nodes.");
+    return Optional.of(
+        findCopy(commit)
+            .map(
+                copy ->
+                    finding
+                        .and(
+                            "%s did receive this commit from %s, in a message of type %s."
+                                .formatted(copy.dest(), copy.src(), copy.type()))
+                        .withRemedy(
+                            "Check that the handler for that message reads the field in which the"
+                                + " offsets arrive, and stores them where they are listed from.")
+                        .citing(copy))
+            .orElse(finding));
+  }
+
+  /** Returns the message that brought a commit to the node of the listing. */
+  private Optional<TracedMessage> findCopy(Commit commit) {
+    return record.messagesDuring(commit.call()).stream()
+        .filter(message -> message.src().equals(commit.call().node()))
+        .filter(message -> message.dest().equals(listing.node()) && !message.isReply())
+        .filter(message -> message.arrivedNanos() < listing.startNanos())
+        .filter(
+            message ->
+                message.body().descendants().stream()
+                    .anyMatch(part -> part.get(commit.key()).isInteger(commit.offset())))
+        .findFirst()
+        .filter(message -> store.hadNoRival(commit.call(), commit.key()));
   }
 
   private Optional<Finding> findLowerCommit(Commit higher) {

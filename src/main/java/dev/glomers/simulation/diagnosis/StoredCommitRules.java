@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param listing the later call of {@code list_committed_offsets} that lacks the commit
  */
-record StoredCommitRules(LogStore store, ClientCall listing) {
+record StoredCommitRules(RunRecord record, LogStore store, ClientCall listing) {
   Optional<Finding> find(Commit commit) {
     return findStaleRead(commit).or(() -> findInWrites(commit));
   }
@@ -28,7 +28,7 @@ record StoredCommitRules(LogStore store, ClientCall listing) {
             .filter(call -> !call.isRead() && call.keyNumbers().size() == 1)
             .filter(call -> call.proposal().isInteger(commit.offset()))
             .toList();
-    if (writes.isEmpty() || !store.hadNoRival(commit.call(), commit.key())) {
+    if (writes.isEmpty() || overlapsSend(commit)) {
       return Optional.empty();
     }
     StoreCall write = writes.get(writes.size() - 1);
@@ -46,7 +46,9 @@ record StoredCommitRules(LogStore store, ClientCall listing) {
           : Optional.empty();
     }
     if (reads.isEmpty()) {
-      return store.findWrongKey("the committed offset", write, commit.key(), listing);
+      return store
+          .findWrongKey("the committed offset", write, commit.key(), listing)
+          .or(() -> findOtherRead(commit, write));
     }
     boolean allHaveCommit =
         reads.stream().allMatch(read -> read.result().integer().orElse(-1L) >= commit.offset());
@@ -61,5 +63,31 @@ record StoredCommitRules(LogStore store, ClientCall listing) {
                 .withRemedy("Check how the value gets into the reply. " + Remedies.DECODE)
                 .citing(reads.get(0).messages()))
         : Optional.empty();
+  }
+
+  /** Returns whether a write during a commit may as well be that of a send to the log's counter. */
+  private boolean overlapsSend(Commit commit) {
+    return record.concurrentCalls(commit.call()).stream()
+        .anyMatch(
+            call -> call.hasType("send") && call.body().get("key").text().equals(commit.key()));
+  }
+
+  /** Finds that the listing read a key that holds something else, such as the log itself. */
+  private Optional<Finding> findOtherRead(Commit commit, StoreCall write) {
+    return store.callsFor(commit.key(), listing).stream()
+        .filter(StoreCall::isRead)
+        .findFirst()
+        .filter(read -> store.hadNoRival(listing, commit.key()))
+        .map(
+            read ->
+                Finding.of(
+                        Mistake.VALUE_NOT_RETURNED,
+                        ("%s stored the committed offset at %s, but the list_committed_offsets"
+                                + " handler of %s read %s instead.")
+                            .formatted(
+                                write.node(), write.location(), read.node(), read.location()))
+                    .withRemedy("Both handlers must use the same store and build the same key.")
+                    .citing(write.request())
+                    .citing(read.messages()));
   }
 }

@@ -42,6 +42,7 @@ class LogDiagnosisTest {
           STORED_LOG_POLLS_OTHER_KEY            | at "log.\\d+" .* looked at "logs.\\d+"
           STORED_LOG_POLL_CANNOT_DECODE         | lost between that read and the reply
           STORED_LOG_LISTS_OTHER_KEY            | at "done-\\d+" .* looked at "done_\\d+"
+          STORED_LOG_LISTS_THE_LOG              | at "done-\\d+" .* read "log.\\d+" in lin-kv
           STORED_LOG_IGNORES_FAILED_COMMIT      | refused the cas .* for a commit_offsets
           COUNTED_LOG_NEVER_ADDS_ONE            | to 0, the value that it already has
           COUNTED_LOG_HAS_COUNTER_PER_NODE      | a counter of its own: "next\\d+/n\\d"
@@ -52,6 +53,7 @@ class LogDiagnosisTest {
           COUNTED_LOG_POLL_FILLS_GAP            | this entry does not exist
           OWNED_LOG_DISAGREES_ON_OWNER          | both n\\d and n\\d assigned offsets
           OWNED_LOG_LISTS_LOCALLY               | passes the commits of key
+          OWNED_LOG_RENAMES_COMMIT_FIELD        | did receive this commit
           OWNED_LOG_DROPS_OWNERS_REPLY          | n0, whose reply contains that entry
           OWNED_LOG_FORWARDS_TWICE              | n0 had received it twice
           OWNED_LOG_REPLICATES_ONCE             | in one copy message, and no later entry
