@@ -90,6 +90,11 @@ record PollRangeRules(LogHistory history, Omissions omissions) {
     boolean startsAtZero = history.sends().stream().anyMatch(send -> send.offset() == 0);
     return List.of(
         new BlindSpot(
+            (batch, send) -> history.positionOf(send) == 0,
+            "No poll ever returns the first message of a key.",
+            "Check that the send which creates a log also stores its message, and that poll can"
+                + " begin at the first entry, which may have the requested offset itself."),
+        new BlindSpot(
             (batch, send) -> send.offset() == batch.from(),
             "No poll ever includes the entry at the requested offset itself.",
             "A poll begins at the requested offset, not after it. "
@@ -97,11 +102,6 @@ record PollRangeRules(LogHistory history, Omissions omissions) {
                     ? "Compare with >= instead of >."
                     : "Compare with >= instead of >, and do not use an offset that counts from 1"
                         + " as an index that counts from 0.")),
-        new BlindSpot(
-            (batch, send) -> history.positionOf(send) == 0,
-            "No poll ever returns the first message of a key.",
-            "Check that the send which creates a log also stores its message, and that poll can"
-                + " begin at the first entry."),
         new BlindSpot(
             (batch, send) -> history.positionOf(send) < batch.from(),
             "Polls leave out as many entries of a log as the requested offset says, so they use"
