@@ -3,6 +3,7 @@ package dev.glomers.simulation.diagnosis;
 import dev.glomers.simulation.diagnosis.LogHistory.Batch;
 import dev.glomers.simulation.diagnosis.LogHistory.Send;
 import dev.glomers.simulation.diagnosis.Omissions.Omission;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -104,9 +105,36 @@ record ReplicatedEntryRules(
     if (!record.wasAlwaysUp(node) || !record.wasAlwaysUp(holder) || !lastPollAt(node).isFinal()) {
       return Optional.empty();
     }
-    return copiesFor(node, omission.send()).isEmpty()
-        ? findSingleUpdate(omission, holder)
-        : Optional.empty();
+    List<TracedMessage> copies = copiesFor(node, omission.send());
+    if (copies.isEmpty()) {
+      return findSingleUpdate(omission, holder);
+    }
+    return copies.stream()
+        .filter(copy -> copy.arrivedNanos() < omission.batch().call().startNanos())
+        .filter(copy -> !copy.isReply() && !omission.isSkip())
+        .filter(copy -> hasOffsetAndMessage(copy, omission.send()))
+        .findFirst()
+        .map(
+            copy ->
+                Finding.of(
+                        Mistake.VALUE_NOT_RETURNED,
+                        "%s received %s in the %s message of %s, but none of its polls returns it."
+                            .formatted(node, omission.send(), copy.type(), copy.src()))
+                    .withRemedy(
+                        ("Check that the handler for %s decodes the entry and stores it where poll"
+                                + " looks, also if entries arrive out of order. Then check where poll"
+                                + " ends.")
+                            .formatted(copy.type()))
+                    .citing(copy.withReply()));
+  }
+
+  /** Tells a copy of an entry from a message in which some offset happens to equal the message. */
+  private static boolean hasOffsetAndMessage(TracedMessage copy, Send send) {
+    List<Long> numbers = new ArrayList<>();
+    JsonTree body = copy.body();
+    body.descendants().forEach(part -> part.integer().ifPresent(numbers::add));
+    body.get("msg_id").integer().ifPresent(numbers::remove);
+    return numbers.remove(Long.valueOf(send.offset())) && numbers.contains(send.entry().message());
   }
 
   /** Finds that a node received the start of a log in one message, and never anything more. */

@@ -57,6 +57,7 @@ class LogDiagnosisTest {
           OWNED_LOG_DROPS_OWNERS_REPLY          | n0, whose reply contains that entry
           OWNED_LOG_FORWARDS_TWICE              | n0 had received it twice
           OWNED_LOG_REPLICATES_ONCE             | in one copy message, and no later entry
+          OWNED_LOG_IGNORES_COPIES              | n1 received .* in the copy message
           """)
   void causeShowsTheFactsThatProveIt(LogBug bug, String pattern) {
     assertThat(bug.firstProvenCause()).containsPattern(pattern);
