@@ -1,55 +1,140 @@
 package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.simulation.workload.Anomaly;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Explains why a counter returned a wrong sum. An add carries no unique value that a {@link
  * Propagation} could follow, so the rules for counters do arithmetic instead: a mistake is proven
  * when it accounts for the numbers in the run's messages.
+ *
+ * <p>The rules follow an add on its way to a read. Between nodes, {@link CounterDeliveryRules}
+ * checks that the numbers arrive, and {@link DeltaRules} and {@link MergeRules} check what the
+ * receiver does with them. If a store held the right sum, {@link CounterReadRules} looks at the
+ * read, and otherwise {@link CounterWriteRules} and {@link UnstoredAddRules} look at the writes.
+ * {@link SumFormulaRules} comes last, because it needs only the clients' view.
  */
-record CounterRules(RunRecord record) implements DataRules {
+final class CounterRules implements DataRules {
+  /** The number of wrong reads in which the rules look for a mistake. */
+  private static final int MAX_EXAMPLES = 6;
+
+  private final RunRecord record;
+  private final CounterHistory history;
+  private final CounterStore store;
+  private final List<CounterField> fields;
+
+  CounterRules(RunRecord record) {
+    this.record = record;
+    this.history = new CounterHistory(record);
+    this.store = new CounterStore(history);
+    this.fields = CounterField.allIn(record);
+  }
+
   @Override
   public Optional<Finding> findMistake(Anomaly anomaly) {
-    return anomaly.evidence().operations().stream()
-        .findFirst()
-        .flatMap(record::firstCallOf)
-        .filter(read -> !anomaly.kind().equals("diverged") || isBelowSum(read))
-        .flatMap(read -> explain(anomaly, read));
+    // A sum that has grown out of all bounds may show its cause only in the first wrong reads.
+    List<ClientCall> reads =
+        Stream.concat(
+                readsWith(anomaly.kind()),
+                readsWith("never-added").filter(read -> anomaly.kind().equals("wrong-sum")))
+            .filter(read -> !anomaly.kind().equals("diverged") || history.deficitOf(read) > 0)
+            .toList();
+    return Finding.firstAmong(
+        reads, read -> explain(read).map(finding -> finding.after(symptomOf(anomaly, read))));
   }
 
-  private boolean isBelowSum(ClientCall read) {
-    return CounterHistory.valueOf(read) < new CounterHistory(record).acknowledgedSumBefore(read);
+  /** Returns the first reads that have an anomaly, but only one final read of each node. */
+  private Stream<ClientCall> readsWith(String anomalyKind) {
+    Set<String> nodes = new HashSet<>();
+    return record.run().anomalies().stream()
+        .filter(anomaly -> anomaly.kind().equals(anomalyKind))
+        .flatMap(anomaly -> anomaly.evidence().operations().stream().limit(1))
+        .flatMap(operation -> record.firstCallOf(operation).stream())
+        .filter(read -> read.hasType("read") && read.isOk())
+        .filter(read -> !read.isFinal() || nodes.add(read.node()))
+        .limit(MAX_EXAMPLES);
   }
 
-  private Optional<Finding> explain(Anomaly anomaly, ClientCall read) {
-    CounterHistory history = new CounterHistory(record);
-    String symptom =
-        anomaly.kind().equals("went-back")
-            ? "%s read %d after it had read %d."
-                .formatted(
-                    read.node(),
-                    CounterHistory.valueOf(read),
-                    record.clues("went-back").get(0).value())
-            : "%s read %d when the acknowledged adds summed to %d."
-                .formatted(
-                    read.node(), CounterHistory.valueOf(read), history.acknowledgedSumBefore(read));
+  /** Describes an anomaly, and lists what the adds at each node sum to beside its last read. */
+  @Override
+  public Finding describe(Anomaly anomaly) {
+    Finding symptom = Symptoms.describe(anomaly);
+    Map<String, String> linesByNode = new LinkedHashMap<>();
+    for (ClientCall read : history.finalReads()) {
+      String node = read.node();
+      linesByNode.put(
+          node,
+          "%s acknowledged adds with a sum of %d, and finally read %d"
+              .formatted(node, history.shareOf(node), CounterHistory.valueOf(read)));
+    }
+    return symptom.withDetails(
+        Stream.concat(symptom.details().stream(), linesByNode.values().stream().sorted().limit(5))
+            .toList());
+  }
 
+  private String symptomOf(Anomaly anomaly, ClientCall read) {
+    long value = CounterHistory.valueOf(read);
+    return anomaly.kind().equals("went-back")
+        ? "%s read %d after it had read %d."
+            .formatted(read.node(), value, history.previousValueOf(read))
+        : "%s read %d when the acknowledged adds summed to %d."
+            .formatted(read.node(), value, history.acknowledgedSumBefore(read));
+  }
+
+  private Optional<Finding> explain(ClientCall read) {
     return Finding.first(
-            () -> findKill(history, read),
-            () -> new StoredCounterRules(history, read).find(),
-            () -> new ReplicatedCounterRules(history, read).find())
-        .map(finding -> finding.after(symptom));
+        () -> findKill(read),
+        () -> read.isFinal() ? NoCommunicationRule.find(record) : Optional.empty(),
+        () -> Finding.firstAmong(fields, field -> new PeerQueryRules(history, field, read).find()),
+        () ->
+            Finding.firstAmong(
+                fields, field -> new CounterDeliveryRules(history, fields, field, read).find()),
+        () -> DeltaRules.findCirculatingAdds(history, read),
+        () -> Finding.firstAmong(fields, field -> new DeltaRules(history, field, read).find()),
+        () -> Finding.firstAmong(fields, field -> new MergeRules(history, field, read).find()),
+        () -> store.calls().isEmpty() ? Optional.empty() : explainByStore(read),
+        () -> new SumFormulaRules(history, fields, read).find());
+  }
+
+  private Optional<Finding> explainByStore(ClientCall read) {
+    CounterReadRules readRules = new CounterReadRules(store, read);
+    if (read.isFinal() && store.heldSumFor(read)) {
+      Optional<String> formula = new SumFormulaRules(history, fields, read).findClaim();
+      return readRules.find().or(() -> readRules.findMisusedReplies(formula.orElse("")));
+    }
+    return Finding.first(
+        () ->
+            new CounterWriteRules(store, read)
+                .find()
+                .or(() -> UnstoredAddRules.find(store, fields, read))
+                .map(this::withStaleFinalRead),
+        readRules::findStaleRead,
+        readRules::findUncountedBatch);
+  }
+
+  /** Mentions a stale final read, which would remain after the fix of a wrong write. */
+  private Finding withStaleFinalRead(Finding finding) {
+    return Finding.firstAmong(
+            history.finalReads().stream().limit(MAX_EXAMPLES).toList(),
+            read -> new CounterReadRules(store, read).findStaleRead())
+        .map(
+            stale ->
+                finding
+                    .and("Apart from that, a final read returned a stale reply of the store.")
+                    .withRemedy(finding.remedy() + " " + stale.remedy()))
+        .orElse(finding);
   }
 
   /** Finds that a read lacks exactly the adds that were only in the memory of killed nodes. */
-  private Optional<Finding> findKill(CounterHistory history, ClientCall read) {
-    long deficit = history.acknowledgedSumBefore(read) - CounterHistory.valueOf(read);
+  private Optional<Finding> findKill(ClientCall read) {
+    long deficit = history.deficitOf(read);
     long uncertain =
         history.adds().stream()
             .filter(add -> !(add.isOk() && add.precedes(read)) && !read.precedes(add))

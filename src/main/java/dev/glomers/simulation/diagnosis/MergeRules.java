@@ -1,154 +1,183 @@
 package dev.glomers.simulation.diagnosis;
 
-import dev.glomers.protocol.Json;
-import java.util.Comparator;
+import dev.glomers.simulation.diagnosis.CounterField.Entry;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
+import java.util.function.Function;
 
 /**
- * Finds out how a counter's node merges the numbers that its peers send. The rules replay the
- * node's input on models of the usual mistakes, and name the model that predicts the node's reads.
+ * Finds out how a counter's node merges the totals that its peers send in one field. The rules
+ * replay the node's input on models of the usual mistakes, and name the model that predicts the
+ * node's reads.
  */
-record MergeRules(CounterHistory history, ClientCall read) {
-  /** The fewest reads that a model must predict. */
-  private static final int MIN_PREDICTED_READS = 3;
+final class MergeRules {
 
   private static final String REMEDY =
       "Keep one total for each node. Merge by taking the greater of each pair, and add the totals"
           + " up for a read.";
 
-  /**
-   * A field in one type of message between nodes that holds a number, or a number for each node.
-   */
-  private record Field(String type, String name, boolean isMap) {
-    /** Returns the numbers by node. A single number is merged with the receiver's own total. */
-    Map<String, Long> numbersIn(TracedMessage message) {
-      Map<String, Long> numbers = new HashMap<>();
-      if (message.hasType(type)) {
-        JsonTree value = message.body().get(name);
-        if (isMap) {
-          value
-              .fieldNames()
-              .forEach(
-                  node -> value.get(node).integer().ifPresent(number -> numbers.put(node, number)));
-        } else {
-          JsonTree number = value.isObject() && value.elements().size() == 1 ? value.get(0) : value;
-          number.integer().ifPresent(total -> numbers.put(message.dest(), total));
-        }
-      }
-      return numbers;
-    }
+  private final CounterHistory history;
+  private final CounterField field;
+  private final ClientCall read;
+  private final CounterReplay replay;
 
-    @Override
-    public String toString() {
-      return "the field %s of each %s".formatted(Json.of(name), type);
-    }
+  /** The entries that reached the node before it replied, in the order of their arrival. */
+  private final List<Entry> received;
+
+  MergeRules(CounterHistory history, CounterField field, ClientCall read) {
+    this.history = history;
+    this.field = field;
+    this.read = read;
+    this.replay = new CounterReplay(history, read);
+    this.received = field.entriesThatReached(read);
   }
 
   Optional<Finding> find() {
-    if (predictsReads(new Field("", "", false), Math::max)) {
-      return findOnlyOwnAdds();
-    }
-    Map<Field, TracedMessage> examples = new LinkedHashMap<>();
-    for (TracedMessage message : history.record().peerMessages()) {
-      JsonTree body = message.body();
-      for (String name : body.fieldNames()) {
-        boolean isMap =
-            body.get(name).fieldNames().stream().anyMatch(history.record().nodes()::contains);
-        Field field = new Field(message.type(), name, isMap);
-        if (message.dest().equals(read.node())
-            && message.arrivedNanos() <= read.endNanos()
-            && !Numbers.isBookkeeping(name)
-            && !field.numbersIn(message).isEmpty()) {
-          examples.put(field, message);
-        }
-      }
-    }
-    return Finding.firstAmong(
-        List.copyOf(examples.entrySet()),
-        example ->
-            findWrongMerge(example.getKey())
-                .map(
-                    finding ->
-                        finding.withRemedy(REMEDY).citing(example.getValue(), read.reply())));
+    return field.holdsDeltas(history) || !replay.dependsOn(received)
+        ? Optional.empty()
+        : Finding.first(this::findWrongMerge, this::findLoweredEntry);
   }
 
-  private Optional<Finding> findOnlyOwnAdds() {
-    return Optional.of(
-            Finding.of(
-                    Mistake.PARTIAL_SUM,
-                    "Its reads return only the sum of the adds that clients sent to it.")
-                .withRemedy(
-                    "A read must include the other nodes' adds. Check that they are sent, and what"
-                        + " the receiver does with them.")
-                .citing(read.reply())
-                .withDetails(TrafficRules.countByType(history.record().serverMessages())))
-        .filter(finding -> read.isFinal() && CounterHistory.valueOf(read) != 0);
-  }
-
-  private Optional<Finding> findWrongMerge(Field field) {
-    if (predictsReads(field, Math::max)) {
-      // Taking the maximum is right for a map, so something else must be wrong there.
-      return field.isMap
-          ? Optional.empty()
-          : wrongMerge(
-              ("It keeps the greater of its own total and %s, so concurrent adds at"
-                      + " different nodes are lost.")
-                  .formatted(field));
-    }
-    if (predictsReads(field, (own, received) -> received)) {
+  private Optional<Finding> findWrongMerge() {
+    boolean isPerNode = field.isMap() || field.holdsShares(history);
+    if (isPerNode && replay.predictsReads(received, Entry::owner, Math::max)) {
+      // Taking the maximum is right for totals that only grow.
       return wrongMerge(
-          "It replaces its %s with %s, even if that is older."
-              .formatted(field.isMap ? "totals" : "total", field));
+              "It keeps each node's greatest total from %s, although"
+                  + " negative adds lower these totals.")
+          .filter(finding -> !history.onlyGrows() && someTotalFell())
+          .map(
+              finding ->
+                  finding.withRemedy(
+                      "Keep each node's increments and decrements in two totals that only grow,"
+                          + " and subtract them for a read."));
     }
-    long allAdds =
-        CounterHistory.sumOf(history.adds().stream().filter(add -> !read.precedes(add)).toList());
-    if (history.onlyGrows()
-        && CounterHistory.valueOf(read) > allAdds
-        && predictsReads(field, Long::sum)) {
-      return Optional.of(
-          Finding.of(
-              Mistake.APPLIED_TWICE,
-              ("It adds %s to its total, although these messages repeat adds that it has"
-                      + " counted already.")
-                  .formatted(field)));
+    boolean isTooHigh = history.deficitOf(read) < 0 || !history.onlyGrows();
+    if (isTooHigh && replay.predictsReads(received, entry -> read.node(), Long::sum)) {
+      return wrongMerge(
+          "It adds %s to what it has, although that field holds totals, and so repeats"
+              + " adds that the node has counted already.");
+    }
+    boolean isImpossible =
+        history.onlyGrows() && CounterHistory.valueOf(read) > history.requestedSumBefore(read);
+    return Finding.first(
+        () -> isPerNode && !isImpossible ? findReplacedShares() : Optional.empty(),
+        () -> isImpossible ? Optional.empty() : findMergeIntoOneTotal(),
+        this::findMergeBySender);
+  }
+
+  private Optional<Finding> findMergeBySender() {
+    Function<Entry, String> sender = entry -> entry.message().src();
+    return wrongMerge(
+            field.isMap()
+                ? "It files all totals in %s under the sender, and not under"
+                    + " the nodes that they belong to."
+                : "It counts %s as the sender's own adds, but that number also"
+                    + " includes the adds of other nodes.")
+        .filter(finding -> history.onlyGrows() && history.deficitOf(read) < 0)
+        .filter(finding -> replay.predictsReads(received, sender, Math::max));
+  }
+
+  /** Returns whether some node sent a lower total of its own than it had sent before. */
+  private boolean someTotalFell() {
+    Map<String, Long> latest = new HashMap<>();
+    return field.entries().stream()
+        .filter(entry -> entry.owner().equals(entry.message().src()))
+        .anyMatch(
+            entry ->
+                Optional.ofNullable(latest.put(entry.owner(), entry.number())).orElse(0L)
+                    > entry.number());
+  }
+
+  private Optional<Finding> findReplacedShares() {
+    // A total that can fall is rightly replaced, as long as it comes from its owner.
+    boolean needsMaximum =
+        history.onlyGrows()
+            || received.stream().anyMatch(entry -> entry.owner().equals(read.node()));
+    return wrongMerge("It replaces its totals with %s, even if that is older.")
+        .filter(
+            finding ->
+                needsMaximum
+                    && replay.predictsReads(received, Entry::owner, (own, theirs) -> theirs));
+  }
+
+  private Optional<Finding> findMergeIntoOneTotal() {
+    if (replay.predictsReads(received, entry -> read.node(), Math::max)) {
+      // A field that has held the right sum loses no adds, as when the sum comes from a store.
+      long sum = history.acknowledgedSumBefore(read);
+      return wrongMerge(
+              "It keeps the greater of its own total and %s, so concurrent"
+                  + " adds at different nodes are lost.")
+          .filter(finding -> field.entries().stream().noneMatch(entry -> entry.number() == sum));
+    }
+    if (field.isMap()) {
+      return Optional.empty();
+    }
+    if (replay.predictsReads(received, entry -> read.node(), (own, theirs) -> theirs)) {
+      return wrongMerge(
+          "It replaces its total with %s, even if that lacks adds which it had counted.");
+    }
+    return wrongMerge("It keeps only one number for all its peers, which it takes from %s.")
+        .filter(
+            finding ->
+                history.record().nodes().size() > 2
+                    && (replay.predictsReads(received, entry -> "peers", (own, theirs) -> theirs)
+                        || replay.predictsReads(received, entry -> "peers", Math::max)));
+  }
+
+  /** Returns a finding whose claim has one placeholder, for the field. */
+  private Optional<Finding> wrongMerge(String claim) {
+    return Optional.of(
+        Finding.of(Mistake.WRONG_MERGE, claim.formatted(field))
+            .withRemedy(REMEDY)
+            .citing(received.get(received.size() - 1).message(), read.reply()));
+  }
+
+  /** Finds, in the node's own messages, a total that fell to a number which a peer had sent. */
+  private Optional<Finding> findLoweredEntry() {
+    if (!field.isMap()
+        || !history.onlyGrows()
+        || !history.record().transcript().kills().isEmpty()
+        || !neverSentOwnShare()) {
+      return Optional.empty();
+    }
+    Map<String, Entry> lastSent = new HashMap<>();
+    Map<List<Object>, Entry> lastReceived = new HashMap<>();
+    int next = 0;
+    for (Entry entry : field.entries()) {
+      TracedMessage message = entry.message();
+      while (next < received.size()
+          && received.get(next).message().arrivedNanos() <= message.timeNanos()) {
+        Entry arrived = received.get(next++);
+        lastReceived.put(List.of(arrived.owner(), arrived.number()), arrived);
+      }
+      Entry before = message.src().equals(read.node()) ? lastSent.put(entry.owner(), entry) : null;
+      Entry source = lastReceived.get(List.<Object>of(entry.owner(), entry.number()));
+      if (before != null
+          && source != null
+          && entry.owner().equals(read.node())
+          && entry.number() < before.number()
+          && source.message().arrivedNanos() > before.message().timeNanos()) {
+        return wrongMerge("It lets an older total in %s replace a newer one.")
+            .map(
+                finding ->
+                    finding
+                        .and(
+                            "Its own total fell from %d to %d."
+                                .formatted(before.number(), entry.number()))
+                        .citing(before.message(), source.message(), message));
+      }
     }
     return Optional.empty();
   }
 
-  private static Optional<Finding> wrongMerge(String claim) {
-    return Optional.of(Finding.of(Mistake.WRONG_MERGE, claim));
-  }
-
-  /** Returns whether a way of merging yields the wrong read, and most reads before it. */
-  private boolean predictsReads(Field field, BinaryOperator<Long> merge) {
-    List<TracedMessage> input =
-        history.record().messages().stream()
-            .filter(message -> message.dest().equals(read.node()) && message.hasArrived())
-            .sorted(Comparator.comparingLong(TracedMessage::arrivedNanos))
-            .toList();
-    Map<String, Long> totals = new HashMap<>();
-    int reads = 0;
-    int predicted = 0;
-    for (TracedMessage message : input) {
-      if (!message.isFromClient()) {
-        field.numbersIn(message).forEach((node, number) -> totals.merge(node, number, merge));
-      } else if (message.hasType("add")) {
-        totals.merge(read.node(), message.body().get("delta").integer().orElse(0L), Long::sum);
-      } else if (message.hasType("read") && message.reply().isPresent()) {
-        long sum = totals.values().stream().mapToLong(Long::longValue).sum();
-        boolean isRight = message.reply().get().body().get("value").isInteger(sum);
-        reads++;
-        predicted += isRight ? 1 : 0;
-        if (message.equals(read.request())) {
-          return isRight && predicted >= MIN_PREDICTED_READS && 3 * predicted >= 2 * reads;
-        }
-      }
-    }
-    return false;
+  private boolean neverSentOwnShare() {
+    return field.entries().stream()
+        .noneMatch(
+            entry ->
+                entry.owner().equals(read.node())
+                    && entry.number() >= history.shareOf(read.node()));
   }
 }
