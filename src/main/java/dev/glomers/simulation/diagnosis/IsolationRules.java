@@ -43,7 +43,7 @@ record IsolationRules(RunRecord record, ValueSearch search) {
                             + " just written.")
                     .withRemedy(
                         "Store each write, and put the result of each read into the reply's copy of"
-                            + " the transaction.")
+                            + " the transaction. In Go, a range loop yields copies of the steps.")
                     .citing(read.call.messages()));
   }
 
@@ -88,8 +88,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             .withRemedy(
                 returnsRealValues
                     ? "Return null for a key that has no value."
-                    : "Check how a read looks its key up, and return null for a key that has no"
-                        + " value.")
+                    : "Check that the result of a read reaches the reply (in Go, a range loop yields"
+                        + " copies), and how a read looks its key up. Return null for a missing key.")
             .citing(call.messages()));
   }
 
@@ -143,8 +143,8 @@ record IsolationRules(RunRecord record, ValueSearch search) {
                           + " saw that write.")
                       .formatted(reads.size()))
               .withRemedy(
-                  "If writes wait in a buffer until the commit, a read must look into that buffer"
-                      + " first.")
+                  "Carry out the steps in their order, and not all reads first. If writes wait in a"
+                      + " buffer until the commit, a read must look into that buffer first.")
               .citing(first.call.messages()));
     }
     return interferingWriter(first)

@@ -1,6 +1,5 @@
 package dev.glomers.simulation.diagnosis;
 
-import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Operation;
@@ -24,9 +23,6 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
   /** A node that commits a write within this time after a read counts as the leader at the read. */
   private static final long LEADERSHIP_NANOS = 1_000_000_000;
 
-  /** Clients guess the value in a cas, so a correct node refuses some of this many. */
-  private static final int MIN_UNCHECKED_CAS = 5;
-
   @Override
   public Optional<Finding> findMistake(Anomaly anomaly) {
     Optional<ClientCall> unexplained =
@@ -44,16 +40,22 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
             .toList();
     Case history =
         new Case(call, calls, new Counterfactual(record.history(), RequestRoutes.keyOf(call)));
+    RaftHistory raft = new RaftHistory(record);
+    RaftReplyRules raftRules = new RaftReplyRules(record, raft, call);
+    StateMachineRules stateMachine = new StateMachineRules(record, call);
+    List<ClientCall> missed = acknowledgedWritesIn(anomaly, call).stream().limit(1).toList();
     return Finding.first(
-            () -> findString(call),
+            stateMachine::findString,
             () -> findMissingReplication(anomaly),
             () -> findStaleStore(history),
-            () -> findLocalRead(history, anomaly),
+            new RaftSafetyRules(record, raft, call)::findBrokenRule,
+            () -> findLocalRead(history, missed, raftRules),
             () -> findFollowerRead(history),
+            () -> stateMachine.find(hasOneCopy(raft)),
             () -> findEffectiveRefusal(history),
             () -> findRepetition(history),
-            () -> findMissedWrite(history, anomaly),
-            () -> findUncheckedCas(history))
+            () -> Finding.firstAmong(missed, raftRules::findEarlyReply),
+            () -> findMissedWrite(history, anomaly))
         .map(finding -> finding.withDetails(Symptoms.linesOf(anomaly)));
   }
 
@@ -74,16 +76,14 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
         .collect(Collectors.toSet());
   }
 
-  private static Optional<Finding> findString(ClientCall call) {
-    if (!call.isOk() || !call.result("value").isString()) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Finding.of(
-                Mistake.GARBLED_VALUE,
-                call.node() + " returned a string, but clients write only integers.")
-            .withRemedy("Store each value as the number that arrived.")
-            .citing(call.messages()));
+  /** Returns whether one node, one store or one leader has decided all operations. */
+  private boolean hasOneCopy(RaftHistory raft) {
+    boolean usesOnlyLinKv =
+        !record.storeCalls().isEmpty()
+            && record.peerMessages().isEmpty()
+            && record.storeCalls().stream().allMatch(call -> call.store().equals("lin-kv"));
+    return record.transcript().kills().isEmpty()
+        && (record.nodes().size() == 1 || usesOnlyLinKv || raft.leaderships().size() == 1);
   }
 
   private Optional<Finding> findMissingReplication(Anomaly anomaly) {
@@ -110,10 +110,11 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
   }
 
   /** Finds that the reads which a node answered alone are all that is wrong with the history. */
-  private Optional<Finding> findLocalRead(Case history, Anomaly anomaly) {
+  private Optional<Finding> findLocalRead(
+      Case history, List<ClientCall> writes, RaftReplyRules raftRules) {
     List<ClientCall> local =
         history.calls.stream()
-            .filter(call -> call.hasType("read") && call.wasAnswered() && routes.decidedAlone(call))
+            .filter(call -> onlyReads(call) && routes.decidedAlone(call))
             .toList();
     if (record.nodes().size() < 2
         || !local.contains(history.unexplained)
@@ -122,16 +123,24 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
     }
     // A node's copy cannot lack a write that the node itself decided, unless it forgot the write.
     String reader = history.unexplained.node();
-    List<ClientCall> writes = acknowledgedWritesIn(anomaly, history.unexplained);
     boolean missedAnotherNodesWrite =
         !writes.isEmpty() && !routes.deciderOf(writes.get(0)).equals(reader);
     // A node that goes on to commit writes is the rightful leader, and so may read its own copy.
     long readNanos = history.unexplained.startNanos();
     boolean isLeader = routes.decidesWrites(reader, readNanos, readNanos + LEADERSHIP_NANOS);
-    if (!missedAnotherNodesWrite || isLeader || record.transcript().wasKilledOrPaused(reader)) {
+    if (!missedAnotherNodesWrite || record.transcript().wasKilledOrPaused(reader)) {
       return Optional.empty();
     }
-    return Optional.of(localRead(history.unexplained));
+    Finding finding = localRead(history.unexplained);
+    return Finding.first(
+        () -> raftRules.findEarlyReply(writes.get(0)),
+        () -> raftRules.explainLocalRead(finding, writes.get(0)),
+        () -> Optional.of(finding).filter(unused -> !isLeader));
+  }
+
+  /** Returns whether a call was answered and changed nothing: a read, or a cas that failed. */
+  private static boolean onlyReads(ClientCall call) {
+    return call.hasType("read") ? call.wasAnswered() : call.gotRegularRefusal();
   }
 
   /** Finds one local read, at a node that never leads, which makes a later call look wrong. */
@@ -164,9 +173,9 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
   private static Finding localRead(ClientCall read) {
     return Finding.of(
             Mistake.STALE_LOCAL_READ,
-            ("%s answered a read from its own copy, without hearing from any other node,"
+            ("%s answered a %s from its own copy, without hearing from any other node,"
                     + " and that copy was out of date.")
-                .formatted(read.node()))
+                .formatted(read.node(), read.type()))
         .withRemedy(
             "A follower lags behind, and a leader may have been replaced without knowing it. Put"
                 + " reads into the log, or confirm with a majority before you reply.")
@@ -316,34 +325,5 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
       return Optional.empty();
     }
     return Optional.of(finding.citing(write.messages()).citing(later.messages()));
-  }
-
-  /**
-   * Finds that a cas succeeded on the wrong value, in a run in which no cas ever fails that test.
-   */
-  private Optional<Finding> findUncheckedCas(Case history) {
-    List<ClientCall> all = record.clientCalls("cas");
-    boolean someWereRefused =
-        all.stream()
-            .anyMatch(
-                call ->
-                    call.gotError()
-                        && call.result("code").isInteger(ErrorCode.PRECONDITION_FAILED.code()));
-    long accepted = all.stream().filter(ClientCall::isOk).count();
-    if (!history.unexplained.hasType("cas")
-        || !history.unexplained.isOk()
-        || someWereRefused
-        || accepted < MIN_UNCHECKED_CAS) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Finding.of(
-                Mistake.CAS_DOES_NOT_COMPARE,
-                ("A cas succeeded although the key held another value, and none of %d"
-                        + " was ever refused for that reason.")
-                    .formatted(all.size()))
-            .withRemedy(
-                "Compare from with the key's value, and reply with error 22 if they differ.")
-            .citing(history.unexplained.messages()));
   }
 }

@@ -2,6 +2,7 @@ package dev.glomers.simulation.diagnosis;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -55,9 +56,11 @@ record RequestRoutes(RunRecord record) {
                     && deciderOf(call).equals(node));
   }
 
-  /** Returns whether a copy of the request reached a server that did not refuse it. */
+  /** Returns whether a node had sent a request, before its reply, to a server that accepted it. */
   boolean wasAcceptedElsewhere(ClientCall call) {
-    return copiesOf(call).stream().anyMatch(copy -> copy.hasArrived() && !copy.wasRefused());
+    return copiesOf(call).stream()
+        .filter(copy -> copy.src().equals(call.node()) && call.spans(copy))
+        .anyMatch(copy -> copy.hasArrived() && !copy.wasRefused());
   }
 
   /**
@@ -68,6 +71,7 @@ record RequestRoutes(RunRecord record) {
     List<TracedMessage> sent =
         copiesOf(call).stream()
             .filter(copy -> copy.src().equals(call.node()) && !copy.isReply())
+            .filter(copy -> RaftMessage.parse(copy, Optional.empty()).isEmpty())
             .toList();
     boolean hasOneReceiver = sent.stream().map(TracedMessage::dest).distinct().count() == 1;
     return hasOneReceiver

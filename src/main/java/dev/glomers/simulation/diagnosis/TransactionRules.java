@@ -1,6 +1,7 @@
 package dev.glomers.simulation.diagnosis;
 
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.transaction.ReadEvidence;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,9 @@ final class TransactionRules implements DataRules {
   /** Kinds of anomalies in which a write did not reach a node that had to see it. */
   private static final Set<String> MISSED_WRITE_KINDS =
       Set.of("diverged", "lost-write", "lost-append");
+
+  /** The number of transactions, besides those of an anomaly, that are searched for its cause. */
+  private static final int MAX_READERS = 40;
 
   private final RunRecord record;
   private final ValueSearch search;
@@ -36,15 +40,80 @@ final class TransactionRules implements DataRules {
     IsolationRules isolationRules = new IsolationRules(record, search);
     return Finding.first(
         isolationRules::findEmptyReads,
+        () -> findVisibleAbort(anomaly, calls),
+        () -> usesLists ? new ListRules(record, search).find() : Optional.empty(),
         () -> usesLists ? new KeyCollisionRule(record).findAmongLists() : Optional.empty(),
         () ->
             usesLists ? Finding.firstAmong(calls, this::findListMistakeInStore) : Optional.empty(),
         () -> isolationRules.find(anomaly, calls),
         () -> findMissingReplication(anomaly, calls),
+        () -> new MissedWriteRules(record, search).find(),
         () ->
             MISSED_WRITE_KINDS.contains(anomaly.kind())
                 ? findMissedWrite(anomaly.kind())
+                : Optional.empty(),
+        () ->
+            usesLists
+                ? Finding.firstAmong(readersOfKeysIn(calls), this::findListMistakeInStore)
                 : Optional.empty());
+  }
+
+  /** Returns the first transactions that missed an append to a key which the given ones access. */
+  private List<ClientCall> readersOfKeysIn(List<ClientCall> calls) {
+    Set<Integer> keys = new HashSet<>();
+    calls.forEach(call -> TransactionStep.requestedBy(call).forEach(step -> keys.add(step.key())));
+    return record.successfulCalls("txn").stream()
+        .filter(
+            call ->
+                TransactionStep.requestedBy(call).stream()
+                    .anyMatch(step -> step.isRead() && keys.contains(step.key())))
+        .limit(MAX_READERS)
+        .filter(call -> !missedAppends(call).isEmpty())
+        .toList();
+  }
+
+  /** Finds the way by which a write got out of a transaction that lost its cas and aborted. */
+  private Optional<Finding> findVisibleAbort(Anomaly anomaly, List<ClientCall> calls) {
+    if (!(anomaly.evidence() instanceof ReadEvidence.AbortedRead read) || calls.size() != 2) {
+      return Optional.empty();
+    }
+    ClientCall writer = calls.get(1);
+    ClientValue value = new ClientValue(read.read().key(), read.value());
+    List<StoreCall> during = record.storeCallsDuring(writer);
+    Optional<StoreCall> refused = during.stream().filter(StoreCall::isRefusedCas).findFirst();
+    if (refused.isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<StoreCall> stored =
+        during.stream()
+            .filter(
+                call ->
+                    call.changedValue() && value.isStoredAs(call.access().key(), call.valueAfter()))
+            .filter(call -> call.request().id() < refused.get().request().id())
+            .findFirst();
+    String claim =
+        "%s aborted a transaction after a refused cas, but %s later read its %s."
+            .formatted(writer.node(), calls.get(0).node(), value);
+    return Optional.of(
+        Finding.of(Mistake.REFUSED_WRITE_TOOK_EFFECT, claim)
+            .and(
+                stored
+                    .map(
+                        call ->
+                            "The node had already put that value into %s."
+                                .formatted(call.location()))
+                    .orElse(""))
+            .withRemedy(
+                stored.isPresent()
+                    ? "Nothing may become visible before the one cas that commits. Write new values"
+                        + " under new keys, and then switch a single root to them."
+                    : "Look for a cache or a state that the transaction changes in place. Work on a"
+                        + " deep copy, and keep it only if the cas succeeds.")
+            .citing(writer.messages())
+            .citing(
+                stored.orElse(refused.get()).request(),
+                refused.get().reply(),
+                calls.get(0).reply()));
   }
 
   /** Follows the appends that a transaction made or missed through the stores. */
@@ -57,8 +126,31 @@ final class TransactionRules implements DataRules {
         () -> Finding.firstAmong(ClientValue.writtenBy(call), storeRules::findLoss),
         () -> Finding.firstAmong(missed, storeRules::findLoss),
         () -> Finding.firstAmong(missed, value -> storeRules.findStaleRead(value, call)),
-        () -> Finding.firstAmong(missed, value -> storeRules.findUnusedRead(value, call)),
+        () ->
+            Finding.firstAmong(missed, value -> storeRules.findUnusedRead(value, call))
+                .map(finding -> addOrigin(finding, call)),
         () -> Finding.firstAmong(missed, value -> storeRules.findAnswerFromMemory(value, call)));
+  }
+
+  /** Rules out a mistake in decoding if the node returns what it has itself put into the store. */
+  private Finding addOrigin(Finding unusedRead, ClientCall reader) {
+    boolean returnsOwnValues =
+        ClientValue.returnedBy(reader).stream()
+            .flatMap(value -> search.writerOf(value).stream())
+            .anyMatch(writer -> writer.precedes(reader));
+    boolean missesOwnValues =
+        missedAppends(reader).stream()
+            .flatMap(value -> search.writerOf(value).stream())
+            .anyMatch(writer -> writer.node().equals(reader.node()));
+    if (!returnsOwnValues || missesOwnValues) {
+      return unusedRead;
+    }
+    return unusedRead
+        .and("The reply has other stored values, and lacks only some that other nodes wrote.")
+        .withRemedy(
+            "The nodes do not look for a key in the same place. Look for a hash function that"
+                + " differs between processes, as the built-in ones of Ruby and Python do, or for a"
+                + " local copy that takes precedence over the store.");
   }
 
   /** Returns the appends that were acknowledged before a transaction, and that its reads lack. */

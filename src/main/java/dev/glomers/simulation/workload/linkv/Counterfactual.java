@@ -3,8 +3,11 @@ package dev.glomers.simulation.workload.linkv;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.linkv.LinKvWorkload.KeyRequest;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +28,17 @@ public final class Counterfactual {
 
   private Counterfactual(List<Operation> operations) {
     this.operations = operations;
+  }
+
+  /** Returns the history of each key. */
+  public static List<Counterfactual> ofEachKey(History history) {
+    Map<Integer, List<Operation>> operationsByKey = new TreeMap<>();
+    for (Operation operation : history.operations()) {
+      if (operation.request() instanceof KeyRequest request) {
+        operationsByKey.computeIfAbsent(request.key(), unused -> new ArrayList<>()).add(operation);
+      }
+    }
+    return operationsByKey.values().stream().map(Counterfactual::new).toList();
   }
 
   /** Returns the history as it was when an operation completed. */
@@ -61,11 +75,46 @@ public final class Counterfactual {
                         : Stream.of(operation)));
   }
 
-  private static boolean isLinearizable(Stream<Operation> history) {
+  /** Tests whether a register with a mistake could have produced the history. */
+  public boolean isLinearizableAs(RegisterVariant variant) {
+    int firstWrite =
+        operations.stream()
+            .filter(operation -> operation.isOk() && !operation.is(LinKvWorkload.Read.class))
+            .mapToInt(Operation::completion)
+            .min()
+            .orElse(Integer.MAX_VALUE);
     return Linearizer.check(
-            history
-                .flatMap(operation -> LinKvChecker.toRegisterOperation(operation).stream())
+            toSteps(operations.stream()).stream()
+                .flatMap(
+                    step ->
+                        variant
+                            .translate(step, step.operation().invocation() < firstWrite)
+                            .stream())
                 .toList())
         instanceof Linearizer.Linearizable;
+  }
+
+  /** Counts, up to a limit, the results that must be doubted to make the history linearizable. */
+  public int countWrongResults(int limit) {
+    List<Operation> history = new ArrayList<>(operations);
+    int count = 0;
+    while (count < limit
+        && Linearizer.check(toSteps(history.stream()))
+            instanceof Linearizer.NotLinearizable wrong) {
+      Operation operation = wrong.operation().operation();
+      history.set(history.indexOf(operation), operation.pendingCopy());
+      count++;
+    }
+    return count;
+  }
+
+  private static boolean isLinearizable(Stream<Operation> history) {
+    return Linearizer.check(toSteps(history)) instanceof Linearizer.Linearizable;
+  }
+
+  private static List<RegisterOperation> toSteps(Stream<Operation> history) {
+    return history
+        .flatMap(operation -> LinKvChecker.toRegisterOperation(operation).stream())
+        .toList();
   }
 }

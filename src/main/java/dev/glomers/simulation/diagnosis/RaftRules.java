@@ -1,0 +1,56 @@
+package dev.glomers.simulation.diagnosis;
+
+import dev.glomers.protocol.ErrorCode;
+import java.util.Optional;
+
+/**
+ * The entry to the rules for nodes that implement Raft. {@link RaftMessage} recognizes the
+ * messages, and {@link RaftHistory} groups them into elections and leaderships. Then:
+ *
+ * <ul>
+ *   <li>{@link RaftSafetyRules} explains wrong data by a broken rule of the paper's Figure 2;
+ *   <li>{@link RaftReplyRules} explains wrong data by a leader that answered too early;
+ *   <li>{@link RaftElectionRules} explains why no leader is elected;
+ *   <li>{@link UnstableLeaderRule} explains why no leader stays;
+ *   <li>{@link RaftProgressRules} finds the step at which requests stop under a stable leader.
+ * </ul>
+ */
+final class RaftRules {
+  private RaftRules() {}
+
+  /** Explains a call that timed out, or that a node refused because it is not available. */
+  static Optional<Finding> explainFailedCall(ClientCall call, RunRecord record) {
+    if (call.operation() == null || !lackedLeader(call)) {
+      return Optional.empty();
+    }
+    RaftHistory raft = new RaftHistory(record);
+    // After a broken safety rule the logs differ, and any stall may be its consequence.
+    return Finding.first(
+            () -> new RaftElectionRules(record, raft).findMissingLeader(call),
+            () ->
+                new RaftProgressRules(record, raft)
+                    .find(
+                        record.clientCalls().stream()
+                            .filter(other -> other.operation() != null && lackedLeader(other))
+                            .filter(
+                                other -> other.timedOut() == call.timedOut() || isEarly(call, raft))
+                            .toList()),
+            new UnstableLeaderRule(record, raft)::find)
+        .map(stall -> new RaftSafetyRules(record, raft, call).findBrokenRule().orElse(stall));
+  }
+
+  /** Returns whether a call came before the first leader, so that it was bound to fail. */
+  private static boolean isEarly(ClientCall call, RaftHistory raft) {
+    return raft.newestLeadershipAt(call.startNanos()).isEmpty();
+  }
+
+  /** Returns whether a call failed in a way in which calls fail when no leader serves them. */
+  private static boolean lackedLeader(ClientCall call) {
+    if (!call.gotError()) {
+      return call.timedOut();
+    }
+    return call.result("code").isInteger(ErrorCode.TEMPORARILY_UNAVAILABLE.code())
+        || call.result("code").isInteger(ErrorCode.TIMEOUT.code())
+        || call.result("text").text().matches("(?is).*leader.*");
+  }
+}
