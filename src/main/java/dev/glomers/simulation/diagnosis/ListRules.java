@@ -27,7 +27,7 @@ record ListRules(RunRecord record, ValueSearch search) {
             reads.stream()
                 .filter(read -> new HashSet<>(read.values).size() < read.values.size())
                 .findFirst()
-                .flatMap(this::findRepetition));
+                .flatMap(read -> findRepetition(read, reads)));
   }
 
   /** Finds that no list has two elements, although the keys are appended to again. */
@@ -83,7 +83,7 @@ record ListRules(RunRecord record, ValueSearch search) {
   }
 
   /** Explains the first element that a list has twice, by what its transaction went through. */
-  private Optional<Finding> findRepetition(Read read) {
+  private Optional<Finding> findRepetition(Read read, List<Read> reads) {
     Set<Integer> seen = new HashSet<>();
     int index = 0;
     while (seen.add(read.values.get(index))) {
@@ -95,11 +95,28 @@ record ListRules(RunRecord record, ValueSearch search) {
         .flatMap(
             writer ->
                 Finding.first(
-                    () -> findRepeatedAttempt(value, writer),
+                    () ->
+                        findRepeatedAttempt(value, writer)
+                            .filter(unused -> allRepeatedWereRefused(reads)),
                     () -> findRepeatedDelivery(value, read.call)))
         .map(
             finding ->
                 finding.after("A list has %s twice.".formatted(value)).citing(read.call.reply()));
+  }
+
+  /** Returns whether each element that any list repeats had met a refused cas. */
+  private boolean allRepeatedWereRefused(List<Read> reads) {
+    Set<ClientValue> repeated = new HashSet<>();
+    for (Read read : reads) {
+      Set<Integer> seen = new HashSet<>();
+      read.values.stream()
+          .filter(value -> !seen.add(value))
+          .forEach(value -> repeated.add(new ClientValue(read.key, value)));
+    }
+    return repeated.stream()
+        .flatMap(value -> search.writerOf(value).stream())
+        .allMatch(
+            writer -> record.storeCallsDuring(writer).stream().anyMatch(StoreCall::isRefusedCas));
   }
 
   private Optional<Finding> findRepeatedAttempt(ClientValue value, ClientCall writer) {
@@ -107,25 +124,21 @@ record ListRules(RunRecord record, ValueSearch search) {
         record.storeCallsDuring(writer).stream()
             .filter(call -> call.request().hasType("cas"))
             .toList();
+
     return attempts.stream()
         .filter(cas -> cas.isRefusedCas() && !cas.equals(attempts.get(attempts.size() - 1)))
-        .filter(cas -> record.concurrentCalls(writer).isEmpty() || holds(cas, value))
         .findFirst()
         .map(
             cas ->
                 Finding.of(
                         Mistake.APPLIED_TWICE,
-                        "The store had refused a cas of its transaction, and %s had tried again."
+                        "While its transaction ran, the store had refused a cas, and %s had tried again."
                             .formatted(writer.node()))
                     .withRemedy(
                         "A retry must not build on the failed attempt. Work on a deep copy of the"
                             + " state, and do not repeat appends that are stored already.")
                     .citing(writer.request())
                     .citing(cas.messages()));
-  }
-
-  private static boolean holds(StoreCall cas, ClientValue value) {
-    return value.isStoredAs(cas.access().key(), cas.proposal());
   }
 
   private Optional<Finding> findRepeatedDelivery(ClientValue value, ClientCall reader) {
@@ -136,6 +149,8 @@ record ListRules(RunRecord record, ValueSearch search) {
             .carriersOf(value)
             .filter(message -> record.isBetweenNodes(message) && !message.isReply())
             .filter(message -> message.dest().equals(reader.node()))
+            // Raft repeats entries without harm.
+            .filter(message -> RaftMessage.parse(message, Optional.empty()).isEmpty())
             .filter(message -> message.arrivedNanos() <= reader.endNanos())
             .limit(2)
             .toList();

@@ -142,7 +142,9 @@ final class MissedWriteRules {
 
   /** Finds that before each miss, a message had delivered the older state which the read shows. */
   private Optional<Finding> findOverwriteByPeer() {
-    if (hits.size() < MIN_WRITES || samples().stream().anyMatch(m -> carrierOf(m).isEmpty())) {
+    if (hits.size() < MIN_WRITES
+        || countWrites(misses) < MIN_WRITES
+        || samples().stream().anyMatch(miss -> carrierOf(miss).isEmpty())) {
       return Optional.empty();
     }
     Observation first = misses.get(0);

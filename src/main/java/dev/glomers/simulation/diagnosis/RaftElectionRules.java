@@ -197,7 +197,7 @@ record RaftElectionRules(RunRecord record, RaftHistory raft) {
               .withRemedy(
                   "Look at the conditions for a vote. An equal log is good enough, both sides must"
                       + " compute the last index alike, the term is equal once the voter has"
-                      + " adopted it, and votedFor must start as the value that means none."));
+                      + " adopted it, and votedFor must be empty at the start and in each new term."));
     }
     return Optional.of(
         finding

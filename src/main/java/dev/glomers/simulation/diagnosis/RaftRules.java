@@ -20,12 +20,14 @@ final class RaftRules {
 
   /** Explains a call that timed out, or that a node refused because it is not available. */
   static Optional<Finding> explainFailedCall(ClientCall call, RunRecord record) {
-    if (call.operation() == null || !lackedLeader(call)) {
+    boolean isOfKvStore = call.type().matches("read|write|cas") && RequestRoutes.keyOf(call) >= 0;
+    if (!(isOfKvStore || call.hasType("txn")) || !lackedLeader(call)) {
       return Optional.empty();
     }
     RaftHistory raft = new RaftHistory(record);
     // After a broken safety rule the logs differ, and any stall may be its consequence.
     return Finding.first(
+            () -> findMissingElection(call, record),
             () -> new RaftElectionRules(record, raft).findMissingLeader(call),
             () ->
                 new RaftProgressRules(record, raft)
@@ -37,6 +39,30 @@ final class RaftRules {
                             .toList()),
             new UnstableLeaderRule(record, raft)::find)
         .map(stall -> new RaftSafetyRules(record, raft, call).findBrokenRule().orElse(stall));
+  }
+
+  /** Finds nodes that wait for a leader, but never try to elect one. */
+  private static Optional<Finding> findMissingElection(ClientCall call, RunRecord record) {
+    if (!mentionsLeader(call)
+        || !record.serverMessages().isEmpty()
+        || record.clientCalls().stream()
+            .anyMatch(other -> other.operation() != null && other.isOk())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        record.nodes().size() == 1
+            ? Finding.of(
+                    Mistake.REFUSES_REQUESTS,
+                    "The only node refused every request, because it never became the leader.")
+                .withRemedy(
+                    "A candidate's own vote can be a majority. Count the votes when the election"
+                        + " begins, and not only when a reply arrives.")
+            : Finding.of(
+                    Mistake.REFUSES_REQUESTS,
+                    "The nodes refused every request for lack of a leader, but never sent each other a message, so no election began.")
+                .withRemedy(
+                    "Check that the election timer is started, that it can expire and take its lock,"
+                        + " and that the peers are taken from init and not before it."));
   }
 
   /** Returns whether a call came before the first leader, so that it was bound to fail. */
@@ -51,6 +77,10 @@ final class RaftRules {
     }
     return call.result("code").isInteger(ErrorCode.TEMPORARILY_UNAVAILABLE.code())
         || call.result("code").isInteger(ErrorCode.TIMEOUT.code())
-        || call.result("text").text().matches("(?is).*leader.*");
+        || mentionsLeader(call);
+  }
+
+  private static boolean mentionsLeader(ClientCall call) {
+    return call.gotError() && call.result("text").text().matches("(?is).*leader.*");
   }
 }

@@ -51,7 +51,7 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
             new RaftSafetyRules(record, raft, call)::findBrokenRule,
             () -> findLocalRead(history, missed, raftRules),
             () -> findFollowerRead(history),
-            () -> stateMachine.find(hasOneCopy(raft)),
+            () -> stateMachine.find(hasOneCopy(raft, call)),
             () -> findEffectiveRefusal(history),
             () -> findRepetition(history),
             () -> Finding.firstAmong(missed, raftRules::findEarlyReply),
@@ -77,13 +77,14 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
   }
 
   /** Returns whether one node, one store or one leader has decided all operations. */
-  private boolean hasOneCopy(RaftHistory raft) {
+  private boolean hasOneCopy(RaftHistory raft, ClientCall wrong) {
     boolean usesOnlyLinKv =
         !record.storeCalls().isEmpty()
             && record.peerMessages().isEmpty()
             && record.storeCalls().stream().allMatch(call -> call.store().equals("lin-kv"));
     return record.transcript().kills().isEmpty()
-        && (record.nodes().size() == 1 || usesOnlyLinKv || raft.leaderships().size() == 1);
+        && (record.nodes().size() == 1
+            || ((usesOnlyLinKv || raft.leaderships().size() == 1) && !routes.decidedAlone(wrong)));
   }
 
   private Optional<Finding> findMissingReplication(Anomaly anomaly) {

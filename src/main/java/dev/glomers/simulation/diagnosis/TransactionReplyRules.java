@@ -219,8 +219,8 @@ final class TransactionReplyRules {
     }
     return found(
         "contains %s, which is a step of another transaction.".formatted(foreign.get(0)),
-        "The handlers share the variable that holds the request or the result. Create it anew for"
-            + " each request.");
+        "Look for a variable that the handlers share for the request or the result, or for a"
+            + " result that is matched with the wrong request.");
   }
 
   /** Describes steps that are left out or repeated, and whether only concurrency provokes that. */

@@ -37,25 +37,40 @@ final class TransactionRules implements DataRules {
         anomaly.evidence().operations().stream()
             .flatMap(operation -> record.firstCallOf(operation).stream())
             .toList();
+    boolean missesWrites = MISSED_WRITE_KINDS.contains(anomaly.kind());
+    boolean storesLists = usesLists && !record.storeCalls().isEmpty();
     IsolationRules isolationRules = new IsolationRules(record, search);
     return Finding.first(
         isolationRules::findEmptyReads,
         () -> findVisibleAbort(anomaly, calls),
         () -> usesLists ? new ListRules(record, search).find() : Optional.empty(),
-        () -> usesLists ? new KeyCollisionRule(record).findAmongLists() : Optional.empty(),
+        () -> storesLists ? new KeyCollisionRule(record).findAmongLists() : Optional.empty(),
         () ->
-            usesLists ? Finding.firstAmong(calls, this::findListMistakeInStore) : Optional.empty(),
+            storesLists
+                ? Finding.firstAmong(calls, this::findListMistakeInStore)
+                : Optional.empty(),
+        () -> storesLists ? findMistakeAtRoot(calls) : Optional.empty(),
         () -> isolationRules.find(anomaly, calls),
         () -> findMissingReplication(anomaly, calls),
         () -> new MissedWriteRules(record, search).find(),
+        () -> missesWrites ? new IgnoredReplicationRule(record, search).find() : Optional.empty(),
+        () -> missesWrites ? findMissedWrite(anomaly.kind()) : Optional.empty(),
         () ->
-            MISSED_WRITE_KINDS.contains(anomaly.kind())
-                ? findMissedWrite(anomaly.kind())
-                : Optional.empty(),
-        () ->
-            usesLists
+            storesLists
                 ? Finding.firstAmong(readersOfKeysIn(calls), this::findListMistakeInStore)
                 : Optional.empty());
+  }
+
+  private Optional<Finding> findMistakeAtRoot(List<ClientCall> calls) {
+    RootRules rules = new RootRules(record);
+    return Finding.first(
+        rules::findLostCommit,
+        () ->
+            Finding.firstAmong(
+                calls.stream()
+                    .filter(call -> call.isOk() && !missedAppends(call).isEmpty())
+                    .toList(),
+                rules::findOldRoot));
   }
 
   /** Returns the first transactions that missed an append to a key which the given ones access. */
@@ -84,11 +99,11 @@ final class TransactionRules implements DataRules {
     if (refused.isEmpty()) {
       return Optional.empty();
     }
+    // A value under a new key is harmless as long as nothing points to that key.
     Optional<StoreCall> stored =
         during.stream()
-            .filter(
-                call ->
-                    call.changedValue() && value.isStoredAs(call.access().key(), call.valueAfter()))
+            .filter(call -> call.changedValue() && call.before() != null)
+            .filter(call -> value.isStoredAs(call.access().key(), call.valueAfter()))
             .filter(call -> call.request().id() < refused.get().request().id())
             .findFirst();
     String claim =
@@ -107,7 +122,7 @@ final class TransactionRules implements DataRules {
                 stored.isPresent()
                     ? "Nothing may become visible before the one cas that commits. Write new values"
                         + " under new keys, and then switch a single root to them."
-                    : "Look for a cache or a state that the transaction changes in place. Work on a"
+                    : "Look for a cache, a state or a stored value that the transaction changes in place. Work on a"
                         + " deep copy, and keep it only if the cas succeeds.")
             .citing(writer.messages())
             .citing(
@@ -118,7 +133,7 @@ final class TransactionRules implements DataRules {
 
   /** Follows the appends that a transaction made or missed through the stores. */
   private Optional<Finding> findListMistakeInStore(ClientCall call) {
-    if (record.storeCalls().isEmpty() || !call.isOk()) {
+    if (!call.isOk()) {
       return Optional.empty();
     }
     List<ClientValue> missed = missedAppends(call);
@@ -132,23 +147,17 @@ final class TransactionRules implements DataRules {
         () -> Finding.firstAmong(missed, value -> storeRules.findAnswerFromMemory(value, call)));
   }
 
-  /** Rules out a mistake in decoding if the node returns what it has itself put into the store. */
+  /** Rules out a mistake in decoding if the node does return other values of its peers. */
   private Finding addOrigin(Finding unusedRead, ClientCall reader) {
-    boolean returnsOwnValues =
-        ClientValue.returnedBy(reader).stream()
-            .flatMap(value -> search.writerOf(value).stream())
-            .anyMatch(writer -> writer.precedes(reader));
-    boolean missesOwnValues =
-        missedAppends(reader).stream()
-            .flatMap(value -> search.writerOf(value).stream())
-            .anyMatch(writer -> writer.node().equals(reader.node()));
-    if (!returnsOwnValues || missesOwnValues) {
+    if (record.successfulCalls("txn").stream()
+        .filter(call -> call.node().equals(reader.node()))
+        .allMatch(call -> search.foreignValuesOf(call).isEmpty())) {
       return unusedRead;
     }
     return unusedRead
-        .and("The reply has other stored values, and lacks only some that other nodes wrote.")
+        .and("It does return other values that its peers have stored, so it can decode them.")
         .withRemedy(
-            "The nodes do not look for a key in the same place. Look for a hash function that"
+            "Check that all nodes look for a key in the same place. Look for a hash function that"
                 + " differs between processes, as the built-in ones of Ruby and Python do, or for a"
                 + " local copy that takes precedence over the store.");
   }
@@ -176,7 +185,13 @@ final class TransactionRules implements DataRules {
     }
     return NoCommunicationRule.find(record)
         .map(finding -> finding.and("Each therefore runs transactions on a database of its own."))
-        .map(finding -> finding.withDetails(Symptoms.linesOf(anomaly)));
+        .map(
+            finding ->
+                finding
+                    .withRemedy(
+                        Remedies.REPLICATE
+                            + " This workload sends no topology, so take the peers from init.")
+                    .withDetails(Symptoms.linesOf(anomaly)));
   }
 
   /**

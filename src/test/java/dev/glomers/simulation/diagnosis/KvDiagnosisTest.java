@@ -18,6 +18,8 @@ class KvDiagnosisTest {
           KV_CAS_MISMATCH_IS_ERROR_20 | error 20, a missing key, for keys that exist
           KV_MISSING_KEY_IS_ZERO | a missing key as the value 0
           KV_ZERO_IS_MISSING | holds 0 as a missing key
+          RAFT_NEVER_STANDS | no election began
+          RAFT_IGNORES_OWN_MAJORITY | own vote can be a majority
           RAFT_NEEDS_TOO_MANY_VOTES | received the votes of . of the 3 nodes.*never sent an append
           RAFT_WANTS_LONGER_LOG | never voted before refused.*An equal log is good enough
           RAFT_KEEPS_OLD_VOTE | had voted in an earlier term.*clear votedFor

@@ -13,6 +13,8 @@ class TransactionDiagnosisTest {
       textBlock =
           """
           TXN_READS_ZERO_FOR_MISSING_KEY | returned 0 for a key
+          TXN_IGNORES_COPIES | Look at the handler of copy
+          TXN_APPLIES_COPIED_READS | a read step with that result
           TXN_FORGETS_ITS_WRITES | No transaction ever saw the latest write
           TXN_NEVER_OVERWRITES | Only the first write of a key
           TXN_COMMITS_ONLY_LAST_WRITE | Only the last write of each transaction
@@ -27,9 +29,11 @@ class TransactionDiagnosisTest {
           TXN_REPLY_REPEATS_STEPS | replies repeat steps
           TXN_REPLY_HAS_OBJECTS | as objects, instead of arrays
           TXN_REPLY_RENAMES_WRITES | the step has another name
+          LIST_IGNORES_REFUSED_ROOT | acknowledged the request all the same
+          LIST_WRITES_ROOT_WITHOUT_CAS | wrote it without cas
           LIST_PREPENDS | newest element first
           LIST_APPEND_REPLACES | each append replaces the list
-          LIST_RETRY_APPENDS_AGAIN | twice. The store had refused a cas
+          LIST_RETRY_APPENDS_AGAIN | twice. While its transaction ran, the store had refused
           LIST_ABORT_STAYS_IN_CACHE | aborted a transaction after a refused cas.*deep copy
           """)
   void causeShowsTheFactsThatProveIt(TransactionBug bug, String pattern) {

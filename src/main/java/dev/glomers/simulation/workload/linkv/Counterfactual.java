@@ -55,11 +55,9 @@ public final class Counterfactual {
             .toList());
   }
 
-  /** Tests the history in which some operations may not have happened, whatever their replies. */
+  /** Tests the history without some operations that have changed nothing, such as reads. */
   public boolean isLinearizableWithout(Set<Operation> doubted) {
-    return isLinearizable(
-        operations.stream()
-            .map(operation -> doubted.contains(operation) ? operation.pendingCopy() : operation));
+    return isLinearizable(operations.stream().filter(operation -> !doubted.contains(operation)));
   }
 
   /**
