@@ -19,11 +19,15 @@ import java.util.TreeSet;
 record RaftReplyRules(RunRecord record, RaftHistory raft, ClientCall wrong) {
   /** Section 5.3: a leader replies to a write only when a majority has stored its entry. */
   Optional<Finding> findEarlyReply(ClientCall write) {
+    return findReplyWithoutMajority(write).filter(unused -> mayHaveBeenLost(write));
+  }
+
+  private Optional<Finding> findReplyWithoutMajority(ClientCall write) {
     String leader = new RequestRoutes(record).deciderOf(write);
     Optional<RaftMessage> lastAppend =
         raft.lastSentBy(leader, write.endNanos()).filter(sent -> sent.kind() == Kind.APPEND);
     List<RaftMessage> replies = raft.all(Kind.APPEND_REPLY);
-    if (lastAppend.isEmpty() || replies.isEmpty() || !mayHaveBeenLost(write, lastAppend.get())) {
+    if (lastAppend.isEmpty() || replies.isEmpty()) {
       return Optional.empty();
     }
     // Any entry that was sent during the call may be that of the write.
@@ -54,9 +58,12 @@ record RaftReplyRules(RunRecord record, RaftHistory raft, ClientCall wrong) {
   }
 
   /** Returns whether another leader has taken over since a write, or its entry was still new. */
-  private boolean mayHaveBeenLost(ClientCall write, RaftMessage lastAppend) {
+  private boolean mayHaveBeenLost(ClientCall write) {
     return raft.newestLeadershipAt(wrong.endNanos())
-            .filter(now -> now.term() > lastAppend.term())
+            .filter(
+                now ->
+                    now.startNanos() > write.startNanos()
+                        || !now.node().equals(new RequestRoutes(record).deciderOf(write)))
             .isPresent()
         || raft.all(Kind.APPEND_REPLY).stream()
             .noneMatch(
@@ -72,6 +79,11 @@ record RaftReplyRules(RunRecord record, RaftHistory raft, ClientCall wrong) {
     Optional<Round> newest = raft.newestLeadershipAt(wrong.endNanos());
     if (lastSent.isEmpty() || newest.isEmpty()) {
       return Optional.empty();
+    }
+    // A leader that answers even writes alone has no mistake in its reads.
+    Optional<Finding> earlyReply = findReplyWithoutMajority(missedWrite);
+    if (earlyReply.isPresent()) {
+      return earlyReply;
     }
     if (newest.get().term() > lastSent.get().term()) {
       return Optional.of(

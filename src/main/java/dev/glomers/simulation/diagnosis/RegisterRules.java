@@ -1,5 +1,6 @@
 package dev.glomers.simulation.diagnosis;
 
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Operation;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -43,7 +45,7 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
     RaftHistory raft = new RaftHistory(record);
     RaftReplyRules raftRules = new RaftReplyRules(record, raft, call);
     StateMachineRules stateMachine = new StateMachineRules(record, call);
-    List<ClientCall> missed = acknowledgedWritesIn(anomaly, call).stream().limit(1).toList();
+    List<ClientCall> missed = missedWrite(anomaly, history).stream().toList();
     return Finding.first(
             stateMachine::findString,
             () -> findMissingReplication(anomaly),
@@ -55,7 +57,9 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
             () -> findEffectiveRefusal(history),
             () -> findRepetition(history),
             () -> Finding.firstAmong(missed, raftRules::findEarlyReply),
-            () -> findMissedWrite(history, anomaly))
+            () ->
+                Finding.firstAmong(missed, write -> explainMissedWrite(write, call))
+                    .filter(unused -> record.storeCalls().isEmpty()))
         .map(finding -> finding.withDetails(Symptoms.linesOf(anomaly)));
   }
 
@@ -262,23 +266,28 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
     return needed.stream().findFirst();
   }
 
-  /** Finds an acknowledged write that the node which decided a later call had never received. */
-  private Optional<Finding> findMissedWrite(Case history, Anomaly anomaly) {
+  /**
+   * Returns a write that was acknowledged before the unexplained call, and that the call missed.
+   */
+  private Optional<ClientCall> missedWrite(Anomaly anomaly, Case history) {
     ClientCall later = history.unexplained;
-    return acknowledgedWritesIn(anomaly, later).stream()
-        .findFirst()
-        .filter(write -> record.storeCalls().isEmpty())
-        .flatMap(write -> explainMissedWrite(write, later));
-  }
-
-  /** Returns the writes in an anomaly's evidence that were acknowledged before a call began. */
-  private List<ClientCall> acknowledgedWritesIn(Anomaly anomaly, ClientCall later) {
+    Predicate<ClientCall> isEarlierWrite =
+        call -> !call.hasType("read") && call.isOk() && call.precedes(later);
+    boolean missedAllWrites =
+        later.gotError() && later.result("code").isInteger(ErrorCode.KEY_DOES_NOT_EXIST.code());
     return anomaly.evidence().operations().stream()
         .flatMap(operation -> record.firstCallOf(operation).stream())
-        .filter(call -> !call.hasType("read") && call.isOk() && call.precedes(later))
-        .toList();
+        .filter(isEarlierWrite)
+        .findFirst()
+        .or(
+            () ->
+                history.calls.stream()
+                    .filter(call -> missedAllWrites)
+                    .filter(isEarlierWrite)
+                    .findFirst());
   }
 
+  /** Finds that the node which decided a later call had never received an acknowledged write. */
   private Optional<Finding> explainMissedWrite(ClientCall write, ClientCall later) {
     String decider = routes.deciderOf(later);
     String claim =

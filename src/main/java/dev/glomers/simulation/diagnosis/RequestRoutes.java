@@ -36,7 +36,9 @@ record RequestRoutes(RunRecord record) {
             .map(TracedMessage::dest)
             .distinct()
             .toList();
-    return receivers.size() == 1 ? receivers.get(0) : call.node();
+    // A node that replies without waiting has sent a replica its own decision.
+    boolean waited = receivers.size() == 1 && !(call.wasAnswered() && decidedAlone(call));
+    return waited ? receivers.get(0) : call.node();
   }
 
   /** Returns whether a node ever acts as a leader, rather than only answering reads. */
