@@ -96,8 +96,7 @@ record ListRules(RunRecord record, ValueSearch search) {
             writer ->
                 Finding.first(
                     () ->
-                        findRepeatedAttempt(value, writer)
-                            .filter(unused -> allRepeatedWereRefused(reads)),
+                        findRepeatedAttempt(writer).filter(unused -> allRepeatedWereRefused(reads)),
                     () -> findRepeatedDelivery(value, read.call)))
         .map(
             finding ->
@@ -119,7 +118,7 @@ record ListRules(RunRecord record, ValueSearch search) {
             writer -> record.storeCallsDuring(writer).stream().anyMatch(StoreCall::isRefusedCas));
   }
 
-  private Optional<Finding> findRepeatedAttempt(ClientValue value, ClientCall writer) {
+  private Optional<Finding> findRepeatedAttempt(ClientCall writer) {
     List<StoreCall> attempts =
         record.storeCallsDuring(writer).stream()
             .filter(call -> call.request().hasType("cas"))

@@ -121,9 +121,7 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
         history.calls.stream()
             .filter(call -> onlyReads(call) && routes.decidedAlone(call))
             .toList();
-    if (record.nodes().size() < 2
-        || !local.contains(history.unexplained)
-        || !history.checker.isLinearizableWithout(operationsOf(local))) {
+    if (record.nodes().size() < 2 || !local.contains(history.unexplained)) {
       return Optional.empty();
     }
     // A node's copy cannot lack a write that the node itself decided, unless it forgot the write.
@@ -133,7 +131,9 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
     // A node that goes on to commit writes is the rightful leader, and so may read its own copy.
     long readNanos = history.unexplained.startNanos();
     boolean isLeader = routes.decidesWrites(reader, readNanos, readNanos + LEADERSHIP_NANOS);
-    if (!missedAnotherNodesWrite || record.transcript().wasKilledOrPaused(reader)) {
+    if (!missedAnotherNodesWrite
+        || record.transcript().wasKilledOrPaused(reader)
+        || !history.checker.isLinearizableWithout(operationsOf(local))) {
       return Optional.empty();
     }
     Finding finding = localRead(history.unexplained);
@@ -163,7 +163,8 @@ record RegisterRules(RunRecord record, RequestRoutes routes) implements DataRule
                         && followers.contains(call.node())
                         && routes.decidedAlone(call))
             .toList();
-    if (followers.size() == record.nodes().size()
+    if (local.isEmpty()
+        || followers.size() == record.nodes().size()
         || !history.checker.isLinearizableWithout(operationsOf(local))) {
       return Optional.empty();
     }

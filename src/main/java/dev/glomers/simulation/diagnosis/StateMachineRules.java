@@ -5,6 +5,7 @@ import dev.glomers.simulation.workload.linkv.Counterfactual;
 import dev.glomers.simulation.workload.linkv.RegisterVariant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -66,9 +67,14 @@ record StateMachineRules(RunRecord record, ClientCall wrong) {
 
   private Optional<Finding> findVariant(boolean hasOneCopy) {
     List<Counterfactual> keys = Counterfactual.ofEachKey(record.history());
+    // Most variants fail on this short part of the history, which saves the search of all keys.
+    Counterfactual start =
+        new Counterfactual(record.history(), RequestRoutes.keyOf(wrong))
+            .until(Objects.requireNonNull(wrong.operation()));
     List<RegisterVariant> variants =
         Arrays.stream(RegisterVariant.values())
             .filter(this::fitsReplies)
+            .filter(start::isLinearizableAs)
             .filter(variant -> keys.stream().allMatch(key -> key.isLinearizableAs(variant)))
             .toList();
     if (variants.size() != 1

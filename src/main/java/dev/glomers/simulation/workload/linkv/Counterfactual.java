@@ -77,7 +77,9 @@ public final class Counterfactual {
   public boolean isLinearizableAs(RegisterVariant variant) {
     int firstWrite =
         operations.stream()
-            .filter(operation -> operation.isOk() && !operation.is(LinKvWorkload.Read.class))
+            .filter(
+                operation ->
+                    operation.isOk() && !(operation.request() instanceof LinKvWorkload.Read))
             .mapToInt(Operation::completion)
             .min()
             .orElse(Integer.MAX_VALUE);

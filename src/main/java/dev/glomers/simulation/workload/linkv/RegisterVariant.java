@@ -54,7 +54,9 @@ public enum RegisterVariant {
               : same;
       case CAS_NEVER_MATCHES -> step instanceof FailedCas ? List.of() : same;
       case CAS_MISSES_KEY ->
-          step instanceof Read && operation.is(LinKvWorkload.Cas.class) ? List.of() : same;
+          step instanceof Read && operation.request() instanceof LinKvWorkload.Cas
+              ? List.of()
+              : same;
       case CAS_COMPARES_MISSING_KEY -> mayBeMissing ? comparingWithZero(step) : same;
       case CAS_CREATES_KEY ->
           step instanceof Cas cas && mayBeMissing ? List.of(new Write(operation, cas.to())) : same;
