@@ -13,6 +13,7 @@ record ErrorRules(RunRecord record, ClientCall call) {
             this::findForwardedStoreError,
             this::findWrongAbortCode,
             this::findMissingHandler,
+            () -> RaftRules.explainFailedCall(call, record),
             () -> new RpcRules(record, call).find().map(found -> found.after(replied())),
             this::findRefusalOfEverything,
             this::findFailedHandler)

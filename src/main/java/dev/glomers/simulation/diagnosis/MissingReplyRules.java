@@ -16,6 +16,7 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
     return Finding.first(
             this::findMisaddressedReply,
             this::findLoggedError,
+            () -> RaftRules.explainFailedCall(call, record),
             () -> new RetryRules(record, call).find().map(found -> found.after(noReply())),
             () -> new RpcRules(record, call).find().map(found -> found.after(noReply())),
             () -> new BlockedThreadRules(record, call.node()).findBlockedHandlers(),

@@ -79,6 +79,16 @@ final class ProtocolRules {
 
   static Finding explain(Anomaly anomaly, RunRecord record) {
     Evidence evidence = anomaly.evidence();
+    if (evidence instanceof ProtocolViolation.MalformedReply reply
+        && reply.failure().defect() == MalformedReplyException.Defect.WRONG_VALUE) {
+      Optional<Finding> finding =
+          record
+              .firstCallOf(reply.operation())
+              .flatMap(call -> TransactionReplyRules.explain(call, record));
+      if (finding.isPresent()) {
+        return finding.get();
+      }
+    }
     if (evidence instanceof ProtocolViolation violation) {
       Optional<ClientCall> call =
           violation.operations().stream()
