@@ -157,14 +157,15 @@ public final class Diagnosis {
     }
 
     List<Explanation> explanations = new ArrayList<>();
-    explanations.add(
-        new Explanation(failures.get(0).kind(), new FailedCallRules(record).explain(failures)));
+    Finding failure = new FailedCallRules(record).explain(failures);
+    explanations.add(new Explanation(failures.get(0).kind(), failure));
     explainWrongData(
             wrongData.stream()
                 .filter(anomaly -> !MISSING_DATA_KINDS.contains(anomaly.kind()))
                 .toList())
         .stream()
         .filter(explanation -> explanation.finding().isProven())
+        .filter(explanation -> !failure.claim().endsWith(explanation.finding().claim()))
         .limit(1)
         .forEach(explanations::add);
     explanations.sort(

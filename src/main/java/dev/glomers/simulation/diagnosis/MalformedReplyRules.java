@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Looks at a reply that its client rejected for the slips that produce such replies. */
-record MalformedReplyRules(ClientCall call, Defect defect) {
+record MalformedReplyRules(RunRecord record, ClientCall call, Defect defect) {
   Optional<Finding> find() {
     if (call.request().reply().isEmpty()) {
       return Optional.empty();
@@ -16,7 +16,12 @@ record MalformedReplyRules(ClientCall call, Defect defect) {
             this::findRequestType,
             this::findNull,
             this::findNegativeOffset)
-        .map(finding -> finding.citing(call.messages()));
+        .map(finding -> finding.citing(call.messages()))
+        .or(
+            () ->
+                defect == Defect.WRONG_VALUE
+                    ? TransactionReplyRules.explain(call, record)
+                    : Optional.empty());
   }
 
   private Optional<Finding> findCapitalizedFields() {
@@ -46,7 +51,8 @@ record MalformedReplyRules(ClientCall call, Defect defect) {
   private Optional<Finding> findNull() {
     JsonTree body = call.reply().body();
     return body.fieldNames().stream()
-        .filter(name -> defect == Defect.WRONG_VALUE && body.get(name).isNull())
+        .filter(name -> defect == Defect.WRONG_VALUE && !call.hasType("txn"))
+        .filter(name -> body.get(name).isNull())
         .findFirst()
         .flatMap(
             name ->

@@ -79,16 +79,7 @@ final class ProtocolRules {
 
   static Finding explain(Anomaly anomaly, RunRecord record) {
     Evidence evidence = anomaly.evidence();
-    if (evidence instanceof ProtocolViolation.MalformedReply reply
-        && reply.failure().defect() == MalformedReplyException.Defect.WRONG_VALUE) {
-      Optional<Finding> finding =
-          record
-              .firstCallOf(reply.operation())
-              .flatMap(call -> TransactionReplyRules.explain(call, record));
-      if (finding.isPresent()) {
-        return finding.get();
-      }
-    }
+
     if (evidence instanceof ProtocolViolation violation) {
       Optional<ClientCall> call =
           violation.operations().stream()
@@ -100,7 +91,9 @@ final class ProtocolRules {
               .citing(call.map(ClientCall::request).stream().toList())
               .withDetails(violation.details());
       if (violation instanceof ProtocolViolation.MalformedReply reply && call.isPresent()) {
-        return new MalformedReplyRules(call.get(), reply.failure().defect()).find().orElse(finding);
+        return new MalformedReplyRules(record, call.get(), reply.failure().defect())
+            .find()
+            .orElse(finding);
       }
       return new TriggerRules(record, violation).explain(finding);
     }
