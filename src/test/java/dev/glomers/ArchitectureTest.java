@@ -19,6 +19,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.diagnosis.Diagnosis;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
@@ -77,14 +78,18 @@ class ArchitectureTest {
       cli: cli.sweep cli.test limits maelstrom node page part processes report results runtime simulation
           simulation.diagnosis simulation.fault simulation.network simulation.search simulation.workload
           simulation.world
+          simulation.diagnosis.Diagnosis
       cli.test: cli.sweep page part processes simulation simulation.diagnosis simulation.network
           simulation.search simulation.workload
+          simulation.diagnosis.Diagnosis
       cli.sweep: page part protocol simulation simulation.diagnosis simulation.fault
           simulation.logging simulation.network simulation.search simulation.workload
+          simulation.diagnosis.Diagnosis
       results: page part protocol report simulation simulation.network simulation.workload
           simulation.workload.set
       page: limits part protocol simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
+          simulation.diagnosis.Diagnosis
       limits: gossip part
       report: protocol simulation.network simulation.workload
       maelstrom: part processes
@@ -102,8 +107,29 @@ class ArchitectureTest {
       gossip.logs: protocol runtime
       simulation.search: part simulation simulation.diagnosis simulation.fault simulation.network
           simulation.workload
-      simulation.diagnosis: simulation.evidence part protocol simulation simulation.network simulation.workload
-          simulation.workload.linkv simulation.workload.transaction
+          simulation.diagnosis.Diagnosis
+      simulation.diagnosis.Diagnosis: part simulation simulation.workload simulation.diagnosis
+          simulation.diagnosis.counter simulation.diagnosis.delivery simulation.diagnosis.failure
+          simulation.diagnosis.ids simulation.diagnosis.kafka simulation.diagnosis.linkv
+          simulation.diagnosis.set simulation.diagnosis.transaction
+      simulation.diagnosis.failure: protocol simulation simulation.evidence simulation.network
+          simulation.workload simulation.diagnosis simulation.diagnosis.counter
+          simulation.diagnosis.delivery simulation.diagnosis.linkv simulation.diagnosis.transaction
+      simulation.diagnosis.transaction: protocol simulation simulation.workload
+          simulation.workload.transaction simulation.diagnosis simulation.diagnosis.delivery
+          simulation.diagnosis.linkv
+      simulation.diagnosis.linkv: protocol simulation simulation.network simulation.workload
+          simulation.workload.linkv simulation.diagnosis simulation.diagnosis.delivery
+      simulation.diagnosis.kafka: protocol simulation simulation.network simulation.workload
+          simulation.diagnosis simulation.diagnosis.delivery
+      simulation.diagnosis.counter: protocol simulation simulation.network simulation.workload
+          simulation.diagnosis simulation.diagnosis.delivery
+      simulation.diagnosis.ids: simulation.workload simulation.diagnosis
+      simulation.diagnosis.set: simulation.workload simulation.diagnosis simulation.diagnosis.delivery
+      simulation.diagnosis.delivery: part protocol simulation simulation.network simulation.workload
+          simulation.diagnosis
+      simulation.diagnosis: protocol simulation simulation.evidence simulation.network
+          simulation.workload simulation.workload.transaction
       simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
           simulation.workload.set simulation.workload.rwregister simulation.world simulation.injection
@@ -154,7 +180,14 @@ class ArchitectureTest {
     assertThat(used).as("packages that are missing from ALLOWED_DEPENDENCIES").isEmpty();
   }
 
+  /**
+   * {@code Diagnosis} counts as a package of its own. It chooses among the rules in the
+   * subpackages, and those rules use all other types of its package.
+   */
   private static String packageOf(JavaClass type) {
+    if (type.getName().startsWith(Diagnosis.class.getName())) {
+      return Diagnosis.class.getName().substring(ROOT.length());
+    }
     return type.getPackageName().substring(ROOT.length());
   }
 

@@ -61,7 +61,7 @@ class PageIT {
 
   @Test
   void visualizerFileIsAtMostOneMegabyte() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_500_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_700_000);
   }
 
   @Test

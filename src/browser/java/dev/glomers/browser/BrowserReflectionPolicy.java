@@ -74,7 +74,7 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
     if (extending(Tuple.class).or(extending(JepsenForm.class)).test(type)) {
       return false;
     }
-    return inPackage(Cause.class.getPackageName()).test(type)
+    return type.name().startsWith(Cause.class.getPackageName())
         || inPackage(Faults.class.getPackageName()).test(type)
         || type.interfaces().stream().anyMatch(BrowserReflectionPolicy::isProjectClass);
   }

@@ -13,56 +13,56 @@ import org.jspecify.annotations.Nullable;
  * @param operation the operation that sent the request, or null for {@code init} and {@code
  *     topology}
  */
-record ClientCall(TracedMessage request, JsonTree body, @Nullable Operation operation) {
-  String node() {
+public record ClientCall(TracedMessage request, JsonTree body, @Nullable Operation operation) {
+  public String node() {
     return request.dest();
   }
 
-  String type() {
+  public String type() {
     return request.type();
   }
 
-  boolean hasType(String type) {
+  public boolean hasType(String type) {
     return request.hasType(type);
   }
 
-  long startNanos() {
+  public long startNanos() {
     return request.timeNanos();
   }
 
   /** Returns when the node replied, even if that was too late, or {@link TracedMessage#NEVER}. */
-  long endNanos() {
+  public long endNanos() {
     return request.reply().map(TracedMessage::timeNanos).orElse(TracedMessage.NEVER);
   }
 
   /** Returns when the client stopped waiting, because it had a reply or had timed out. */
-  long deadlineNanos() {
+  public long deadlineNanos() {
     return operation != null && operation.hasEnded()
         ? Math.min(endNanos(), operation.completedAtNanos())
         : endNanos();
   }
 
   /** Returns whether the node replied while the client was still waiting. */
-  boolean wasAnswered() {
+  public boolean wasAnswered() {
     return request.reply().isPresent() && endNanos() == deadlineNanos();
   }
 
   /** Returns whether the client gave up. A call that was pending when the run ended did not. */
-  boolean timedOut() {
+  public boolean timedOut() {
     return !wasAnswered() && (operation == null || operation.failedWith(ErrorCode.TIMEOUT));
   }
 
-  boolean isOk() {
+  public boolean isOk() {
     return wasAnswered() && reply().hasType(type() + "_ok");
   }
 
   /** Returns whether the node replied with an error while the client was still waiting. */
-  boolean gotError() {
+  public boolean gotError() {
     return wasAnswered() && request.wasRefused();
   }
 
   /** Returns whether a reply of lin-kv reports, as it may, a missing key or another value. */
-  boolean gotRegularRefusal() {
+  public boolean gotRegularRefusal() {
     if (!gotError() || body.get("key").isMissing() || !(hasType("read") || hasType("cas"))) {
       return false;
     }
@@ -71,37 +71,37 @@ record ClientCall(TracedMessage request, JsonTree body, @Nullable Operation oper
   }
 
   /** Returns whether the call was made after the faults had ended. */
-  boolean isFinal() {
+  public boolean isFinal() {
     return operation != null && operation.isFinal();
   }
 
   /** Returns the reply of a call that has one. */
-  TracedMessage reply() {
+  public TracedMessage reply() {
     return request.reply().orElseThrow();
   }
 
   /** Returns a field of the reply of a call that has one. */
-  JsonTree result(String field) {
+  public JsonTree result(String field) {
     return reply().body().get(field);
   }
 
   /** Returns whether a message was sent after the request, and before the reply or the timeout. */
-  boolean spans(TracedMessage message) {
+  public boolean spans(TracedMessage message) {
     return message.id() > request.id()
         && (wasAnswered() ? message.id() < reply().id() : message.timeNanos() <= deadlineNanos());
   }
 
   /** Returns whether the node had replied to this call before the other call was sent. */
-  boolean precedes(ClientCall other) {
+  public boolean precedes(ClientCall other) {
     return request.reply().isPresent() && reply().id() < other.request.id();
   }
 
-  boolean overlaps(ClientCall other) {
+  public boolean overlaps(ClientCall other) {
     return !precedes(other) && !other.precedes(this);
   }
 
   /** Returns the request and, if there is one, the reply. */
-  List<TracedMessage> messages() {
+  public List<TracedMessage> messages() {
     return request.withReply();
   }
 }

@@ -4,7 +4,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import java.util.Optional;
 
 /** The rules that explain wrong data in one workload. */
-interface DataRules {
+public interface DataRules {
   /** Returns a mistake that the run proves and that accounts for an anomaly, if there is one. */
   Optional<Finding> findMistake(Anomaly anomaly);
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Something that happened in a run, and that a {@link Finding} cites as evidence. */
-interface Event {
+public interface Event {
   long timeNanos();
 
   /** Describes the event without its time. Lines after the first are details, such as frames. */

@@ -15,18 +15,18 @@ import java.util.function.Supplier;
  * @param evidence the events, in the order of their times
  * @param details further lines of evidence that have no time, such as counts
  */
-record Finding(
+public record Finding(
     Mistake mistake, String claim, String remedy, List<Event> evidence, List<String> details) {
   /** The indentation that aligns an event's details with the text after its time. */
   private static final String DETAIL_INDENT = " ".repeat(10);
 
-  static Finding of(Mistake mistake, String claim) {
+  public static Finding of(Mistake mistake, String claim) {
     return new Finding(mistake, claim, "", List.of(), List.of());
   }
 
   /** Returns the finding of the first rule that has one. Later rules do not run. */
   @SafeVarargs
-  static Optional<Finding> first(Supplier<Optional<Finding>>... rules) {
+  public static Optional<Finding> first(Supplier<Optional<Finding>>... rules) {
     for (Supplier<Optional<Finding>> rule : rules) {
       Optional<Finding> finding = rule.get();
       if (finding.isPresent()) {
@@ -37,7 +37,8 @@ record Finding(
   }
 
   /** Applies a rule to each candidate in turn, and returns the first finding. */
-  static <T> Optional<Finding> firstAmong(List<T> candidates, Function<T, Optional<Finding>> rule) {
+  public static <T> Optional<Finding> firstAmong(
+      List<T> candidates, Function<T, Optional<Finding>> rule) {
     for (T candidate : candidates) {
       Optional<Finding> finding = rule.apply(candidate);
       if (finding.isPresent()) {
@@ -47,29 +48,29 @@ record Finding(
     return Optional.empty();
   }
 
-  Finding withMistake(Mistake newMistake) {
+  public Finding withMistake(Mistake newMistake) {
     return new Finding(newMistake, claim, remedy, evidence, details);
   }
 
-  Finding withRemedy(String newRemedy) {
+  public Finding withRemedy(String newRemedy) {
     return new Finding(mistake, claim, newRemedy, evidence, details);
   }
 
   /** Puts a sentence in front of the claim, usually the symptom that the claim explains. */
-  Finding after(String sentence) {
+  public Finding after(String sentence) {
     return new Finding(mistake, (sentence + " " + claim).strip(), remedy, evidence, details);
   }
 
   /** Adds a sentence to the end of the claim. An empty text changes nothing. */
-  Finding and(String sentence) {
+  public Finding and(String sentence) {
     return new Finding(mistake, (claim + " " + sentence).strip(), remedy, evidence, details);
   }
 
-  Finding citing(Event... events) {
+  public Finding citing(Event... events) {
     return citing(List.of(events));
   }
 
-  Finding citing(Collection<? extends Event> events) {
+  public Finding citing(Collection<? extends Event> events) {
     List<Event> all = new ArrayList<>(evidence);
     events.stream().filter(event -> !all.contains(event)).forEachOrdered(all::add);
     // Many messages of a simulated run have the same time, so their ids break the tie.
@@ -80,11 +81,11 @@ record Finding(
     return new Finding(mistake, claim, remedy, all, details);
   }
 
-  Finding withDetails(List<String> lines) {
+  public Finding withDetails(List<String> lines) {
     return new Finding(mistake, claim, remedy, evidence, lines);
   }
 
-  boolean isProven() {
+  public boolean isProven() {
     return mistake != Mistake.UNPROVEN;
   }
 

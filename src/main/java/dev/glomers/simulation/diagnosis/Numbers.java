@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 /** Finds numbers in the messages of nodes, whose formats the diagnosis does not know. */
-final class Numbers {
+public final class Numbers {
   /** Names of fields that usually hold a protocol's own numbers rather than clients' values. */
   private static final Pattern BOOKKEEPING_FIELD =
       Pattern.compile(
@@ -18,7 +18,7 @@ final class Numbers {
 
   private Numbers() {}
 
-  static boolean isBookkeeping(String fieldName) {
+  public static boolean isBookkeeping(String fieldName) {
     return BOOKKEEPING_FIELD.matcher(fieldName).matches();
   }
 
@@ -26,7 +26,7 @@ final class Numbers {
    * Returns the integers that stand as whole words in a text. For example, {@code log_9} contains 9
    * and {@code n1} contains none. Digits after a decimal point do not count.
    */
-  static List<Integer> in(String text) {
+  public static List<Integer> in(String text) {
     List<Integer> numbers = new ArrayList<>(1);
     int wordStart = 0;
     boolean wordIsNumber = true;
@@ -49,7 +49,7 @@ final class Numbers {
    * Calls a visitor with each number in a message, outside bookkeeping fields, and with its path,
    * such as {@code gossip.values[]}.
    */
-  static void visit(TracedMessage message, BiConsumer<String, Integer> visitor) {
+  public static void visit(TracedMessage message, BiConsumer<String, Integer> visitor) {
     visit(message.body(), message.type(), visitor);
   }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Everything that the rules may know about a run: its anomalies, and its messages with each request
  * linked to its reply by their ids. All lists are in the order in which things happened.
  */
-final class RunRecord {
+public final class RunRecord {
   /** Stands in for the id of a request that has none. A store replies to such a request too. */
   private static final long NO_MSG_ID = -1;
 
@@ -107,38 +107,38 @@ final class RunRecord {
     }
   }
 
-  Run run() {
+  public Run run() {
     return run;
   }
 
-  Transcript transcript() {
+  public Transcript transcript() {
     return transcript;
   }
 
-  History history() {
+  public History history() {
     return run.history().orElseGet(History::new);
   }
 
   /** Returns the clues that the checker left for one kind of anomaly. */
-  List<Clue> clues(String kind) {
+  public List<Clue> clues(String kind) {
     return history().clues().stream().filter(clue -> clue.kind().equals(kind)).toList();
   }
 
-  Set<String> nodes() {
+  public Set<String> nodes() {
     return nodes;
   }
 
-  List<TracedMessage> messages() {
+  public List<TracedMessage> messages() {
     return transcript.messages();
   }
 
   /** Returns the time of the last message or timeout, at which the run was still in progress. */
-  long endNanos() {
+  public long endNanos() {
     return endNanos;
   }
 
   /** Returns the messages that were sent during a call, by anyone. */
-  List<TracedMessage> messagesDuring(ClientCall call) {
+  public List<TracedMessage> messagesDuring(ClientCall call) {
     List<TracedMessage> all = messages();
     int start = (int) call.request().id() + 1;
     int end = start;
@@ -149,33 +149,33 @@ final class RunRecord {
   }
 
   /** Returns the messages that have no client at either end. */
-  List<TracedMessage> serverMessages() {
+  public List<TracedMessage> serverMessages() {
     return serverMessages;
   }
 
   /** Returns the messages from one node to another. */
-  List<TracedMessage> peerMessages() {
+  public List<TracedMessage> peerMessages() {
     return peerMessages;
   }
 
-  boolean isBetweenNodes(TracedMessage message) {
+  public boolean isBetweenNodes(TracedMessage message) {
     return nodes.contains(message.src()) && nodes.contains(message.dest());
   }
 
-  List<ClientCall> clientCalls() {
+  public List<ClientCall> clientCalls() {
     return clientCalls;
   }
 
-  List<ClientCall> clientCalls(String type) {
+  public List<ClientCall> clientCalls(String type) {
     return clientCalls.stream().filter(call -> call.hasType(type)).toList();
   }
 
-  List<ClientCall> successfulCalls(String type) {
+  public List<ClientCall> successfulCalls(String type) {
     return clientCalls.stream().filter(call -> call.hasType(type) && call.isOk()).toList();
   }
 
   /** Returns the first read that each node answered after the faults had ended. */
-  List<ClientCall> firstFinalReads() {
+  public List<ClientCall> firstFinalReads() {
     Set<String> readers = new HashSet<>();
     return successfulCalls("read").stream()
         .filter(read -> read.isFinal() && readers.add(read.node()))
@@ -183,7 +183,7 @@ final class RunRecord {
   }
 
   /** Returns the other calls that a call's node was serving while that call's client waited. */
-  List<ClientCall> concurrentCalls(ClientCall call) {
+  public List<ClientCall> concurrentCalls(ClientCall call) {
     return clientCalls.stream()
         .filter(other -> other.node().equals(call.node()) && !other.equals(call))
         .filter(
@@ -194,21 +194,21 @@ final class RunRecord {
   }
 
   /** Returns the calls of an operation whose requests reached their node. */
-  List<ClientCall> callsOf(Operation operation) {
+  public List<ClientCall> callsOf(Operation operation) {
     return callsByOperation.getOrDefault(operation, List.of());
   }
 
-  Optional<ClientCall> firstCallOf(Operation operation) {
+  public Optional<ClientCall> firstCallOf(Operation operation) {
     return callsOf(operation).stream().findFirst();
   }
 
   /** Returns the calls to key-value stores, in the order in which the stores executed them. */
-  List<StoreCall> storeCalls() {
+  public List<StoreCall> storeCalls() {
     return storeCalls;
   }
 
   /** Returns the calls to stores that a node made while it was serving a client's call. */
-  List<StoreCall> storeCallsDuring(ClientCall call) {
+  public List<StoreCall> storeCallsDuring(ClientCall call) {
     return messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()))
         .flatMap(message -> Optional.ofNullable(storeCallsByRequest.get(message)).stream())
@@ -217,14 +217,14 @@ final class RunRecord {
   }
 
   /** Returns whether a node asked a peer, and had its reply, before it answered a client's call. */
-  boolean consultedPeer(ClientCall call) {
+  public boolean consultedPeer(ClientCall call) {
     return messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()) && isBetweenNodes(message))
         .anyMatch(message -> message.replyArrivedNanos() <= call.endNanos());
   }
 
   /** Returns a node's first kill in a period that includes both of its ends. */
-  Optional<Event.Kill> firstKill(String node, long fromNanos, long toNanos) {
+  public Optional<Event.Kill> firstKill(String node, long fromNanos, long toNanos) {
     return transcript.kills().stream()
         .filter(kill -> kill.node().equals(node))
         .filter(kill -> kill.timeNanos() >= fromNanos && kill.timeNanos() <= toNanos)
@@ -232,7 +232,7 @@ final class RunRecord {
   }
 
   /** Returns whether a node could run, and be heard, from the start of the run to its end. */
-  boolean wasAlwaysUp(String node) {
+  public boolean wasAlwaysUp(String node) {
     return !transcript.wasKilledOrPaused(node)
         && run.anomalies().stream()
             .noneMatch(
@@ -242,7 +242,7 @@ final class RunRecord {
   }
 
   /** Returns whether several nodes ran without any message to each other or to a store. */
-  boolean nodesNeverCommunicated() {
+  public boolean nodesNeverCommunicated() {
     return nodes.size() > 1 && serverMessages.isEmpty();
   }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param before the newest value of the key before the request, or null if it had none
  * @param previousChange the call that had written that value
  */
-record StoreCall(
+public record StoreCall(
     TracedMessage request,
     KvAccess access,
     @Nullable Json before,
@@ -21,20 +21,20 @@ record StoreCall(
   private static final Pattern NODE_ID = Pattern.compile("[^A-Za-z]n\\d+");
   private static final Pattern NON_DIGITS = Pattern.compile("\\D+");
 
-  String node() {
+  public String node() {
     return request.src();
   }
 
-  String store() {
+  public String store() {
     return request.dest();
   }
 
-  TracedMessage reply() {
+  public TracedMessage reply() {
     return request.reply().orElseThrow();
   }
 
   /** Names the key and its store, such as {@code "sum" in seq-kv}. */
-  String location() {
+  public String location() {
     return Phrases.abbreviate(access.key().toString()) + " in " + store();
   }
 
@@ -42,58 +42,58 @@ record StoreCall(
    * Returns the numbers in the key's name, apart from node ids. For example, {@code log.9/n1/4}
    * contains 9 and 4.
    */
-  List<Integer> keyNumbers() {
+  public List<Integer> keyNumbers() {
     String name = NODE_ID.matcher(access.key().toString()).replaceAll(" ");
     return Numbers.in(NON_DIGITS.matcher(name).replaceAll(" "));
   }
 
-  boolean hasSameLocation(StoreCall other) {
+  public boolean hasSameLocation(StoreCall other) {
     return store().equals(other.store()) && access.key().equals(other.access.key());
   }
 
-  boolean isRead() {
+  public boolean isRead() {
     return request.hasType("read");
   }
 
-  boolean isPlainWrite() {
+  public boolean isPlainWrite() {
     return request.hasType("write");
   }
 
-  boolean isRefusedCas() {
+  public boolean isRefusedCas() {
     return request.hasType("cas") && request.wasRefused();
   }
 
-  boolean changedValue() {
+  public boolean changedValue() {
     return !Objects.equals(before, access.newest());
   }
 
   /**
    * Returns whether a read or a cas ran on an outdated copy of the store, and so missed a write.
    */
-  boolean isStale() {
+  public boolean isStale() {
     return !isPlainWrite() && access.isStale();
   }
 
-  JsonTree valueBefore() {
+  public JsonTree valueBefore() {
     return JsonTree.of(before);
   }
 
-  JsonTree valueAfter() {
+  public JsonTree valueAfter() {
     return JsonTree.of(access.newest());
   }
 
   /** Returns the value that the store reported or accepted. It is missing after an error. */
-  JsonTree result() {
+  public JsonTree result() {
     return JsonTree.of(access.result());
   }
 
   /** Returns the value that a write or a cas asked the store to hold. */
-  JsonTree proposal() {
+  public JsonTree proposal() {
     return request.body().get(isPlainWrite() ? "value" : "to");
   }
 
   /** Returns the request and the reply. */
-  List<TracedMessage> messages() {
+  public List<TracedMessage> messages() {
     return request.withReply();
   }
 

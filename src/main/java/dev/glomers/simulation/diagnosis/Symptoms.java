@@ -12,11 +12,11 @@ import java.util.stream.Stream;
  * Says in plain words what each kind of anomaly means. The diagnosis falls back on this when the
  * run proves no mistake, so the texts describe what was observed and do not guess at a reason.
  */
-final class Symptoms {
+public final class Symptoms {
   private Symptoms() {}
 
   /** Describes an anomaly, and cites the checker's evidence for it. */
-  static Finding describe(Anomaly anomaly) {
+  public static Finding describe(Anomaly anomaly) {
     Evidence evidence = anomaly.evidence();
     return meaningOf(anomaly)
         .map(meaning -> Finding.of(Mistake.UNPROVEN, meaning).withDetails(linesOf(anomaly)))
@@ -55,7 +55,7 @@ final class Symptoms {
   }
 
   /** Returns the checker's evidence, such as a summary and then each step of a cycle. */
-  static List<String> linesOf(Anomaly anomaly) {
+  public static List<String> linesOf(Anomaly anomaly) {
     Evidence evidence = anomaly.evidence();
     return Stream.concat(Stream.of(evidence.summary()), evidence.details().stream()).toList();
   }

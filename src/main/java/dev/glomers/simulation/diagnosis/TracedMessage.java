@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A message that was sent in a run, with its fate: delivered or dropped, replied to or not. */
-final class TracedMessage implements Event {
+public final class TracedMessage implements Event {
   /** The arrival time of a message that did not arrive. It is later than every real time. */
-  static final long NEVER = Long.MAX_VALUE;
+  public static final long NEVER = Long.MAX_VALUE;
 
   private final Packet packet;
   private final long sentNanos;
@@ -57,15 +57,15 @@ final class TracedMessage implements Event {
   }
 
   /** Returns the message's position among all messages of the run, in the order of sending. */
-  long id() {
+  public long id() {
     return packet.id();
   }
 
-  String src() {
+  public String src() {
     return packet.src();
   }
 
-  String dest() {
+  public String dest() {
     return packet.dest();
   }
 
@@ -76,34 +76,34 @@ final class TracedMessage implements Event {
   }
 
   /** Returns when the message was delivered, or {@link #NEVER}. */
-  long arrivedNanos() {
+  public long arrivedNanos() {
     return arrivedNanos;
   }
 
-  boolean hasArrived() {
+  public boolean hasArrived() {
     return arrivedNanos != NEVER;
   }
 
-  boolean wasDropped() {
+  public boolean wasDropped() {
     return dropReason != null;
   }
 
-  Optional<TracedMessage> reply() {
+  public Optional<TracedMessage> reply() {
     return Optional.ofNullable(reply);
   }
 
   /** Returns the message that this message's {@code in_reply_to} names. */
-  Optional<TracedMessage> request() {
+  public Optional<TracedMessage> request() {
     return Optional.ofNullable(request);
   }
 
   /** Returns this message and, if there is one, its reply. */
-  List<TracedMessage> withReply() {
+  public List<TracedMessage> withReply() {
     return reply == null ? List.of(this) : List.of(this, reply);
   }
 
   /** Returns when the sender received a reply to this message, or {@link #NEVER}. */
-  long replyArrivedNanos() {
+  public long replyArrivedNanos() {
     return reply == null ? NEVER : reply.arrivedNanos;
   }
 
@@ -113,67 +113,67 @@ final class TracedMessage implements Event {
   }
 
   /** Returns the access whose outcome a store reports in this message. */
-  Optional<KvAccess> access() {
+  public Optional<KvAccess> access() {
     return Optional.ofNullable(access);
   }
 
   /** Returns whether the receiver replied to this message with an error. */
-  boolean wasRefused() {
+  public boolean wasRefused() {
     return reply != null && reply.hasType("error");
   }
 
   /** Returns the body's {@code type}, or a phrase that stands in for a missing type. */
-  String type() {
+  public String type() {
     String type = decoded().type();
     return type == null ? "a message without a type" : type;
   }
 
-  boolean hasType(String type) {
+  public boolean hasType(String type) {
     return type().equals(type);
   }
 
-  @Nullable Long msgId() {
+  public @Nullable Long msgId() {
     return decoded().msgId();
   }
 
-  @Nullable Long inReplyTo() {
+  public @Nullable Long inReplyTo() {
     return decoded().inReplyTo();
   }
 
-  boolean isReply() {
+  public boolean isReply() {
     return request != null;
   }
 
   /** Returns whether the message is a server's request to which a reply is possible. */
-  boolean isRpc() {
+  public boolean isRpc() {
     return isBetweenServers() && !isReply() && (msgId() != null || isToStore());
   }
 
-  boolean isFromClient() {
+  public boolean isFromClient() {
     return Packet.isClient(src());
   }
 
-  boolean isToClient() {
+  public boolean isToClient() {
     return Packet.isClient(dest());
   }
 
   /** Returns whether the sender and the receiver are both nodes or services, and not clients. */
-  boolean isBetweenServers() {
+  public boolean isBetweenServers() {
     return !packet.involvesClient();
   }
 
   /** Returns whether the receiver is one of Maelstrom's key-value stores, such as seq-kv. */
-  boolean isToStore() {
+  public boolean isToStore() {
     return dest().endsWith("-kv");
   }
 
   /** Parses the body. The result is not kept, because the trees of a whole run could be huge. */
-  JsonTree body() {
+  public JsonTree body() {
     return JsonTree.parse(packet.body());
   }
 
   /** Names the fault that dropped the message, in a phrase such as "a partition". */
-  String droppedBy() {
+  public String droppedBy() {
     return switch (String.valueOf(dropReason)) {
       case "partition", "one-way" -> "a partition";
       case "dead" -> "a kill";

@@ -114,7 +114,7 @@ public final class Transcript implements Trace {
    * Returns whether every message was recorded. An incomplete transcript cannot prove that a
    * message was never sent.
    */
-  boolean isComplete() {
+  public boolean isComplete() {
     return bytes <= MAX_BYTES;
   }
 
@@ -123,19 +123,19 @@ public final class Transcript implements Trace {
     return messages;
   }
 
-  List<Event.Kill> kills() {
+  public List<Event.Kill> kills() {
     return kills;
   }
 
-  List<Event.LoggedError> errors() {
+  public List<Event.LoggedError> errors() {
     return errors;
   }
 
-  Optional<ThreadDump> threadDumpOf(String node) {
+  public Optional<ThreadDump> threadDumpOf(String node) {
     return Optional.ofNullable(threadDumps.get(node));
   }
 
-  boolean wasKilledOrPaused(String node) {
+  public boolean wasKilledOrPaused(String node) {
     return killedOrPausedNodes.contains(node);
   }
 }

@@ -22,7 +22,9 @@
  *
  * <p>Begin with {@link dev.glomers.simulation.diagnosis.Diagnosis}, which chooses the anomalies to
  * explain, and {@link dev.glomers.simulation.diagnosis.Mistake}, which lists what can be proven.
- * {@code RunRecord} is the rules' view of a run. {@code FailedCallRules} leads to the rules for
- * failed operations, and {@code DataRules} to those for each workload's wrong data.
+ * {@code RunRecord} is the rules' view of a run, and a {@code Finding} is their result. The rules
+ * are in the subpackages: {@code failure} explains failed operations, {@code delivery} follows a
+ * value through the messages, and each of the others explains the wrong data of one kind of
+ * workload.
  */
 package dev.glomers.simulation.diagnosis;

@@ -1,0 +1,2 @@
+/** Explains duplicate ids. Begin with {@code IdRules}. */
+package dev.glomers.simulation.diagnosis.ids;

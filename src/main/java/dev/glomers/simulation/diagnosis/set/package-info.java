@@ -1,0 +1,2 @@
+/** Explains wrong data in the broadcast and g-set workloads. Begin with {@code SetRules}. */
+package dev.glomers.simulation.diagnosis.set;
