@@ -115,7 +115,7 @@ class ArchitectureTest {
       simulation.diagnosis.failure: protocol simulation simulation.evidence simulation.network
           simulation.workload simulation.diagnosis simulation.diagnosis.counter
           simulation.diagnosis.delivery simulation.diagnosis.linkv simulation.diagnosis.transaction
-      simulation.diagnosis.transaction: protocol simulation simulation.workload
+      simulation.diagnosis.transaction: protocol simulation.network simulation.workload
           simulation.workload.transaction simulation.diagnosis simulation.diagnosis.delivery
           simulation.diagnosis.linkv
       simulation.diagnosis.linkv: protocol simulation simulation.network simulation.workload

@@ -90,7 +90,7 @@ public record Finding(
   }
 
   /** Returns the time of the last event that the claim needs. */
-  long lastEventNanos() {
+  public long lastEventNanos() {
     return evidence.isEmpty() ? TracedMessage.NEVER : evidence.get(evidence.size() - 1).timeNanos();
   }
 

@@ -34,6 +34,9 @@ record CounterReadRules(CounterStore store, ClientCall read) {
 
   /** Finds that the returned sum is what the store reported from an outdated copy. */
   Optional<Finding> findStaleRead() {
+    if (store.history().onlyGrows() && returned() > store.history().requestedSumBefore(read)) {
+      return Optional.empty(); // An old value of a growing counter cannot be too high.
+    }
     List<StoreCall> seen =
         store.latestPerKey(
             read,

@@ -151,7 +151,13 @@ record CounterWriteRules(CounterStore store, ClientCall read) {
 
   /** Finds a write of "what I read plus my delta" that replaced a value other than the one read. */
   private Optional<Finding> findLostUpdate() {
-    return Finding.firstAmong(List.copyOf(history().record().nodes()), this::findLostUpdateOf);
+    if (store.changes().stream().allMatch(this::isDeltaOfAnAdd)) {
+      return Optional.empty(); // These nodes add nothing to what they have read.
+    }
+    return Finding.firstAmong(
+        List.copyOf(history().record().nodes()),
+        node ->
+            findLostUpdateOf(node).filter(finding -> finding.lastEventNanos() <= read.endNanos()));
   }
 
   private Optional<Finding> findLostUpdateOf(String node) {

@@ -15,15 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Explains a value that no fault kept from a node: its holders, which all stayed up, did not send
  * it there. An <i>update</i> is any message between nodes that is not a bare acknowledgement.
  */
 record OmissionRules(RunRecord record, ValueSearch search, Propagation propagation) {
-  /** The time that a node may need between building a batch and clearing its buffer. */
-  private static final long SENDING_NANOS = 5_000_000;
+  /** A node that has had a value for less time than this may still be about to pass it on. */
+  private static final long MIN_HOP_NANOS = 1_200_000_000;
 
   Optional<Finding> find() {
     Set<String> holders = propagation.holders();
@@ -42,12 +41,63 @@ record OmissionRules(RunRecord record, ValueSearch search, Propagation propagati
                 .formatted(
                     propagation.describeWrite(), propagation.reader(), Phrases.nodeList(holders)));
     return Finding.first(
+        this::findSlowSpread,
         () -> findSilentHub(omission),
         () -> findSingleReceiver(omission),
         () -> findForgottenNode(omission),
         () -> findNoForwarding(omission),
-        () -> findBlindTurn(omission),
         () -> Optional.of(explainByUpdates(omission)));
+  }
+
+  /** Finds that the nodes were still delivering elements for the first time at the read. */
+  private Optional<Finding> findSlowSpread() {
+    long readNanos = propagation.read().startNanos();
+    Map<String, BitSet> receivedByNode = new HashMap<>();
+    TracedMessage latest = null;
+    for (TracedMessage message : record.messages()) {
+      if (message.arrivedNanos() >= readNanos) {
+        continue;
+      }
+      BitSet received = receivedByNode.computeIfAbsent(message.dest(), unused -> new BitSet());
+      int sizeBefore = received.cardinality();
+      received.or(search.elementsOrWriteOf(message));
+      if (received.cardinality() > sizeBefore && record.isBetweenNodes(message)) {
+        latest = message;
+      }
+    }
+    long ageMillis = (readNanos - propagation.write().startNanos()) / 1_000_000;
+    long sinceNanos = readNanos - longestHopNanos();
+    if (latest == null
+        || latest.arrivedNanos() < sinceNanos
+        || propagation.holders().stream()
+            .allMatch(holder -> propagation.receivedNanos(holder) < sinceNanos)) {
+      return Optional.empty();
+    }
+    String claim =
+        ("%s, but %d ms later, at the last read of %s, it had reached only %s. The nodes were still"
+                + " passing on values that were new to their receivers.")
+            .formatted(
+                propagation.describeWrite(),
+                ageMillis,
+                propagation.reader(),
+                Phrases.nodeList(propagation.holders()));
+    return Optional.of(
+        Finding.of(Mistake.SLOW_PROPAGATION, claim)
+            .withRemedy(
+                "Values spread too slowly for the time that the test allows for recovery. Send all"
+                    + " pending values at once, sooner, or over fewer hops.")
+            .citing(latest));
+  }
+
+  /** Returns how long a holder may keep the value before passing it on, judging by the others. */
+  private long longestHopNanos() {
+    long longest =
+        propagation.holders().stream()
+            .flatMap(holder -> propagation.deliveryTo(holder).stream())
+            .mapToLong(hop -> hop.arrivedNanos() - propagation.receivedNanos(hop.src()))
+            .max()
+            .orElse(0);
+    return Math.max(MIN_HOP_NANOS, longest + longest / 10);
   }
 
   /** Finds a star whose hub receives all values and sends none. */
@@ -72,85 +122,37 @@ record OmissionRules(RunRecord record, ValueSearch search, Propagation propagati
                     + " of its peers."));
   }
 
-  /** Finds a holder that uses a link, but never for the values that one neighbor has brought. */
-  private Optional<Finding> findBlindTurn(Finding omission) {
-    return Finding.firstAmong(
-        propagation.holders().stream()
-            .flatMap(node -> propagation.deliveryTo(node).stream())
-            .toList(),
-        delivery -> {
-          String holder = delivery.dest();
-          BitSet brought = valuesFirstReceivedFrom(delivery.src(), holder);
-          Map<String, BitSet> sentByReceiver = new TreeMap<>();
-          record.peerMessages().stream()
-              .filter(message -> message.src().equals(holder))
-              .forEach(
-                  message ->
-                      sentByReceiver
-                          .computeIfAbsent(message.dest(), unused -> new BitSet())
-                          .or(search.elementsOf(message)));
-          return sentByReceiver.entrySet().stream()
-              .filter(
-                  link ->
-                      brought.cardinality() >= 2 && !propagation.holders().contains(link.getKey()))
-              .filter(link -> !link.getValue().isEmpty() && !link.getValue().intersects(brought))
-              .findFirst()
-              .map(
-                  link ->
-                      omission
-                          .and(
-                              ("%s does send values to %s, but none of the %d that it received"
-                                      + " from %s.")
-                                  .formatted(
-                                      holder, link.getKey(), brought.cardinality(), delivery.src()))
-                          .withRemedy(
-                              "Check the loop that passes a value on: it must reach every neighbor"
-                                  + " but the sender. Skip the sender with continue, not with break"
-                                  + " or return, and do not let one neighbor's entry replace"
-                                  + " another's."));
-        });
-  }
-
-  private BitSet valuesFirstReceivedFrom(String sender, String receiver) {
-    BitSet known = new BitSet();
-    BitSet brought = new BitSet();
-    for (TracedMessage message : record.peerMessages()) {
-      BitSet fresh = (BitSet) search.elementsOf(message).clone();
-      fresh.andNot(known);
-      if (message.src().equals(sender) && message.dest().equals(receiver) && message.hasArrived()) {
-        brought.or(fresh);
-      }
-      if (message.src().equals(receiver)
-          || (message.dest().equals(receiver) && message.hasArrived())) {
-        known.or(fresh);
-      }
-    }
-    return brought;
-  }
-
   /** Finds nodes that send each value to only one peer. */
   private Optional<Finding> findSingleReceiver(Finding omission) {
 
-    Map<List<Object>, Set<String>> receiversByValue = new HashMap<>();
+    Map<Integer, Set<String>> firstReceiversByValue = new HashMap<>();
+    Map<String, Set<String>> receiversBySender = new HashMap<>();
     for (TracedMessage message : record.peerMessages()) {
       for (int element : search.elementsOf(message).stream().toArray()) {
-        receiversByValue
-            .computeIfAbsent(List.of(message.src(), element), unused -> new HashSet<>())
+        receiversBySender
+            .computeIfAbsent(message.src(), unused -> new HashSet<>())
             .add(message.dest());
+        if (search.isOrigin(message.src(), element)) {
+          firstReceiversByValue
+              .computeIfAbsent(element, unused -> new HashSet<>())
+              .add(message.dest());
+        }
       }
     }
-    Collection<Set<String>> fanOuts = receiversByValue.values();
+    Collection<Set<String>> fanOuts = firstReceiversByValue.values();
     long single = fanOuts.stream().filter(receivers -> receivers.size() == 1).count();
-    // The hub of a star is the only node that sends a value to several peers.
-    if (record.nodes().size() < 3
-        || 10 * single <= 8L * fanOuts.size()
-        || fanOuts.stream().anyMatch(receivers -> receivers.size() > 2)) {
+    Collection<Set<String>> successors = receiversBySender.values();
+    boolean isRing =
+        successors.stream().allMatch(receivers -> receivers.size() == 1)
+            && new HashSet<>(successors).size() == successors.size();
+    boolean hasHub = successors.stream().anyMatch(receivers -> receivers.size() > 3);
+    if (record.nodes().size() < 3 || 10 * single <= 9L * fanOuts.size() || isRing || hasHub) {
       return Optional.empty();
     }
     return Optional.of(
         omission
             .and(
-                "In %d of %d cases, a node that sent a value sent it to only one peer."
+                "For %d of %d values, the client's node sent the value to only one peer."
                     .formatted(single, fanOuts.size()))
             .withRemedy(
                 "The loop over the peers must send to each of them. Look for a return or a break in"
@@ -218,9 +220,18 @@ record OmissionRules(RunRecord record, ValueSearch search, Propagation propagati
         updates.stream()
             .filter(message -> message.timeNanos() > propagation.receivedNanos(message.src()))
             .toList();
-    Optional<Finding> cleared = findClearedWithBatch(omission, updates);
-    if (cleared.isPresent()) {
-      return cleared.get();
+    Optional<Finding> pattern =
+        Finding.firstAmong(
+            updates.stream()
+                .map(update -> List.of(update.src(), update.dest()))
+                .distinct()
+                .filter(link -> !propagation.value().hasKey())
+                .toList(),
+            link ->
+                new LinkRules(record, search, propagation, link.get(0), link.get(1))
+                    .explain(omission));
+    if (pattern.isPresent()) {
+      return pattern.get();
     }
     if (later.isEmpty()) {
       TracedMessage last = updates.get(updates.size() - 1);
@@ -242,38 +253,6 @@ record OmissionRules(RunRecord record, ValueSearch search, Propagation propagati
             "Check how a node chooses the receivers and the contents of a message. A value may be"
                 + " skipped, or be marked as sent or cleared from a batch too early.")
         .citing(later.get(0));
-  }
-
-  /** Finds that the value reached a holder just while a batch without it was under way. */
-  private Optional<Finding> findClearedWithBatch(Finding omission, List<TracedMessage> updates) {
-    if (updates.stream().allMatch(update -> search.elementsOf(update).cardinality() <= 1)) {
-      return Optional.empty();
-    }
-    for (TracedMessage batch : updates) {
-      long receivedNanos = propagation.receivedNanos(batch.src());
-      boolean isAwaitingReply =
-          batch.timeNanos() <= receivedNanos
-              && batch.replyArrivedNanos() >= receivedNanos
-              && batch.replyArrivedNanos() != TracedMessage.NEVER;
-      if (isAwaitingReply || Math.abs(batch.timeNanos() - receivedNanos) <= SENDING_NANOS) {
-        String claim =
-            "It reached %s while %s, and the following batches left it out."
-                .formatted(
-                    batch.src(),
-                    isAwaitingReply
-                        ? "a batch to " + batch.dest() + " was waiting for its acknowledgement"
-                        : "that node was sending a batch to " + batch.dest());
-        return Optional.of(
-            omission
-                .and(claim)
-                .withRemedy(
-                    "After a batch is sent or acknowledged, remove only the values that it held"
-                        + " from the pending ones. Clearing them all loses any that arrived"
-                        + " meanwhile.")
-                .citing(batch.withReply()));
-      }
-    }
-    return Optional.empty();
   }
 
   private boolean isUpdate(TracedMessage message) {

@@ -65,6 +65,10 @@ final class ResendRules {
 
   /** Completes the finding that the value was not sent again with the gap and its remedy. */
   Finding explain(Finding gaveUp) {
+    Optional<Finding> silentLink = findSilentLink(gaveUp);
+    if (silentLink.isPresent()) {
+      return silentLink.get();
+    }
     long retried = losses.stream().filter(Loss::wasRetried).count();
     // A node without retries may send a value twice by accident, if it receives the value twice.
     if (retried < 2 || retried * MIN_RETRY_DIVISOR < losses.size()) {
@@ -95,9 +99,38 @@ final class ResendRules {
                             + " it only when that receiver has acknowledged it."));
   }
 
+  /** Finds a sender that never used the link again, although clients gave it further values. */
+  private Optional<Finding> findSilentLink(Finding gaveUp) {
+    List<TracedMessage> updates =
+        record.peerMessages().stream()
+            .filter(message -> isOnLink(message) && !search.elementsOf(message).isEmpty())
+            .toList();
+    long laterWrites =
+        record.clientCalls().stream()
+            .filter(call -> call.node().equals(lastTry.src()) && call.precedes(read))
+            .filter(
+                call ->
+                    call.request().id() > lastTry.id() && !ClientValue.writtenBy(call).isEmpty())
+            .count();
+    if (laterWrites < MIN_LOSSES
+        || !updates.get(updates.size() - 1).equals(lastTry)
+        || updates.stream().filter(TracedMessage::wasDropped).count() > 1) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        gaveUp
+            .and(
+                "After that first loss, %s sent %s no value any more, although clients gave it %d."
+                    .formatted(lastTry.src(), lastTry.dest(), laterWrites))
+            .withRemedy(
+                "The code that sends to this peer waits for the lost reply without a timeout, or"
+                    + " ends at the first error. Give each attempt a timeout, and then try"
+                    + " again."));
+  }
+
   private Optional<Finding> findForwardersDoNotRetry(Finding gaveUp) {
-    Predicate<Loss> isForwarded = loss -> !isOrigin(loss.message().src(), loss.value());
-    if (isOrigin(lastTry.src(), value.value()) || !areNeverRetried(isForwarded)) {
+    Predicate<Loss> isForwarded = loss -> !search.isOrigin(loss.message().src(), loss.value());
+    if (search.isOrigin(lastTry.src(), value.value()) || !areNeverRetried(isForwarded)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -109,13 +142,6 @@ final class ResendRules {
                 "Follow a value from a peer through the code that retries. What differs from a"
                     + " client's value, such as skipping the sender, must not bypass or block the"
                     + " retries."));
-  }
-
-  private boolean isOrigin(String node, int element) {
-    return search
-        .writerOf(new ClientValue(value.key(), element))
-        .filter(write -> write.node().equals(node))
-        .isPresent();
   }
 
   private Optional<Finding> findNeglectedReceiver(Finding gaveUp) {

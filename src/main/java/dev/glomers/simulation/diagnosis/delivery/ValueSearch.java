@@ -1,6 +1,7 @@
 package dev.glomers.simulation.diagnosis.delivery;
 
 import dev.glomers.simulation.diagnosis.ClientCall;
+import dev.glomers.simulation.diagnosis.JsonTree;
 import dev.glomers.simulation.diagnosis.Numbers;
 import dev.glomers.simulation.diagnosis.RunRecord;
 import dev.glomers.simulation.diagnosis.TracedMessage;
@@ -63,6 +64,29 @@ public final class ValueSearch {
   /** Returns the elements of the set that a message carries. */
   public BitSet elementsOf(TracedMessage message) {
     return elements.getOrDefault(message, new BitSet());
+  }
+
+  /**
+   * Returns the elements that a message between servers carries, or that a client's request adds.
+   */
+  public BitSet elementsOrWriteOf(TracedMessage message) {
+    if (!message.isFromClient()) {
+      return elementsOf(message);
+    }
+    BitSet added = new BitSet();
+    JsonTree body = message.body();
+    body.get("message")
+        .integer()
+        .or(body.get("element")::integer)
+        .ifPresent(element -> added.set(element.intValue()));
+    return added;
+  }
+
+  /** Returns whether a client added an element at a certain node. */
+  boolean isOrigin(String node, int element) {
+    return writerOf(new ClientValue(Clue.NO_KEY, element))
+        .filter(write -> write.node().equals(node))
+        .isPresent();
   }
 
   /**

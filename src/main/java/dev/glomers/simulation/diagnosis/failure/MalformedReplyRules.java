@@ -10,11 +10,33 @@ import dev.glomers.simulation.diagnosis.transaction.TransactionReplyRules;
 import dev.glomers.simulation.evidence.MalformedReplyException.Defect;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Looks at a reply that its client rejected for the slips that produce such replies. */
 record MalformedReplyRules(RunRecord record, ClientCall call, Defect defect) {
-  Optional<Finding> find() {
+  /** The fields of the reply to each type of request, where the type identifies the workload. */
+  private static final Map<String, String> EXAMPLES =
+      Map.of(
+          "send", "one number, as in \"offset\":7",
+          "poll",
+              "a list of [offset, message] pairs for each key, as in"
+                  + " \"msgs\":{\"9\":[[0,5],[1,6]]}",
+          "list_committed_offsets", "one number for each key, as in \"offsets\":{\"9\":1}",
+          "txn", "the request's steps with the reads filled in, as in \"txn\":[[\"r\",9,null]]");
+
+  /** Returns a more specific finding, or else the general one with an example of a right reply. */
+  Finding explain(Finding general) {
+    String example = EXAMPLES.get(call.type());
+    return find()
+        .orElse(
+            example == null
+                ? general
+                : general.withRemedy(
+                    "%s A reply to %s has %s.".formatted(general.remedy(), call.type(), example)));
+  }
+
+  private Optional<Finding> find() {
     if (call.request().reply().isEmpty()) {
       return Optional.empty();
     }

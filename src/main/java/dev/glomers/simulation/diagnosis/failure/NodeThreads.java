@@ -57,10 +57,11 @@ record NodeThreads(RunRecord record, String node) {
 
   /**
    * Returns whether a group is neither idle nor waiting for the RPCs that the end of the run cut
-   * short. The last request of the run may have caused one such RPC for each peer.
+   * short. Each of the last messages may have caused one such RPC for each peer.
    */
   boolean isStalled(ThreadGroup group) {
-    boolean isTooLarge = group.size() > record.nodes().size() + countRecentRpcs();
+    long recentArrivals = recentMessages().filter(message -> message.dest().equals(node)).count();
+    boolean isTooLarge = group.size() > record.nodes().size() * (1 + recentArrivals);
     boolean keepsClientWaiting = group.oldest().isHandler() && !unansweredCalls().isEmpty();
     boolean isLeak =
         group.stacks().stream().filter(Stack::isHandler).count() >= MIN_LEAKED_THREADS

@@ -96,8 +96,7 @@ public final class ProtocolRules {
               .withDetails(violation.details());
       if (violation instanceof ProtocolViolation.MalformedReply reply && call.isPresent()) {
         return new MalformedReplyRules(record, call.get(), reply.failure().defect())
-            .find()
-            .orElse(finding);
+            .explain(finding);
       }
       return new TriggerRules(record, violation).explain(finding);
     }
@@ -208,7 +207,7 @@ public final class ProtocolRules {
       case MISSING_FIELD ->
           "The reply needs this field, even if it is 0 or empty (in Go: a capital letter, a json"
               + " tag, no omitempty).";
-      case WRONG_VALUE -> "Give the field the form that the challenge shows.";
+      case WRONG_VALUE -> "Give the field the right form.";
     };
   }
 }

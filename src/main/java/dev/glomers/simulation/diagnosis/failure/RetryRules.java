@@ -157,14 +157,16 @@ record RetryRules(RunRecord record, ClientCall call) {
                       + " pass create_if_not_exists with the cas."));
     }
     finding = finding.and("The cas " + RefusedCas.reason(last)).withRemedy(RefusedCas.remedy(last));
-    if (isLock(last)) {
+    if (isLock(last) || wasTakenOnce(last)) {
       StoreCall taken = Objects.requireNonNull(last.previousChange());
       return Optional.of(
           finding
               .and(
                   "The key works like a lock, which %s took at %s and did not release."
                       .formatted(taken.node(), Phrases.time(taken.request().timeNanos())))
-              .withRemedy("Release the lock on every path, also after an error.")
+              .withRemedy(
+                  "Release the lock on every path, also after an error, and use the same key to"
+                      + " take it, to retry and to release it.")
               .citing(taken.request()));
     }
     long rereads =
@@ -194,6 +196,19 @@ record RetryRules(RunRecord record, ClientCall call) {
       }
     }
     return false;
+  }
+
+  /**
+   * Returns whether nobody ever reads a key, and all requests are the one cas that succeeded once.
+   */
+  private boolean wasTakenOnce(StoreCall cas) {
+    return cas.previousChange() != null
+        && record.storeCalls().stream()
+            .filter(cas::hasSameLocation)
+            .allMatch(
+                other ->
+                    isSameRequest(other, cas)
+                        && other.proposal().toString().equals(cas.proposal().toString()));
   }
 
   /** Returns whether the node answered no request of this type from this call on. */

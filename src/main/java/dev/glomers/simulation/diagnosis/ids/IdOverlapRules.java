@@ -171,8 +171,17 @@ record IdOverlapRules(IdHistory history) {
 
   private Optional<Finding> findSharedClock(List<Collision> overlaps) {
     boolean isClock = history.containsUnixTime();
-    if (!isClock && !overlaps.stream().allMatch(Collision::isSimultaneous)) {
-      return Optional.empty();
+    if (!overlaps.stream().allMatch(Collision::isSimultaneous)) {
+      return !isClock
+          ? Optional.empty()
+          : Optional.of(
+              Finding.of(
+                      Mistake.ID_REUSED,
+                      "The ids contain the time, and different nodes arrive at the same id.")
+                  .withRemedy(
+                      "All nodes read the same clock, so each id also needs the node's own id,"
+                          + " which init provides. Join the parts as text or in separate bits,"
+                          + " because sums collide."));
     }
     return Optional.of(
         Finding.of(

@@ -92,7 +92,7 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
                         key,
                         highest.isEmpty() ? "any offset of that key" : "that much"))
             .citing(highest.map(Commit::toEvent).stream().toList());
-    if (listed == 0) {
+    if (listed == 0 && !omitsKeyWithMessages()) {
       return Optional.of(
           finding.withRemedy(
               "Leave a key without a commit out of the reply. Offset 0 says that its first message"
@@ -122,6 +122,20 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
             .withRemedy(
                 "List exactly the offset that commit_offsets was given. Keep it apart from the"
                     + " counter for the key's sends, and from the offsets of other keys."));
+  }
+
+  /** Returns whether some listing leaves out a requested key that already has a message. */
+  private boolean omitsKeyWithMessages() {
+    return record.successfulCalls("list_committed_offsets").stream()
+        .anyMatch(
+            call ->
+                call.body().get("keys").elements().stream()
+                    .map(JsonTree::text)
+                    .filter(key -> call.result("offsets").get(key).isMissing())
+                    .anyMatch(
+                        key ->
+                            history.logOf(key).stream()
+                                .anyMatch(send -> send.call().precedes(call))));
   }
 
   /** Returns the highest acknowledged commit of a key, if the listing has less. */

@@ -5,6 +5,7 @@ import dev.glomers.simulation.diagnosis.Event;
 import dev.glomers.simulation.diagnosis.JsonTree;
 import dev.glomers.simulation.diagnosis.Phrases;
 import dev.glomers.simulation.diagnosis.RunRecord;
+import dev.glomers.simulation.diagnosis.TracedMessage;
 import dev.glomers.simulation.diagnosis.delivery.ClientValue;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -27,6 +28,15 @@ final class LogHistory {
 
     long offset() {
       return entry.offset;
+    }
+
+    /** Returns the requests by which the node passed this send on, before it had an offset. */
+    List<TracedMessage> forwards(RunRecord record) {
+      return record.messagesDuring(call).stream()
+          .filter(message -> message.src().equals(node()) && record.isBetweenNodes(message))
+          .filter(message -> message.isRpc() && message.body().get("offset").isMissing())
+          .filter(value()::isIn)
+          .toList();
     }
 
     ClientValue value() {

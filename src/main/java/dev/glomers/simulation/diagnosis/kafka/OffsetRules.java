@@ -44,6 +44,7 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
     return Finding.first(
             () -> findKill(first).map(first::explainedBy),
             () -> findInAny(all, storeRules::find),
+            () -> findInAny(all, this::findUnansweredForward),
             () ->
                 wrongReplyRule.get().filter(found -> findInAny(all, this::findTwoOwners).isEmpty()),
             () -> findInAny(all, this::findStandingCounter),
@@ -109,6 +110,33 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
             .explainStandingCounter(finding, log.get(log.size() - 1)));
   }
 
+  /** Finds a node that passed a send on for its offset, got no answer, and made an offset up. */
+  private Optional<Finding> findUnansweredForward(OffsetCollision collision) {
+    return Finding.firstAmong(
+        List.of(collision.second(), collision.first()),
+        send -> {
+          List<TracedMessage> forwards = send.forwards(record);
+          if (forwards.isEmpty()
+              || forwards.stream()
+                  .anyMatch(
+                      forward ->
+                          forward.replyArrivedNanos() <= send.call().endNanos()
+                              && !forward.wasRefused())
+              || history.sends().stream().noneMatch(other -> replyWithOffset(other).isPresent())) {
+            return Optional.empty();
+          }
+          TracedMessage forward = forwards.get(0);
+          return Optional.of(
+              reusedOffset(
+                      "%s had passed the send on to %s, and acknowledged it without an offset from there."
+                          .formatted(send.node(), forward.dest()),
+                      "If the owner of a key does not answer, retry or reply with an error. Do not"
+                          + " ignore the error of the RPC, or assign an offset in the owner's"
+                          + " place.")
+                  .citing(forward.withReply()));
+        });
+  }
+
   /** Finds that the two offsets came from two nodes, each of which chose its offset alone. */
   private Optional<Finding> findTwoOwners(OffsetCollision collision) {
     if (record.nodesNeverCommunicated()) {
@@ -166,10 +194,8 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
 
   /** Returns the reply in which a peer reported the offset for a send that was passed on to it. */
   private Optional<TracedMessage> replyWithOffset(Send send) {
-    return record.messagesDuring(send.call()).stream()
-        .filter(message -> message.src().equals(send.node()) && record.isBetweenNodes(message))
+    return send.forwards(record).stream()
         .filter(message -> message.replyArrivedNanos() <= send.call().endNanos())
-        .filter(message -> message.body().get("offset").isMissing() && send.value().isIn(message))
         .flatMap(message -> message.reply().stream())
         .filter(reply -> reply.body().get("offset").isInteger(send.offset()))
         .findFirst();

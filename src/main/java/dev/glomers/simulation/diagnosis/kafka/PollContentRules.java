@@ -80,9 +80,37 @@ final class PollContentRules {
     Sighting first = misplaced.get(0);
     Finding mismatch = mismatch(first, first.send.orElseThrow());
     return Finding.first(
+        () -> findRepeatedForward(mismatch, first),
         () -> findNumbering(mismatch, first),
         new DuplicateEntryRule(record, history, store, search)::find,
         () -> findReordering(mismatch, first));
+  }
+
+  /** Finds that the owner of a key received one send twice, and appended it both times. */
+  private Optional<Finding> findRepeatedForward(Finding mismatch, Sighting sighting) {
+    Send send = sighting.send.orElseThrow();
+    List<TracedMessage> arrived =
+        send.forwards(record).stream().filter(TracedMessage::hasArrived).toList();
+    long offsets =
+        arrived.stream()
+            .flatMap(
+                forward ->
+                    forward.reply().flatMap(reply -> reply.body().get("offset").integer()).stream())
+            .distinct()
+            .count();
+    if (offsets < 2 || arrived.stream().map(TracedMessage::dest).distinct().count() > 1) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        mismatch
+            .withMistake(Mistake.APPLIED_TWICE)
+            .and(
+                "%s passed the send on to %s %d times, and each copy received an offset."
+                    .formatted(send.node(), arrived.get(0).dest(), arrived.size()))
+            .withRemedy(
+                "A request that timed out may have arrived. Give a retried send an id, by which the"
+                    + " owner recognizes it and repeats its first answer.")
+            .citing(arrived));
   }
 
   /** Finds that all polls agree on one log, in which a message is not where its send_ok said. */

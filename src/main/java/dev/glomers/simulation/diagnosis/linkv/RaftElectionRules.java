@@ -150,7 +150,8 @@ record RaftElectionRules(RunRecord record, RaftHistory raft) {
                         replies.isEmpty() ? "" : ", except with an error"))
             .withRemedy(
                 "Check that a handler is registered for exactly this type, that it can take its"
-                    + " lock while the node waits for votes, and that it grants a vote and replies.")
+                    + " lock while the node waits for votes, and that it grants a vote and"
+                    + " replies.")
             .citing(request.withReply()));
   }
 
@@ -203,7 +204,8 @@ record RaftElectionRules(RunRecord record, RaftHistory raft) {
               .withRemedy(
                   "Look at the conditions for a vote. An equal log is good enough, both sides must"
                       + " compute the last index alike, the term is equal once the voter has"
-                      + " adopted it, and votedFor must be empty at the start and in each new term."));
+                      + " adopted it, and votedFor must be empty at the start and in each new"
+                      + " term."));
     }
     return Optional.of(
         finding

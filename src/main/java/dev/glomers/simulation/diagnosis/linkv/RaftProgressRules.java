@@ -325,7 +325,7 @@ record RaftProgressRules(RunRecord record, RaftHistory raft) {
                 stop(
                     Step.ANSWER,
                     attempt,
-                    "%s. The leader committed that index, but no reply reached the client%s."
+                    "%s. The leader committed that index, but no reply reached the client in time%s."
                         .formatted(claim, attempt.isAtLeader() ? "" : " through " + call.node()),
                     "Whenever the commit index rises, apply every entry up to and including it, and"
                         + " reply for each, also with an error. Check that the entry keeps the"

@@ -55,8 +55,8 @@ record RaftReplyRules(RunRecord record, RaftHistory raft, ClientCall wrong) {
         Finding.of(Mistake.DECIDES_WITHOUT_WRITE, claim)
             .withRemedy(
                 "Apply an entry and reply only when the commit index has reached it. Advance that"
-                    + " index only to an entry that matchIndex shows on more than half of all nodes,"
-                    + " and raise matchIndex only to what a successful append carried.")
+                    + " index only to an entry that matchIndex shows on more than half of all"
+                    + " nodes, and raise matchIndex only to what a successful append carried.")
             .citing(write.messages())
             .citing(wrong.messages()));
   }

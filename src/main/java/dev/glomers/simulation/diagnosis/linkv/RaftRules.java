@@ -63,10 +63,11 @@ public final class RaftRules {
                         + " begins, and not only when a reply arrives.")
             : Finding.of(
                     Mistake.REFUSES_REQUESTS,
-                    "The nodes refused every request for lack of a leader, but never sent each other a message, so no election began.")
+                    "The nodes refused every request for lack of a leader, but never sent each"
+                        + " other a message, so no election began.")
                 .withRemedy(
-                    "Check that the election timer is started, that it can expire and take its lock,"
-                        + " and that the peers are taken from init and not before it."));
+                    "Check that the election timer is started, that it can expire and take its"
+                        + " lock, and that the peers are taken from init and not before it."));
   }
 
   /** Returns whether a call came before the first leader, so that it was bound to fail. */

@@ -138,7 +138,8 @@ record StateMachineRules(RunRecord record, ClientCall wrong) {
                   + " a cas looks its key up.");
       case CAS_COMPARES_MISSING_KEY ->
           wrongCas(
-              "A cas of a missing key compares from with a default value, and never reports error 20.",
+              "A cas of a missing key compares from with a default value, and never reports error"
+                  + " 20.",
               "Check first whether the key exists, and reply with error 20 if it does not.");
       case CAS_CREATES_KEY ->
           wrongCas(

@@ -101,7 +101,7 @@ record ReceiverRules(RunRecord record, ValueSearch search) {
     BitSet received = new BitSet();
     List<TracedMessage> collision = List.of();
     for (TracedMessage message : receivedBefore(read)) {
-      BitSet elements = elementsIn(message);
+      BitSet elements = search.elementsOrWriteOf(message);
       Long msgId = message.msgId();
       TracedMessage first =
           elements.isEmpty() || msgId == null ? null : firstByMsgId.putIfAbsent(msgId, message);
@@ -135,7 +135,7 @@ record ReceiverRules(RunRecord record, ValueSearch search) {
     for (TracedMessage message : receivedBefore(read)) {
       boolean isAlike =
           message.hasType(delivery.type()) && message.isFromClient() == delivery.isFromClient();
-      (isAlike ? delivered : deliveredOtherwise).or(elementsIn(message));
+      (isAlike ? delivered : deliveredOtherwise).or(search.elementsOrWriteOf(message));
     }
     delivered.andNot(deliveredOtherwise);
     // A handler that reads a field by the wrong name stores 0.
@@ -174,19 +174,6 @@ record ReceiverRules(RunRecord record, ValueSearch search) {
                 .formatted(handler));
   }
 
-  private BitSet elementsIn(TracedMessage message) {
-    if (!message.isFromClient()) {
-      return search.elementsOf(message);
-    }
-    BitSet elements = new BitSet();
-    JsonTree body = message.body();
-    body.get("message")
-        .integer()
-        .or(body.get("element")::integer)
-        .ifPresent(element -> elements.set(element.intValue()));
-    return elements;
-  }
-
   private Finding describe(Handler handler, ClientCall read, String introduction) {
     List<TracedMessage> lists =
         receivedBefore(read).stream().filter(message -> listIn(message).size() > 1).toList();
@@ -213,7 +200,7 @@ record ReceiverRules(RunRecord record, ValueSearch search) {
     for (TracedMessage message : receivedBefore(read)) {
       List<Integer> list = listIn(message);
       if (list.isEmpty()) {
-        set.or(elementsIn(message));
+        set.or(search.elementsOrWriteOf(message));
       } else {
         add.accept(set, list);
       }

@@ -99,8 +99,9 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             .withRemedy(
                 returnsRealValues
                     ? "Return null for a key that has no value."
-                    : "Check that the result of a read reaches the reply (in Go, a range loop yields"
-                        + " copies), and how a read looks its key up. Return null for a missing key.")
+                    : "Check that the result of a read reaches the reply (in Go, a range loop"
+                        + " yields copies), and how a read looks its key up. Return null for a"
+                        + " missing key.")
             .citing(call.messages()));
   }
 

@@ -78,8 +78,15 @@ final class RootRules {
     if (accesses.stream().anyMatch(StoreCall::changedValue)) {
       return Optional.empty();
     }
+    // A cas that left before the transaction had read anything belongs to an earlier transaction.
+    long firstReplyId =
+        record.storeCallsDuring(writer).stream()
+            .filter(StoreCall::isRead)
+            .mapToLong(read -> read.reply().id())
+            .min()
+            .orElse(0);
     return accesses.stream()
-        .filter(StoreCall::isRefusedCas)
+        .filter(cas -> cas.isRefusedCas() && cas.request().id() > firstReplyId)
         .reduce((earlier, later) -> later)
         .map(
             cas ->

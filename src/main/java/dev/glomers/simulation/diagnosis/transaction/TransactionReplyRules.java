@@ -94,13 +94,14 @@ public final class TransactionReplyRules {
     if (txn.isObject() || txn.get(0).isObject()) {
       return found(
           "encodes its steps as objects, instead of arrays.",
-          "Turn each step back into an array such as [\"r\", 1, 3]. In Go, build a []any or give the"
-              + " struct a MarshalJSON with a value receiver.");
+          "Turn each step back into an array such as [\"r\", 1, 3]. In Go, build a []any or give"
+              + " the struct a MarshalJSON with a value receiver.");
     }
     if (txn.get(0).isString() || txn.get(0).integer().isPresent()) {
       return found(
           "has plain values in txn, instead of one array for each step.",
-          "Add each step to the result as one element, such as [\"r\", 1, 3], and do not spread it.");
+          "Add each step to the result as one element, such as [\"r\", 1, 3], and do not spread"
+              + " it.");
     }
     if (txn.get(0).get(0).isArray()) {
       return found("nests its steps one array too deeply.", "txn is a plain list of the steps.");
@@ -140,7 +141,8 @@ public final class TransactionReplyRules {
     }
     return found(
         "has an empty step in place of %s.".formatted(first.missing().get(0)),
-        "The code for this kind of step must put the step into the result, also for a missing key.");
+        "The code for this kind of step must put the step into the result, also for a missing"
+            + " key.");
   }
 
   /** Finds a reply that has all steps in their places, but has changed a part of one. */

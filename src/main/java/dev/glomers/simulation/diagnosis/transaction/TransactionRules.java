@@ -138,8 +138,8 @@ public final class TransactionRules implements DataRules {
                 stored.isPresent()
                     ? "Nothing may become visible before the one cas that commits. Write new values"
                         + " under new keys, and then switch a single root to them."
-                    : "Look for a cache, a state or a stored value that the transaction changes in place. Work on a"
-                        + " deep copy, and keep it only if the cas succeeds.")
+                    : "Look for a cache, a state or a stored value that the transaction changes in"
+                        + " place. Work on a deep copy, and keep it only if the cas succeeds.")
             .citing(writer.messages())
             .citing(
                 stored.orElse(refused.get()).request(),
