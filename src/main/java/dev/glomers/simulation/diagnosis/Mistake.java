@@ -34,7 +34,7 @@ public enum Mistake {
   CONTENTION,
   /** A node passes a store's error on to the client instead of handling it. */
   FORWARDED_STORE_ERROR,
-  /** The nodes refuse all requests, or all requests of one type. */
+  /** The nodes refuse all requests or all of one type, for example for lack of a leader. */
   REFUSES_REQUESTS,
   /** A node reports to the client that its handler has failed. */
   HANDLER_FAILED,
@@ -50,7 +50,7 @@ public enum Mistake {
   VALUE_NOT_SENT,
   /** A dropped update is not sent again until it arrives. */
   NO_RETRY,
-  /** A node received a value, but its reads do not return it. */
+  /** A node received or stored a value, but its reads do not return it. */
   VALUE_NOT_RETURNED,
   /** Acknowledged data did not survive the kill of a node. */
   LOST_IN_KILL,
@@ -60,9 +60,9 @@ public enum Mistake {
   GARBLED_VALUE,
   /** A write took effect although its client received a definite error. */
   REFUSED_WRITE_TOOK_EFFECT,
-  /** A node decided an operation although it had never received an acknowledged write. */
+  /** A node decided an operation without an acknowledged write, or broke a safety rule of Raft. */
   DECIDES_WITHOUT_WRITE,
-  /** A compare-and-set succeeds whatever the key holds. */
+  /** A compare-and-set does not compare, or does not set, as it should. */
   CAS_DOES_NOT_COMPARE,
   /** Two nodes received the same two writes of a key, and each kept another one. */
   DIFFERENT_WINNERS,
@@ -96,7 +96,7 @@ public enum Mistake {
   /** A counter drops its negative adds or counts them with the wrong sign. */
   NEGATIVE_ADDS_MISCOUNTED,
 
-  /** Two sends to one key receive the same offset. */
+  /** A send receives an offset that is not above all earlier ones of its key. */
   OFFSET_REUSED,
   /** A poll shows a message at another offset than its send was given. */
   OFFSETS_DISAGREE,

@@ -25,7 +25,7 @@ class DiagnosisTest {
   @MethodSource("dev.glomers.simulation.diagnosis.Bug#all")
   void mostRunsThatExposeABugProveItsMistakeAndNoneProvesAnother(Bug bug) {
     List<List<Cause>> failures =
-        LongStream.range(0, Bug.SEEDS)
+        LongStream.range(0, bug.seedCount())
             .parallel()
             .mapToObj(bug::diagnose)
             .filter(causes -> !causes.isEmpty())

@@ -56,7 +56,7 @@ class LogDiagnosisTest {
           OWNED_LOG_RENAMES_COMMIT_FIELD        | did receive this commit
           OWNED_LOG_DROPS_OWNERS_REPLY          | n0, whose reply contains that entry
           OWNED_LOG_IGNORES_TIMEOUT | acknowledged it without an offset from there
-          OWNED_LOG_FORWARDS_TWICE              | n0 had received it twice
+          OWNED_LOG_FORWARDS_TWICE              | passed the send on to n0 2 times
           OWNED_LOG_REPLICATES_ONCE             | in one copy message, and no later entry
           OWNED_LOG_IGNORES_COPIES              | n1 received .* in the copy message
           """)

@@ -168,14 +168,15 @@ final class ResendRules {
     }
     Set<String> receivers = new HashSet<>();
     return tries.stream()
-        .filter(message -> !message.isReply() && !receivers.add(message.dest()))
+        .filter(message -> !message.isReply() && message.hasArrived())
+        .filter(message -> !receivers.add(message.dest()))
         .filter(message -> message.timeNanos() - lastTry.timeNanos() > REACTION_NANOS)
         .findFirst()
         .map(
             retry ->
                 gaveUp
                     .and(
-                        "%s did repeat the value, but only to %s."
+                        "%s did repeat the value, but only to %s, which already had it."
                             .formatted(retry.src(), retry.dest()))
                     .withRemedy(MIXED_UP_RECEIVERS)
                     .citing(retry));

@@ -127,13 +127,15 @@ public final class ValueSearch {
 
   /**
    * Finds the elements in each message. Elements are small integers, and so are clocks and
-   * counters. A JSON path is taken to hold elements if both of these are true:
+   * counters. A JSON path is taken to hold elements if all of these are true:
    *
    * <ol>
    *   <li>Every number at the path had been added by a client before. This rules out counters that
    *       run ahead of the elements.
    *   <li>The numbers at the path reach more than half as high as those at any other such path.
    *       This rules out small numbers, such as a level in a tree.
+   *   <li>The path does not hold just one number in each reply, unless that echoes the request.
+   *       This rules out a count or a position in an acknowledgement.
    * </ol>
    */
   private void indexElements() {
@@ -155,6 +157,7 @@ public final class ValueSearch {
           });
     }
     pathsOfOtherNumbers.forEach(numbersByPath::remove);
+    numbersByPath.values().removeIf(ValueSearch::isCountInReplies);
     int highestBound =
         numbersByPath.values().stream().mapToInt(ValueSearch::upperBound).max().orElse(0);
     for (Map<TracedMessage, BitSet> numbers : numbersByPath.values()) {
@@ -164,6 +167,16 @@ public final class ValueSearch {
                 elements.computeIfAbsent(message, unused -> new BitSet()).or(found));
       }
     }
+  }
+
+  private static boolean isCountInReplies(Map<TracedMessage, BitSet> numbers) {
+    return numbers.entrySet().stream()
+            .allMatch(entry -> entry.getKey().isReply() && entry.getValue().cardinality() == 1)
+        && numbers.entrySet().stream()
+            .anyMatch(
+                entry ->
+                    !new ClientValue(Clue.NO_KEY, entry.getValue().nextSetBit(0))
+                        .isIn(entry.getKey().request().orElseThrow()));
   }
 
   private static int upperBound(Map<TracedMessage, BitSet> numbers) {
