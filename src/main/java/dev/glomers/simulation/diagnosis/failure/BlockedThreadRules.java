@@ -37,14 +37,14 @@ public record BlockedThreadRules(RunRecord record, String node) {
   /** Finds at least one blocked handler for each request that the node never answered. */
   Optional<Finding> findBlockedHandlers() {
     List<ClientCall> unanswered = threads().unansweredCalls();
-    List<ThreadGroup> handlers =
+    List<StackGroup> handlers =
         threads().groups().stream().filter(group -> group.oldest().isHandler()).toList();
     if (unanswered.isEmpty()
         || !record.wasAlwaysUp(node)
         || handlers.stream().mapToInt(group -> group.size()).sum() < unanswered.size()) {
       return Optional.empty();
     }
-    ThreadGroup largest =
+    StackGroup largest =
         handlers.stream().max(Comparator.comparingInt(group -> group.size())).orElseThrow();
     if (largest.activity() == Activity.RUNS && largest.size() < MIN_SPINNING_HANDLERS) {
       return Optional.empty();
@@ -69,7 +69,7 @@ public record BlockedThreadRules(RunRecord record, String node) {
     if (largest.activity() == Activity.WAITS_FOR_LOCK) {
       return Optional.of(explainHeldLock(blocked, largest, first));
     }
-    Optional<ThreadGroup> receiver =
+    Optional<StackGroup> receiver =
         threads().groups().stream()
             .filter(group -> largest.activity() == Activity.WAITS_TO_SEND)
             .filter(group -> !group.equals(largest) && threads().isStalled(group))
@@ -83,7 +83,7 @@ public record BlockedThreadRules(RunRecord record, String node) {
             .orElseGet(() -> blocked.withDetails(linesOf(handlers))));
   }
 
-  private static Finding addSuspect(Finding blocked, ThreadGroup suspect, String suspicion) {
+  private static Finding addSuspect(Finding blocked, StackGroup suspect, String suspicion) {
     return blocked
         .and("It also had %s.".formatted(suspect.describe()))
         .withRemedy(suspicion + " " + suspect.remedy());
@@ -92,19 +92,19 @@ public record BlockedThreadRules(RunRecord record, String node) {
   /**
    * Adds who can be holding the lock for which a group waits. Go does not record a lock's owner.
    */
-  private Finding explainHeldLock(Finding blocked, ThreadGroup waiters, ClientCall first) {
-    List<ThreadGroup> groups = threads().groups();
-    Optional<ThreadGroup> reentrant =
+  private Finding explainHeldLock(Finding blocked, StackGroup waiters, ClientCall first) {
+    List<StackGroup> groups = threads().groups();
+    Optional<StackGroup> reentrant =
         groups.stream()
             .filter(group -> group.activity() == Activity.WAITS_FOR_LOCK)
             .filter(group -> groups.stream().anyMatch(other -> isCalledAfterLocking(group, other)))
             .findFirst();
-    List<ThreadGroup> suspects =
+    List<StackGroup> suspects =
         groups.stream()
             .filter(group -> group.activity() != Activity.WAITS_FOR_LOCK)
             .filter(group -> group.oldest().isHandler() || threads().isStalled(group))
             .toList();
-    Set<ThreadGroup> shown = new LinkedHashSet<>(List.of(waiters));
+    Set<StackGroup> shown = new LinkedHashSet<>(List.of(waiters));
     reentrant.ifPresent(shown::add);
     shown.addAll(suspects);
     groups.stream()
@@ -143,7 +143,7 @@ public record BlockedThreadRules(RunRecord record, String node) {
   }
 
   /** Returns whether one goroutine was called by a function in which others wait for a lock. */
-  private static boolean isCalledAfterLocking(ThreadGroup group, ThreadGroup others) {
+  private static boolean isCalledAfterLocking(StackGroup group, StackGroup others) {
     String locking = others.oldest().frames().get(0);
     String function = locking.substring(0, locking.lastIndexOf(':') + 1);
     List<String> frames = group.oldest().frames();
@@ -156,7 +156,7 @@ public record BlockedThreadRules(RunRecord record, String node) {
 
   /** Adds, to a finding that the node left some work undone, the goroutines that had stalled. */
   Optional<Finding> addStalledThreads(Finding undone) {
-    List<ThreadGroup> stalled = threads().groups().stream().filter(threads()::isStalled).toList();
+    List<StackGroup> stalled = threads().groups().stream().filter(threads()::isStalled).toList();
     return stalled.stream()
         .min(Comparator.comparing(group -> group.activity() == Activity.WAITS_FOR_LOCK))
         .map(
@@ -168,7 +168,7 @@ public record BlockedThreadRules(RunRecord record, String node) {
                     .withDetails(linesOf(stalled)));
   }
 
-  private static List<String> linesOf(Collection<ThreadGroup> groups) {
+  private static List<String> linesOf(Collection<StackGroup> groups) {
     return groups.stream()
         .limit(MAX_SHOWN_GROUPS)
         .flatMap(group -> group.lines().stream())

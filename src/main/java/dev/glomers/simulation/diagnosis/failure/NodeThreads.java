@@ -32,7 +32,7 @@ record NodeThreads(RunRecord record, String node) {
   }
 
   /** Returns the groups in the order in which their oldest goroutines started. */
-  List<ThreadGroup> groups() {
+  List<StackGroup> groups() {
     Map<List<Object>, List<Stack>> stacksByPlace = new LinkedHashMap<>();
     record.transcript().threadDumpOf(node).stream()
         .flatMap(dump -> dump.stacks().stream())
@@ -44,7 +44,7 @@ record NodeThreads(RunRecord record, String node) {
                         List.of(stack.activity(), stack.isHandler(), stack.frames().get(0)),
                         unused -> new ArrayList<>())
                     .add(stack));
-    return stacksByPlace.values().stream().map(ThreadGroup::new).toList();
+    return stacksByPlace.values().stream().map(StackGroup::new).toList();
   }
 
   /** Returns the requests that the node never answered, although it had had the time. */
@@ -59,7 +59,7 @@ record NodeThreads(RunRecord record, String node) {
    * Returns whether a group is neither idle nor waiting for the RPCs that the end of the run cut
    * short. Each of the last messages may have caused one such RPC for each peer.
    */
-  boolean isStalled(ThreadGroup group) {
+  boolean isStalled(StackGroup group) {
     long recentArrivals = recentMessages().filter(message -> message.dest().equals(node)).count();
     boolean isTooLarge = group.size() > record.nodes().size() * (1 + recentArrivals);
     boolean keepsClientWaiting = group.oldest().isHandler() && !unansweredCalls().isEmpty();
@@ -84,7 +84,7 @@ record NodeThreads(RunRecord record, String node) {
   }
 
   /** Returns whether a long-lived goroutine waits, and the node's last RPC was lost long ago. */
-  private boolean awaitsLostRpc(ThreadGroup group) {
+  private boolean awaitsLostRpc(StackGroup group) {
     boolean wasStartedByMain = group.oldest().parentId() <= 1 && !group.oldest().isHandler();
     return wasStartedByMain
         && countRecentRpcs() == 0

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The goroutines that were doing the same thing at the same line, the oldest first. */
-record ThreadGroup(List<Stack> stacks) {
+record StackGroup(List<Stack> stacks) {
   Stack oldest() {
     return stacks.get(0);
   }
