@@ -57,9 +57,15 @@ public final class CounterRules implements DataRules {
                 readsWith(anomaly.kind()),
                 readsWith("never-added").filter(read -> anomaly.kind().equals("wrong-sum")))
             .filter(read -> !anomaly.kind().equals("diverged") || history.deficitOf(read) > 0)
+            .filter(read -> !anomaly.kind().equals("went-back") || !followsImpossibleSum(read))
             .toList();
     return Finding.firstAmong(
         reads, read -> explain(read).map(finding -> finding.after(symptomOf(anomaly, read))));
+  }
+
+  /** Returns whether a read only seems to go back, because the read before it was too high. */
+  private boolean followsImpossibleSum(ClientCall read) {
+    return history.onlyGrows() && history.previousValueOf(read) > history.requestedSumBefore(read);
   }
 
   /** Returns the first reads that have an anomaly, but only one final read of each node. */

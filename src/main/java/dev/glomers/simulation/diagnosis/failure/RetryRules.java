@@ -263,7 +263,12 @@ record RetryRules(RunRecord record, ClientCall call) {
     List<StoreCall> own = casRequests(calls).stream().filter(this::carriesClientValue).toList();
     boolean ownAllFailed = own.size() > 1 && refusals(own).size() == own.size();
     List<StoreCall> attempts = ownAllFailed ? own : casRequests(calls);
-    if (attempts.isEmpty()) {
+    // If a node answers no read at all, the attempts may all belong to its other requests.
+    boolean answersNoRead =
+        call.hasType("read")
+            && record.clientCalls("read").stream()
+                .noneMatch(read -> read.node().equals(call.node()) && read.wasAnswered());
+    if (attempts.isEmpty() || answersNoRead) {
       return Optional.empty();
     }
     Set<Json> held = valuesHeldBefore(attempts.get(attempts.size() - 1));

@@ -248,7 +248,7 @@ record RpcRules(RunRecord record, ClientCall call) {
   }
 
   private Optional<Finding> findIgnoredType(TracedMessage rpc, String sent) {
-    if (wasEverAnswered(rpc.type())) {
+    if (wasEverAnswered(rpc.type()) || record.transcript().wasKilledOrPaused(rpc.dest())) {
       return Optional.empty();
     }
     return Optional.of(

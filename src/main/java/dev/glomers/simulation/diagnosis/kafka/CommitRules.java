@@ -167,7 +167,15 @@ record CommitRules(RunRecord record, LogHistory history, LogStore store, ClientC
 
   /** Finds that no node ever listed an offset that was committed only at another node. */
   private Optional<Finding> findNotShared(Commit commit) {
-    if (commit.call().node().equals(listing.node()) || !listsAnything()) {
+    // One node of many that lists nothing at all has a fault of its own.
+    boolean isLoneSilentNode =
+        record.nodes().size() > 2
+            && record.successfulCalls("list_committed_offsets").stream()
+                .noneMatch(
+                    call ->
+                        call.node().equals(listing.node())
+                            && !call.result("offsets").elements().isEmpty());
+    if (commit.call().node().equals(listing.node()) || !listsAnything() || isLoneSilentNode) {
       return Optional.empty();
     }
     Set<List<String>> commits = new HashSet<>();

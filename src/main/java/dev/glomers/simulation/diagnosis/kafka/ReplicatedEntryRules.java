@@ -132,9 +132,8 @@ record ReplicatedEntryRules(
                         "%s received %s in the %s message of %s, but none of its polls returns it."
                             .formatted(node, omission.send(), copy.type(), copy.src()))
                     .withRemedy(
-                        ("Check that the handler for %s decodes the entry and stores it where poll"
-                                + " looks, also if entries arrive out of order. Then check where poll"
-                                + " ends.")
+                        ("Either the handler for %s does not store the entry where poll looks, also"
+                                + " if entries arrive out of order, or poll leaves it out.")
                             .formatted(copy.type()))
                     .citing(copy.withReply()));
   }

@@ -102,9 +102,11 @@ record StateMachineRules(RunRecord record, ClientCall wrong) {
       case CAS_CREATES_KEY -> !casReportsMissingKeys && readsMissing() && wrong.isOk();
       case ZERO_EQUALS_MISSING ->
           missingKeysReadAsZero
-              ? wrong.isOk() || (someCasSucceeded && !casReportsMissingKeys)
+              ? wrong.isOk()
               : !readsZero() && hasWrittenZero() && reportsMissingKey(wrong);
-      case WRITE_STORES_NOTHING, CAS_STORES_NOTHING, REFUSED_CAS_STORES, CAS_IS_NOT_ATOMIC -> true;
+      // A write that is lost when the leader changes looks like one that a late cas has replaced.
+      case CAS_IS_NOT_ATOMIC -> record.peerMessages().isEmpty();
+      case WRITE_STORES_NOTHING, CAS_STORES_NOTHING, REFUSED_CAS_STORES -> true;
     };
   }
 

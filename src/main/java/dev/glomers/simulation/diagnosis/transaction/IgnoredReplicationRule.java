@@ -26,7 +26,10 @@ record IgnoredReplicationRule(RunRecord record, ValueSearch search) {
   private record Miss(ClientCall reader, ClientValue value) {}
 
   Optional<Finding> find() {
-    return Finding.firstAmong(List.copyOf(record.nodes()), this::check);
+    // A node that has lost the writes in a kill has not ignored them.
+    return record.transcript().kills().isEmpty()
+        ? Finding.firstAmong(List.copyOf(record.nodes()), this::check)
+        : Optional.empty();
   }
 
   private Optional<Finding> check(String node) {

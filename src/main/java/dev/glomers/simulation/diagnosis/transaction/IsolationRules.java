@@ -229,6 +229,9 @@ record IsolationRules(RunRecord record, ValueSearch search) {
             .filter(other -> other.key() == value.key())
             .reduce((earlier, later) -> later)
             .orElseThrow();
+    if (ClientValue.returnedBy(reader).contains(last)) {
+      return Optional.empty(); // The list has both values, and only their order is wrong.
+    }
     String claim =
         "%s read %s, an intermediate value: its transaction went on to write %d."
             .formatted(reader.node(), value, last.value());
