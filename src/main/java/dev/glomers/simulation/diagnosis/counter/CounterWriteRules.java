@@ -151,7 +151,8 @@ record CounterWriteRules(CounterStore store, ClientCall read) {
 
   /** Finds a write of "what I read plus my delta" that replaced a value other than the one read. */
   private Optional<Finding> findLostUpdate() {
-    if (store.changes().stream().allMatch(this::isDeltaOfAnAdd)) {
+    if (store.changes().size() >= MIN_WRITES_OF_A_PATTERN
+        && store.changes().stream().allMatch(this::isDeltaOfAnAdd)) {
       return Optional.empty(); // These nodes add nothing to what they have read.
     }
     return Finding.firstAmong(

@@ -52,6 +52,12 @@ record ErrorRules(RunRecord record, ClientCall call) {
       return Optional.empty();
     }
     StoreCall source = refused.get(refused.size() - 1);
+    // With several requests in progress, the messages do not say which of them made a call.
+    boolean isCertainSource =
+        record.concurrentCalls(call).isEmpty()
+            || (refused.stream().allMatch(source::hasSameLocation)
+                && record.concurrentCalls(call).stream()
+                    .allMatch(other -> other.hasType(call.type())));
     boolean keyIsMissing =
         source.reply().body().get("code").isInteger(ErrorCode.KEY_DOES_NOT_EXIST.code());
     String remedy =
@@ -63,8 +69,10 @@ record ErrorRules(RunRecord record, ClientCall call) {
                     ? " To abort a transaction instead, reply with error 30."
                     : "");
     String claim =
-        "%s That is the error with which the store refused its %s of %s."
-            .formatted(replied(), source.request().type(), source.location());
+        isCertainSource
+            ? "%s That is the error with which the store refused its %s of %s."
+                .formatted(replied(), source.request().type(), source.location())
+            : "%s The store had just refused the node with the same error.".formatted(replied());
     return Optional.of(
         Finding.of(Mistake.FORWARDED_STORE_ERROR, claim)
             .withRemedy(remedy)
@@ -127,7 +135,11 @@ record ErrorRules(RunRecord record, ClientCall call) {
         || code() != ErrorCode.TEMPORARILY_UNAVAILABLE.code()) {
       return Optional.of(
           Finding.of(Mistake.REFUSES_REQUESTS, claim)
-              .withRemedy("Find the condition under which the handler returns that error."));
+              .withRemedy(
+                  call.result("text").text().contains("unmarshal string into Go value of type map")
+                      ? "Reply encodes its argument itself: pass it the body, not the bytes that"
+                          + " json.Marshal has returned."
+                      : "Find the condition under which the handler returns that error."));
     }
     List<TracedMessage> peerMessages = record.peerMessages();
     Map<String, TracedMessage> lastOfEachType = new LinkedHashMap<>();

@@ -39,7 +39,7 @@ public record HaltedWorkRules(RunRecord record) {
   /** An error without a stack trace is usually one that the node has caught and logged. */
   private Optional<Finding> addException(Finding finding) {
     return record.transcript().errors().stream()
-        .filter(error -> !error.frames().isEmpty())
+        .filter(error -> !error.frames().isEmpty() && error.timeNanos() <= finding.lastEventNanos())
         .findFirst()
         .map(
             error ->

@@ -2,6 +2,7 @@ package dev.glomers.simulation.diagnosis.failure;
 
 import dev.glomers.simulation.diagnosis.ClientCall;
 import dev.glomers.simulation.diagnosis.Finding;
+import dev.glomers.simulation.diagnosis.JsonTree;
 import dev.glomers.simulation.diagnosis.Mistake;
 import dev.glomers.simulation.diagnosis.RunRecord;
 import dev.glomers.simulation.evidence.LineDefect;
@@ -11,7 +12,6 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Explains a violation of Maelstrom's protocol, which is its own proof, with the usual fix. */
@@ -72,9 +72,8 @@ public final class ProtocolRules {
               "No such file|Cannot find module",
               "A node starts in the directory for temporary files: name files by absolute paths."));
 
-  /** Go's library logs a whole unhandled message, of which only the type matters. */
-  private static final Pattern UNHANDLED_MESSAGE =
-      Pattern.compile("No handler for .*?\"type\": ?(\"\\w*\")");
+  /** Go's library logs a whole unhandled message, of which only the body's type matters. */
+  private static final String UNHANDLED_MESSAGE = "No handler for ";
 
   private static final String SOURCE_REMEDY =
       "src must be the node_id from init: send nothing before init has arrived.";
@@ -110,13 +109,28 @@ public final class ProtocolRules {
       return silenced.summaryWithoutTime();
     }
     if (violation instanceof ProtocolViolation.Exited exited && !exited.stderr().isError()) {
-      Matcher unhandled = UNHANDLED_MESSAGE.matcher(exited.stderr().headline());
-      if (unhandled.find()) {
+      Optional<JsonTree> body = unhandledBody(exited);
+      if (body.isPresent()) {
+        JsonTree type = body.get().get("type");
         return "%s exited by itself with exit status %d: no handler for %s"
-            .formatted(exited.node(), exited.exitStatus(), unhandled.group(1));
+            .formatted(
+                exited.node(),
+                exited.exitStatus(),
+                type.isMissing() ? "a message whose body has no type" : type);
       }
     }
     return violation.summary();
+  }
+
+  /** Returns the body of the unhandled message that ended a node, unless its line was cut short. */
+  private static Optional<JsonTree> unhandledBody(ProtocolViolation.Exited exited) {
+    String line = exited.stderr().headline();
+    int start = line.indexOf(UNHANDLED_MESSAGE);
+    return start < 0
+        ? Optional.empty()
+        : Optional.of(
+                JsonTree.parse(line.substring(start + UNHANDLED_MESSAGE.length())).get("body"))
+            .filter(JsonTree::isObject);
   }
 
   /** Returns the fix, or an empty text if the violation is only a consequence of another one. */
@@ -166,6 +180,10 @@ public final class ProtocolRules {
   }
 
   private static String remedyForExit(ProtocolViolation.Exited exited) {
+    if (unhandledBody(exited).filter(body -> body.get("type").isMissing()).isPresent()) {
+      return "The sender must pass a body with a field type in lower case: not a whole message, and"
+          + " not a struct without json tags.";
+    }
     String stderr =
         exited.stderr().headline() + "\n" + String.join("\n", exited.stderr().context());
     for (StderrHint hint : STDERR_HINTS) {

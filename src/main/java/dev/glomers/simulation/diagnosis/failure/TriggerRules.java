@@ -11,7 +11,10 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds the message that led a node to exit, or to write a message without a receiver. */
+/**
+ * Finds the message that or the exception that led a node to exit, to miss init, or to write to an
+ * empty id.
+ */
 record TriggerRules(RunRecord record, ProtocolViolation violation) {
   private static final Pattern UNHANDLED_ERROR =
       Pattern.compile("No handler for .*\"type\": ?\"error\"|No handler for .*\"code\": ?\\d+");
@@ -23,7 +26,25 @@ record TriggerRules(RunRecord record, ProtocolViolation violation) {
     if (root instanceof ProtocolViolation.Exited exited) {
       return findUnhandledError(exited).orElse(finding);
     }
+    if (root instanceof ProtocolViolation.InitTimedOut) {
+      return findExceptionBeforeInit(finding).orElse(finding);
+    }
     return lacksReceiver(root) ? explainMissingReceiver(finding) : finding;
+  }
+
+  /** Another thread can keep a process alive after an exception has ended its handler of init. */
+  private Optional<Finding> findExceptionBeforeInit(Finding timedOut) {
+    return record.transcript().errors().stream()
+        .filter(error -> error.node().equals(violation.node()) && !error.frames().isEmpty())
+        .findFirst()
+        .map(
+            error ->
+                Finding.of(
+                        Mistake.UNCAUGHT_EXCEPTION,
+                        "%s. It kept running, but reported this error on its stderr: %s"
+                            .formatted(timedOut.claim(), error.headline()))
+                    .withRemedy("Fix the line that the stack trace names.")
+                    .citing(error));
   }
 
   /** Go's library exits when a peer's failed handler replies to a message that has no msg_id. */
@@ -91,9 +112,10 @@ record TriggerRules(RunRecord record, ProtocolViolation violation) {
         .orElseGet(
             () ->
                 missing.withRemedy(
-                    "The variable with the receiver's id is not set. Check that it is assigned"
-                        + " after init, that a leader is known, and that a list of peers was not"
-                        + " created with its final length and then appended to."));
+                    "Check that the receiver's id is assigned after init, and that a leader is"
+                        + " known. A list of peers gets empty entries if it is created at its final"
+                        + " length and then appended to, or if slices.Delete changes it in"
+                        + " place."));
   }
 
   private boolean isNeverWritten(StoreCall read) {

@@ -12,6 +12,7 @@ import dev.glomers.simulation.diagnosis.linkv.RaftMessage.Kind;
 import dev.glomers.simulation.diagnosis.linkv.RaftMessage.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -142,7 +143,22 @@ record RaftProgressRules(RunRecord record, RaftHistory raft) {
     if (forwards.size() > 1 || !forward.dest().equals(attempt.leader())) {
       return Optional.empty();
     }
-    if (forward.replyArrivedNanos() < call.deadlineNanos() && call.request().reply().isEmpty()) {
+    boolean isInClientsName = forward.isFromClient();
+    if (isInClientsName
+        && forward.reply().isPresent()
+        && !Objects.equals(forward.msgId(), call.request().msgId())) {
+      return stop(
+          Step.RELAY,
+          attempt,
+          "%s passed a %s on to the leader in the client's name, but with another msg_id, so the client did not recognize the leader's reply."
+              .formatted(call.node(), call.type()),
+          "If the leader is to answer the client itself, keep the client's msg_id in the request.",
+          forward,
+          forward.reply().orElseThrow());
+    }
+    if (!isInClientsName
+        && forward.replyArrivedNanos() < call.deadlineNanos()
+        && call.request().reply().isEmpty()) {
       return stop(
           Step.RELAY,
           attempt,
