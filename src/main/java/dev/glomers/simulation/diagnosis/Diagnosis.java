@@ -190,10 +190,12 @@ public final class Diagnosis {
 
   /** Finds blocked handlers whose clients had not timed out yet when the run ended early. */
   private Optional<Explanation> findHiddenDeadlock() {
+    if (run.endedEarlyAt().isEmpty()) {
+      return Optional.empty();
+    }
     return Finding.firstAmong(
             List.copyOf(record.nodes()),
             node -> new BlockedThreadRules(record, node).findDeadlock())
-        .filter(finding -> run.endedEarlyAt().isPresent())
         .map(finding -> new Explanation("unanswered", finding));
   }
 

@@ -50,7 +50,10 @@ public record DestinationRule(RunRecord record) {
             .citing(example.stream().limit(3).toList()));
   }
 
-  /** A goroutine that happens to run before the loop advances reaches its own peer. */
+  /**
+   * Returns whether most of a burst went to one peer. A goroutine that runs before the loop has
+   * advanced still reaches the right peer.
+   */
   private boolean isLopsided(List<TracedMessage> burst) {
     String receiver = burst.get(burst.size() - 1).dest();
     long copies = burst.stream().filter(message -> message.dest().equals(receiver)).count();

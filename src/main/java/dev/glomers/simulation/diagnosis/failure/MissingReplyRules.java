@@ -64,14 +64,17 @@ record MissingReplyRules(RunRecord record, ClientCall call) {
         .filter(error -> error.timeNanos() >= Math.min(lastReplyNanos, call.startNanos()))
         .filter(error -> error.timeNanos() - call.startNanos() <= MAX_ERROR_DELAY_NANOS)
         .min(Comparator.comparingLong(error -> Math.abs(error.timeNanos() - call.startNanos())))
-        .map(
-            error ->
-                Finding.of(
-                        Mistake.UNCAUGHT_EXCEPTION,
-                        "%s It kept running, but reported this error on its stderr: %s"
-                            .formatted(noReply(), error.headline()))
-                    .withRemedy("Fix the line that the stack trace names.")
-                    .citing(call.request(), error));
+        .map(error -> uncaughtException(noReply(), error).citing(call.request()));
+  }
+
+  /** Returns the finding that an exception, which the node survived, explains a missing reply. */
+  static Finding uncaughtException(String symptom, Event.LoggedError error) {
+    return Finding.of(
+            Mistake.UNCAUGHT_EXCEPTION,
+            "%s It kept running, but reported this error on its stderr: %s"
+                .formatted(symptom, error.headline()))
+        .withRemedy("Fix the line that the stack trace names.")
+        .citing(error);
   }
 
   /** Finds that the request's handler has returned, so that nothing is blocked. */

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The goroutines of one node at the end of a run. A node in another language has none. */
+/** The goroutines of one node at the end of a run. A node that is not written in Go has none. */
 record NodeThreads(RunRecord record, String node) {
   /** A message that was sent this shortly before the end of the run may still be in progress. */
   private static final long IN_PROGRESS_NANOS = 1_000_000_000;
@@ -77,6 +77,7 @@ record NodeThreads(RunRecord record, String node) {
     };
   }
 
+  /** Returns whether no goroutine can be waiting for an RPC that the end of the run cut short. */
   boolean hasNoRpcInFlight() {
     return countRecentRpcs() == 0
         && (isQuiet()

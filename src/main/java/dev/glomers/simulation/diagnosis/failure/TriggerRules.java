@@ -37,14 +37,7 @@ record TriggerRules(RunRecord record, ProtocolViolation violation) {
     return record.transcript().errors().stream()
         .filter(error -> error.node().equals(violation.node()) && !error.frames().isEmpty())
         .findFirst()
-        .map(
-            error ->
-                Finding.of(
-                        Mistake.UNCAUGHT_EXCEPTION,
-                        "%s. It kept running, but reported this error on its stderr: %s"
-                            .formatted(timedOut.claim(), error.headline()))
-                    .withRemedy("Fix the line that the stack trace names.")
-                    .citing(error));
+        .map(error -> MissingReplyRules.uncaughtException(timedOut.claim() + ".", error));
   }
 
   /** Go's library exits when a peer's failed handler replies to a message that has no msg_id. */

@@ -1,6 +1,7 @@
 package dev.glomers.simulation.diagnosis.kafka;
 
 import dev.glomers.simulation.diagnosis.Finding;
+import dev.glomers.simulation.diagnosis.Mistake;
 import dev.glomers.simulation.diagnosis.kafka.LogHistory.Send;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,5 +48,10 @@ record OffsetCollision(Send first, Send second) {
                     nodes, offset(), key(), first.entry().message(), second.entry().message()))
         .citing(first.call().messages())
         .citing(second.call().messages());
+  }
+
+  /** Returns a finding that gives the reason for a collision. */
+  static Finding reusedOffset(String reason, String remedy) {
+    return Finding.of(Mistake.OFFSET_REUSED, reason).withRemedy(remedy);
   }
 }

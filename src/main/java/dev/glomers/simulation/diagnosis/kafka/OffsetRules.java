@@ -1,5 +1,7 @@
 package dev.glomers.simulation.diagnosis.kafka;
 
+import static dev.glomers.simulation.diagnosis.kafka.OffsetCollision.reusedOffset;
+
 import dev.glomers.simulation.diagnosis.ClientCall;
 import dev.glomers.simulation.diagnosis.Finding;
 import dev.glomers.simulation.diagnosis.Mistake;
@@ -66,10 +68,6 @@ record OffsetRules(RunRecord record, LogHistory history, LogStore store, ValueSe
       List<OffsetCollision> collisions, Function<OffsetCollision, Optional<Finding>> rule) {
     return Finding.firstAmong(
         collisions, collision -> rule.apply(collision).map(collision::explainedBy));
-  }
-
-  private static Finding reusedOffset(String reason, String remedy) {
-    return Finding.of(Mistake.OFFSET_REUSED, reason).withRemedy(remedy);
   }
 
   private Optional<Finding> findKill(OffsetCollision collision) {

@@ -1,7 +1,8 @@
 package dev.glomers.simulation.diagnosis.kafka;
 
+import static dev.glomers.simulation.diagnosis.kafka.OffsetCollision.reusedOffset;
+
 import dev.glomers.simulation.diagnosis.Finding;
-import dev.glomers.simulation.diagnosis.Mistake;
 import dev.glomers.simulation.diagnosis.Numbers;
 import dev.glomers.simulation.diagnosis.RunRecord;
 import dev.glomers.simulation.diagnosis.StoreCall;
@@ -243,9 +244,5 @@ record StoredOffsetRules(RunRecord record, LogStore store, StoredValueRules valu
 
   private boolean isPrivate(StoreCall update) {
     return store.callsAt(update).stream().allMatch(call -> call.node().equals(update.node()));
-  }
-
-  private static Finding reusedOffset(String reason, String remedy) {
-    return Finding.of(Mistake.OFFSET_REUSED, reason).withRemedy(remedy);
   }
 }

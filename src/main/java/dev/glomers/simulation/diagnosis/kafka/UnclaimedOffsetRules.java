@@ -1,7 +1,8 @@
 package dev.glomers.simulation.diagnosis.kafka;
 
+import static dev.glomers.simulation.diagnosis.kafka.OffsetCollision.reusedOffset;
+
 import dev.glomers.simulation.diagnosis.Finding;
-import dev.glomers.simulation.diagnosis.Mistake;
 import dev.glomers.simulation.diagnosis.RunRecord;
 import dev.glomers.simulation.diagnosis.StoreCall;
 import dev.glomers.simulation.diagnosis.kafka.LogHistory.Send;
@@ -114,9 +115,5 @@ record UnclaimedOffsetRules(RunRecord record, LogStore store) {
       }
     }
     return finding;
-  }
-
-  private static Finding reusedOffset(String reason, String remedy) {
-    return Finding.of(Mistake.OFFSET_REUSED, reason).withRemedy(remedy);
   }
 }
