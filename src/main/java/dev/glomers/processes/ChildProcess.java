@@ -2,12 +2,10 @@ package dev.glomers.processes;
 
 import dev.glomers.simulation.network.ThreadDump;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -63,8 +61,7 @@ final class ChildProcess {
   private final BlockingQueue<byte[]> stdinQueue = new LinkedBlockingQueue<>();
   private final AtomicLong unwrittenBytes = new AtomicLong();
 
-  /** The bytes that the process has written to stdout since its last newline. */
-  private final ByteArrayOutputStream currentStdoutLine = new ByteArrayOutputStream();
+  private final LineSplitter stdoutLines = new LineSplitter();
 
   private final StderrBuffer stderr = new StderrBuffer();
   private final StderrErrors stderrErrors = new StderrErrors();
@@ -182,12 +179,9 @@ final class ChildProcess {
   private void readStdout(InputStream stdout) {
     readLines(
         stdout,
-        currentStdoutLine,
+        stdoutLines,
         line -> {
-          StdoutLine parsed =
-              currentStdoutLine.size() > StdoutLine.MAX_BYTES
-                  ? StdoutLine.tooLong(line)
-                  : StdoutLine.parse(line);
+          StdoutLine parsed = stdoutLines.parse(line);
           int permits = 1 + line.length() / BYTES_PER_PERMIT;
           backlogPermits.acquireUninterruptibly(permits);
           simulationThread.execute(
@@ -199,38 +193,21 @@ final class ChildProcess {
     simulationThread.execute(() -> listener.onPossibleExit(this, GRACE_AFTER_STDOUT_CLOSED));
   }
 
-  /** Passes on each line, without its newline and truncated if too long, until the pipe closes. */
-  private static void readLines(
-      InputStream pipe, ByteArrayOutputStream line, Consumer<String> lines) {
+  /** Passes on each line until the pipe closes. */
+  private static void readLines(InputStream pipe, LineSplitter splitter, Consumer<String> lines) {
     byte[] block = new byte[8192];
     try (pipe) {
       for (int count = pipe.read(block); count >= 0; count = pipe.read(block)) {
-        int start = 0;
-        for (int i = 0; i < count; i++) {
-          if (block[i] == '\n') {
-            append(line, block, start, i);
-            lines.accept(line.toString(StandardCharsets.UTF_8));
-            line.reset();
-            start = i + 1;
-          }
-        }
-        append(line, block, start, count);
+        splitter.add(block, count, lines);
       }
-      if (line.size() > 0) {
-        lines.accept(line.toString(StandardCharsets.UTF_8));
-      }
+      splitter.finish(lines);
     } catch (IOException e) {
       // A broken pipe means the same as the end of the stream.
     }
   }
 
-  /** Keeps at most one byte beyond the limit, which shows that the line is too long. */
-  private static void append(ByteArrayOutputStream line, byte[] block, int from, int to) {
-    line.write(block, from, Math.min(to - from, StdoutLine.MAX_BYTES + 1 - line.size()));
-  }
-
   private void readStderr(InputStream pipe) {
-    readLines(pipe, new ByteArrayOutputStream(), this::onStderrLine);
+    readLines(pipe, new LineSplitter(), this::onStderrLine);
     stderrEnded.countDown();
   }
 
@@ -254,7 +231,7 @@ final class ChildProcess {
 
   /** Returns the beginning of what the process has written to stdout since its last newline. */
   String unterminatedLine() {
-    return StdoutLine.abbreviate(currentStdoutLine.toString(StandardCharsets.UTF_8));
+    return stdoutLines.unterminatedLine();
   }
 
   /** Queues a line, which includes its newline, and returns how many bytes wait for stdin. */
