@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Recognizes the executables that Go's linker has written. */
-final class GoExecutable {
+public final class GoExecutable {
   /** On macOS, the code of an executable begins with the id of its build. */
   private static final String MACH_O_MARK = "\u00ff Go build ID: \"";
 
@@ -19,7 +19,7 @@ final class GoExecutable {
   private GoExecutable() {}
 
   /** Returns whether a file is a Go executable. A file that cannot be read is not one. */
-  static boolean isGoExecutable(Path file) {
+  public static boolean isGoExecutable(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       String start = new String(in.readNBytes(SEARCHED_BYTES), StandardCharsets.ISO_8859_1);
       return start.contains(MACH_O_MARK) || start.contains(ELF_MARK);

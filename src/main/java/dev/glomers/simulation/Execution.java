@@ -100,7 +100,7 @@ final class Execution {
     RandomStreams random = new RandomStreams(seed);
     world = new World(test.nodeIds(), latency, clock, random, coverage, trace);
     boolean seqKvWrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
-    servers = new Servers(world, id -> platform.node(id, world), seqKvWrapsAround);
+    servers = new Servers(world, platform.nodeFactory(world), seqKvWrapsAround);
     clients = new Clients(world, servers, test);
     roundTripBound = new RoundTripBound(clients.workload(), world.network().slowMessages());
     List<String> killableNodes = Victims.of(test).drawNodes(world.nodeIds(), random.of("victims"));

@@ -29,6 +29,9 @@ import java.util.random.RandomGenerator;
  * nodes it affects, or its probability or strength.
  */
 public final class Faults {
+  /** The fault that interrupts goroutines, which only a Go module in the simulator has. */
+  public static final String PREEMPTION = "preemption";
+
   private static final long NANOS_PER_MS = 1_000_000;
   static final long MAX_CLOCK_JUMP_MILLIS = 3_600_000;
   static final long MIN_DELAY_MILLIS = 10;
@@ -48,6 +51,7 @@ public final class Faults {
           entry("kill", new Fault(Faults::killNodes, Faults::restartNodes)),
           entry("pause", new Fault(Faults::pauseNodes, Faults::resumeNodes)),
           entry("clock", new Fault(Faults::skewClocks, Faults::resetClocks)),
+          entry(PREEMPTION, preemption()),
           entry("loss", hazard(Hazard.LOSS, "messages lost")),
           entry("duplication", hazard(Hazard.DUPLICATION, "messages duplicated")),
           entry("reordering", reordering()),
@@ -80,8 +84,13 @@ public final class Faults {
 
   private Faults() {}
 
-  /** Returns the names of all faults, in alphabetical order. */
+  /** Returns the names of the faults that a simulated Java node can have, in alphabetical order. */
   public static List<String> names() {
+    return namesWithPreemption().stream().filter(name -> !name.equals(PREEMPTION)).toList();
+  }
+
+  /** Returns the names of all faults, in alphabetical order. */
+  public static List<String> namesWithPreemption() {
     return BY_NAME.keySet().stream().sorted().toList();
   }
 
@@ -120,6 +129,11 @@ public final class Faults {
 
   private static IllegalArgumentException unsupported(
       String property, String name, List<String> supported) {
+    if (name.equals(PREEMPTION)) {
+      return new IllegalArgumentException(
+          property
+              + ": only a Go node in the simulator can be preempted; see glomers simulate --go");
+    }
     String problem =
         Spelling.closestMatch(name, supported)
             .map(suggestion -> "no fault " + name + "; did you mean " + suggestion + "?")
@@ -214,6 +228,15 @@ public final class Faults {
           return selectMessages.start().apply(target, random);
         },
         selectMessages.stop());
+  }
+
+  private static Fault preemption() {
+    return new Fault(
+        (target, unused) -> {
+          target.faults().setPreempting(true);
+          return "goroutines are preempted at random";
+        },
+        target -> target.faults().setPreempting(false));
   }
 
   private static Fault fullDisk() {

@@ -47,6 +47,7 @@ public final class ActiveFaults {
   private final Map<Hazard, Double> probabilities = new EnumMap<>(Hazard.class);
   private final Map<Delay, Long> maxDelaysNanos = new EnumMap<>(Delay.class);
   private boolean diskFull;
+  private boolean preempting;
 
   /** The partitions by fault name. Each maps a receiver to the senders that cannot reach it. */
   private final Map<String, Map<String, Set<String>>> partitions = new LinkedHashMap<>();
@@ -83,6 +84,15 @@ public final class ActiveFaults {
 
   public void setDiskFull(boolean diskFull) {
     this.diskFull = diskFull;
+  }
+
+  /** Returns whether the goroutines of all nodes are currently preempted at random. */
+  public boolean isPreempting() {
+    return preempting;
+  }
+
+  public void setPreempting(boolean preempting) {
+    this.preempting = preempting;
   }
 
   /** Makes the network lose the next message from {@code src} that would reach {@code dest}. */
@@ -133,7 +143,12 @@ public final class ActiveFaults {
    *     These keys are part of the stored format of sweep results.
    */
   public void countEffect(String effect) {
-    effectCounts.merge(effect, 1L, Long::sum);
+    countEffect(effect, 1);
+  }
+
+  /** Counts several effects of the same kind; see {@link #countEffect(String)}. */
+  public void countEffect(String effect, long count) {
+    effectCounts.merge(effect, count, Long::sum);
   }
 
   /** Returns how often each effect was passed to {@link #countEffect}, sorted by effect. */

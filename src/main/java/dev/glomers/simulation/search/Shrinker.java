@@ -4,6 +4,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.world.CannotSimulateException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -172,8 +173,9 @@ public final class Shrinker {
       boolean sameKind =
           run.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals(anomalyKind));
       return sameKind ? Optional.of(Failure.of(candidate, run)) : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      // The workload rejects the candidate's settings, such as its number of clients.
+    } catch (IllegalArgumentException | CannotSimulateException e) {
+      // The workload rejects the candidate's settings, such as its number of clients, or the
+      // candidate's run has no verdict.
       return Optional.empty();
     }
   }

@@ -25,6 +25,9 @@ public abstract class ServerNode {
   /** The longest time between the start of a simulated process and its {@code init} request. */
   public static final long MAX_STARTUP_NANOS = 1_000_000_000;
 
+  /** The simulated wall-clock time at which every run starts: 2026-01-01 at 00:00 UTC. */
+  protected static final long RUN_START_EPOCH_NANOS = 1_767_225_600_000_000_000L;
+
   /** Effectively no timeout: a subclass decides for itself when {@code init} takes too long. */
   private static final Duration INIT_TIMEOUT = Duration.ofDays(1);
 

@@ -33,8 +33,6 @@ import org.jspecify.annotations.Nullable;
  * node, but gives them a simulated clock, network and disk.
  */
 public final class SimulatedNode extends ServerNode {
-  /** The wall-clock time at which every run starts: 2026-01-01 at 00:00 UTC. */
-  private static final Instant RUN_START_TIME = Instant.ofEpochSecond(1_767_225_600);
 
   /** The time after which a node that crashed because of a disk failure is restarted. */
   private static final long RESTART_DELAY_NANOS = 1_000_000_000;
@@ -247,7 +245,7 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public Instant wallClock() {
-      return RUN_START_TIME.plusNanos(nowNanos()).plus(wallClockOffset);
+      return Instant.EPOCH.plusNanos(RUN_START_EPOCH_NANOS + nowNanos()).plus(wallClockOffset);
     }
 
     @Override

@@ -1,0 +1,63 @@
+package dev.glomers.processes;
+
+import dev.glomers.processes.wasm.Engine;
+import dev.glomers.processes.wasm.EnginePool;
+import dev.glomers.processes.wasm.Step;
+import dev.glomers.processes.wasm.WasmException;
+import dev.glomers.processes.wasm.WasmModule;
+import dev.glomers.simulation.network.Packet;
+import org.jspecify.annotations.Nullable;
+
+/** The state that the {@link WasmNode}s of one run share: their engine, and their message rate. */
+final class WasmCluster {
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+  private final EnginePool engines;
+
+  /** The engine of this run, from the first step until the end of the run. */
+  private @Nullable Engine engine;
+
+  /** The second of the run whose messages {@link #messagesInSecond} counts. */
+  private long countedSecond;
+
+  private int messagesInSecond;
+
+  WasmCluster(EnginePool engines) {
+    this.engines = engines;
+  }
+
+  WasmModule module() {
+    return engines.module();
+  }
+
+  Step.Result step(Step.Request request) {
+    try {
+      if (engine == null) {
+        engine = engines.acquire();
+      }
+      return engine.step(request);
+    } catch (WasmException e) {
+      throw WasmLimits.engineFailed(e);
+    }
+  }
+
+  /** Counts a message that a node sends, and ends the run if the nodes have caused a storm. */
+  void countMessage(StdoutLine message, long nowNanos) {
+    if (nowNanos / NANOS_PER_SECOND != countedSecond) {
+      countedSecond = nowNanos / NANOS_PER_SECOND;
+      messagesInSecond = 0;
+    }
+    boolean isToServer = !message.dest().isEmpty() && !Packet.isClient(message.dest());
+    if (isToServer && ++messagesInSecond > WasmLimits.MAX_MESSAGES_PER_SECOND) {
+      throw WasmLimits.messageStorm(message);
+    }
+  }
+
+  /** Returns the engine to its pool. Only the first call has an effect. */
+  void releaseEngine() {
+    if (engine != null) {
+      engines.release(engine);
+      engine = null;
+    }
+  }
+}

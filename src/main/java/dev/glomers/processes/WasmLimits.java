@@ -1,0 +1,109 @@
+package dev.glomers.processes;
+
+import dev.glomers.processes.wasm.Step;
+import dev.glomers.processes.wasm.WasmException;
+import dev.glomers.processes.wasm.WasmModule;
+import dev.glomers.simulation.evidence.StderrExcerpt;
+import dev.glomers.simulation.world.CannotSimulateException;
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes the behavior that may work natively, but that a WebAssembly guest cannot show. Such a
+ * run must end without a verdict, because a correct node must never be called invalid.
+ */
+final class WasmLimits {
+  /** More messages between servers than the real Maelstrom can deliver. */
+  static final int MAX_MESSAGES_PER_SECOND = 100_000;
+
+  /** The last words of Go and Rust when they cannot get more memory. */
+  private static final Pattern OUT_OF_MEMORY =
+      Pattern.compile("out of memory|memory allocation of \\d+ bytes failed");
+
+  /** The errors of Go and Rust for a file, thread, process or connection that a guest lacks. */
+  private static final Pattern MISSING_FEATURE =
+      Pattern.compile(
+          "No such file or directory|Not implemented on wasip1|Connection refused|unknown time zone"
+              + "|executable file not found|failed to spawn thread|not supported on this platform");
+
+  private WasmLimits() {}
+
+  /**
+   * Throws if a step has ended because of a limit, rather than by waiting, exiting or panicking.
+   */
+  static void check(String node, Step.Result step, StderrBuffer stderr, WasmModule module) {
+    String place = step.detail().isEmpty() ? "" : " in " + readableName(step.detail());
+    switch (step.outcome()) {
+      case SLEEPS, POLLS_STDIN -> {}
+      case BLOCKS_ON_STDIN -> {
+        if (module.hasGoroutines()) {
+          throw limit(
+              node
+                  + " reads stdin in blocking mode, which stops all its goroutines in WebAssembly."
+                  + " TinyGo does that, and so does Go after a call of os.Stdin.Fd");
+        }
+      }
+      case SPINS ->
+          throw limit(
+              ("%s keeps running%s without ever waiting, as a select with a default case does in a"
+                      + " loop. WebAssembly has one thread, so the node reads no input meanwhile")
+                  .formatted(node, place));
+      case STACK_OVERFLOW ->
+          throw limit(
+              "%s overflowed its stack%s. The recursion is endless, or too deep for WebAssembly"
+                  .formatted(node, place));
+      case TOO_MUCH_DATA ->
+          throw limit(
+              "%s has more data in its files or pipes%s than the simulator keeps"
+                  .formatted(node, place));
+      case TRAPPED -> {
+        checkLastWords(node, stderr.explainExit());
+        // Rust traps after it has printed a panic, which would end a native process too.
+        if (!stderr.explainExit().isError()) {
+          throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
+        }
+      }
+      case EXITED -> checkLastWords(node, stderr.explainExit());
+    }
+  }
+
+  private static void checkLastWords(String node, StderrExcerpt excerpt) {
+    if (OUT_OF_MEMORY.matcher(excerpt.headline()).find()) {
+      String place = excerpt.context().stream().findFirst().map(frame -> " " + frame).orElse("");
+      throw limit(
+          "%s needed more than the %d MiB of memory that a simulated node may use%s"
+              .formatted(node, WasmModule.MAX_MEMORY_MIB, place.startsWith(" in ") ? place : ""));
+    }
+    if (MISSING_FEATURE.matcher(excerpt.headline()).find()) {
+      throw limit(
+          ("%s exited with \"%s\". A simulated node has no threads, no network, and none of this"
+                  + " machine's files and programs")
+              .formatted(node, excerpt.headline()));
+    }
+  }
+
+  /** Restores the punctuation that Go's linker replaces, as in {@code main.(*Server).run}. */
+  private static String readableName(String function) {
+    return StdoutLine.abbreviate(function.replaceFirst("\\.__(\\w+)_\\.", ".(*$1)."));
+  }
+
+  static CannotSimulateException messageStorm(StdoutLine latest) {
+    return limit(
+        ("the nodes are in a message storm: they sent more than %,d messages in one simulated"
+                + " second, the last from %s to %s: %s. Look for a message that is forwarded or"
+                + " retried without end")
+            .formatted(
+                MAX_MESSAGES_PER_SECOND,
+                latest.src(),
+                latest.dest(),
+                StdoutLine.abbreviate(latest.body())));
+  }
+
+  static CannotSimulateException engineFailed(WasmException failure) {
+    return limit(String.valueOf(failure.getMessage()));
+  }
+
+  private static CannotSimulateException limit(String reason) {
+    return new CannotSimulateException(
+        reason + ". This is no verdict on the node: test its native executable with glomers test.");
+  }
+}

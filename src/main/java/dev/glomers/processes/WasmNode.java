@@ -1,0 +1,204 @@
+package dev.glomers.processes;
+
+import dev.glomers.processes.wasm.Step;
+import dev.glomers.processes.wasm.Step.Outcome;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
+import dev.glomers.simulation.world.World;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that runs as a WebAssembly guest on the virtual clock. Each incarnation is a new guest.
+ *
+ * <p>A guest alternates between waiting and running. The engine executes a whole step at the moment
+ * when the step begins, but the step's output appears only when the step ends in virtual time. A
+ * message is therefore never received before a time that its sender has read from the clock.
+ */
+final class WasmNode extends StdioNode {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /** The monotonic clock of a new guest. Go refuses to start if that clock shows 0. */
+  private static final long INITIAL_MONOTONIC_NANOS = 1_000_000_000;
+
+  /** The status with which a native process ends when it aborts, as Rust does after a panic. */
+  private static final int ABORT_STATUS = 134;
+
+  private final WasmCluster cluster;
+  private final int index;
+  private final SplittableRandom random;
+  private final WasmTiming timing;
+  private long wallClockOffsetNanos;
+
+  /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
+  private Guest guest = new Guest(0);
+
+  WasmNode(String id, World world, WasmCluster cluster, int variation) {
+    super(id, world, ProcessPlatform.INIT_TIMEOUT);
+    this.cluster = cluster;
+    index = world.nodeIds().indexOf(id);
+    random = world.random().of(id, variation);
+    timing = new WasmTiming(random.split());
+  }
+
+  /** The state of one incarnation. */
+  private static final class Guest {
+    final long startNanos;
+    final ByteArrayOutputStream newInput = new ByteArrayOutputStream();
+    final LineSplitter stdout = new LineSplitter();
+    final LineSplitter stderr = new LineSplitter();
+    final StderrBuffer lastWords = new StderrBuffer();
+    final StderrErrors errors = new StderrErrors();
+
+    /** Whether input wakes the guest. This is false during a step. */
+    boolean waitsForInput;
+
+    /** The time at which the next step is due. */
+    long wakeNanos = NEVER;
+
+    /** The beginning of the next step, or the end of the current one. */
+    @Nullable ScheduledEvent nextEvent;
+
+    Guest(long startNanos) {
+      this.startNanos = startNanos;
+    }
+
+    void cancelNextEvent() {
+      if (nextEvent != null) {
+        nextEvent.cancel();
+      }
+    }
+  }
+
+  @Override
+  void startProgram() {
+    guest = new Guest(nowNanos());
+    wakeNoLaterThan(nowNanos() + timing.drawStartDelayNanos());
+  }
+
+  @Override
+  void writeToStdin(byte[] line) {
+    guest.newInput.writeBytes(line);
+    wakeForInput();
+  }
+
+  private void wakeForInput() {
+    if (guest.waitsForInput && guest.newInput.size() > 0) {
+      guest.waitsForInput = false;
+      wakeNoLaterThan(nowNanos() + timing.drawInputDelayNanos(world.faults().isPreempting()));
+    }
+  }
+
+  private void wakeNoLaterThan(long timeNanos) {
+    if (timeNanos < guest.wakeNanos) {
+      guest.wakeNanos = timeNanos;
+      guest.cancelNextEvent();
+      guest.nextEvent = world.clock.at(timeNanos, this::beginStep);
+    }
+  }
+
+  @Override
+  void suspendProgram() {
+    // A step that becomes due during the pause waits for proceed().
+  }
+
+  @Override
+  protected void proceed() {
+    if (guest.wakeNanos <= nowNanos()) {
+      guest.wakeNanos = NEVER;
+      wakeNoLaterThan(nowNanos() + timing.drawInputDelayNanos(/* preempts= */ false));
+    }
+  }
+
+  private void beginStep() {
+    if (isPaused()) {
+      return;
+    }
+    guest.waitsForInput = false;
+    guest.wakeNanos = NEVER;
+    Step.Request request =
+        new Step.Request(
+            index,
+            startCount(),
+            world.faults().isPreempting() ? timing.drawPreemptionProbability() : 0,
+            random.nextLong(),
+            INITIAL_MONOTONIC_NANOS + nowNanos() - guest.startNanos,
+            RUN_START_EPOCH_NANOS + nowNanos() + wallClockOffsetNanos,
+            guest.newInput.toByteArray());
+    guest.newInput.reset();
+    Step.Result result = cluster.step(request);
+    guest.nextEvent =
+        world.clock.after(WasmTiming.stepNanos(result.elapsedNanos()), () -> endStep(result));
+  }
+
+  private void endStep(Step.Result result) {
+    guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
+    if (result.outcome() == Outcome.EXITED || result.outcome() == Outcome.TRAPPED) {
+      guest.stderr.finish(this::onStderrLine);
+    }
+    WasmLimits.check(id(), result, guest.lastWords, cluster.module());
+    guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
+    if (result.preemptionCount() > 0) {
+      world.faults().countEffect(Faults.PREEMPTION + ": preempted", result.preemptionCount());
+    }
+    switch (result.outcome()) {
+      case EXITED -> reportExit((int) result.value());
+      case TRAPPED -> reportExit(ABORT_STATUS);
+      default -> scheduleNextStep(result);
+    }
+  }
+
+  private void scheduleNextStep(Step.Result previous) {
+    guest.waitsForInput = previous.outcome() != Outcome.SLEEPS;
+    wakeForInput();
+    if (previous.value() != Step.NO_TIMEOUT) {
+      wakeNoLaterThan(nowNanos() + timing.drawSleepNanos(previous.value()));
+    }
+  }
+
+  private void onStdoutLine(String text) {
+    StdoutLine line = guest.stdout.parse(text);
+    cluster.countMessage(line, nowNanos());
+    handleStdoutLine(line);
+  }
+
+  private void onStderrLine(String line) {
+    guest.lastWords.add(line);
+    guest.errors.accept(line).ifPresent(this::traceError);
+    world.trace().logged(nowNanos(), id(), id() + ": " + line);
+  }
+
+  private void reportExit(int status) {
+    abortRun(new ProtocolViolation.Exited(id(), status, guest.lastWords.explainExit()));
+  }
+
+  @Override
+  public void setClockOffset(Duration offset) {
+    wallClockOffsetNanos = offset.toNanos();
+  }
+
+  @Override
+  String unterminatedLine() {
+    return guest.stdout.unterminatedLine();
+  }
+
+  @Override
+  List<String> lastStderrLines() {
+    return guest.lastWords.lastLines();
+  }
+
+  /** The engine discards the guest when the node's next incarnation or run takes its first step. */
+  @Override
+  protected void end() {
+    guest.cancelNextEvent();
+  }
+
+  @Override
+  protected void awaitEnd() {
+    cluster.releaseEngine();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.glomers.processes.wasm;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * Reads the values of WebAssembly's binary format. Every method throws a {@link
+ * BufferUnderflowException} if the input ends too early.
+ */
+final class ByteInput {
+  private final ByteBuffer buffer;
+
+  ByteInput(byte[] bytes) {
+    buffer = ByteBuffer.wrap(bytes);
+  }
+
+  boolean hasRemaining() {
+    return buffer.hasRemaining();
+  }
+
+  int position() {
+    return buffer.position();
+  }
+
+  int readByte() {
+    return Byte.toUnsignedInt(buffer.get());
+  }
+
+  /** Reads an unsigned integer in the variable-length encoding LEB128. */
+  int readUnsigned() {
+    int value = 0;
+    for (int shift = 0; ; shift += 7) {
+      int next = readByte();
+      value |= (next & 0x7f) << shift;
+      if (next < 0x80) {
+        return value;
+      }
+    }
+  }
+
+  /** Reads a length, and then that many bytes. */
+  byte[] readSized() {
+    return readBytes(readUnsigned());
+  }
+
+  String readName() {
+    return new String(readSized(), StandardCharsets.UTF_8);
+  }
+
+  byte[] readRemaining() {
+    return readBytes(buffer.remaining());
+  }
+
+  private byte[] readBytes(int count) {
+    if (count < 0 || count > buffer.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    byte[] bytes = new byte[count];
+    buffer.get(bytes);
+    return bytes;
+  }
+
+  /** Skips the given bytes if they come next, and returns whether they did. */
+  boolean skipIfNext(byte[] expected) {
+    boolean isNext =
+        expected.length <= buffer.remaining()
+            && buffer.slice(position(), expected.length).equals(ByteBuffer.wrap(expected));
+    if (isNext) {
+      buffer.position(position() + expected.length);
+    }
+    return isNext;
+  }
+}

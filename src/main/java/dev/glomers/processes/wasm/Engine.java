@@ -1,0 +1,147 @@
+package dev.glomers.processes.wasm;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * A Node.js process that runs the guests of one module. It serves one run at a time, and is reused
+ * for later runs because V8 optimizes the module's code while it runs.
+ *
+ * <p>The process exits when its stdin closes, so it ends even if this JVM is killed. One thread at
+ * a time may take steps, but any thread may close the engine.
+ */
+public final class Engine implements AutoCloseable {
+  /** The resources that make up the engine's program. The first one is the main script. */
+  static final List<String> SCRIPTS =
+      List.of(
+          "engine.mjs",
+          "byte-queue.mjs",
+          "errno.mjs",
+          "files.mjs",
+          "guest.mjs",
+          "memory.mjs",
+          "stack-trace.mjs",
+          "suspension.mjs",
+          "wasi.mjs",
+          "wasi-files.mjs",
+          "watchdog.mjs",
+          "wire.mjs");
+
+  /** The beginning of the line that {@code watchdog.mjs} writes before it ends the process. */
+  private static final String WATCHDOG_REPORT = "spinning:";
+
+  private final Path scriptDirectory;
+  private final Process process;
+  private final DataOutputStream requests;
+  private final DataInputStream results;
+
+  /** The module, until it has been sent with the first step. */
+  private Optional<WasmModule> unsentModule;
+
+  private int runNumber;
+
+  /** Starts an engine whose guests get these command-line arguments. */
+  public Engine(NodeJs nodeJs, WasmModule module, List<String> arguments) {
+    try {
+      scriptDirectory = Files.createTempDirectory("glomers-engine");
+      for (String name : SCRIPTS) {
+        try (InputStream script = Engine.class.getResourceAsStream(name)) {
+          Files.copy(Objects.requireNonNull(script, name), scriptDirectory.resolve(name));
+        }
+      }
+      process = nodeJs.command(scriptDirectory.resolve(SCRIPTS.get(0)), arguments).start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    requests = new DataOutputStream(process.getOutputStream());
+    results = new DataInputStream(process.getInputStream());
+    unsentModule = Optional.of(module);
+  }
+
+  /** Makes every node start with a new guest and without files in its next step. */
+  public void beginRun() {
+    runNumber++;
+  }
+
+  /**
+   * Runs one step of a guest.
+   *
+   * @throws WasmException if the engine has crashed
+   */
+  public Step.Result step(Step.Request request) {
+    try {
+      if (unsentModule.isPresent()) {
+        sendFrame(unsentModule.get().code());
+        unsentModule = Optional.empty();
+        results.readInt(); // The engine acknowledges the module with an empty frame.
+      }
+      sendFrame(request.encode(runNumber));
+      byte[] frame = new byte[results.readInt()];
+      results.readFully(frame);
+      return Step.Result.decode(frame);
+    } catch (IOException processEnded) {
+      return explainEnd();
+    }
+  }
+
+  private void sendFrame(byte[] frame) throws IOException {
+    requests.writeInt(frame.length);
+    requests.write(frame);
+    requests.flush();
+  }
+
+  /** Returns the watchdog's result if the watchdog has ended the process, and otherwise throws. */
+  private Step.Result explainEnd() {
+    int status = process.onExit().join().exitValue();
+    List<String> stderr = readStderr().lines().map(String::strip).toList();
+    for (String line : stderr) {
+      if (line.startsWith(WATCHDOG_REPORT)) {
+        return Step.Result.spinningIn(line.substring(WATCHDOG_REPORT.length()).strip());
+      }
+    }
+    String error =
+        stderr.stream()
+            .filter(line -> line.matches("(?i)(# )?(\\w*Error|fatal)\\b.*"))
+            .findFirst()
+            .map(line -> " (" + line + ")")
+            .orElse("");
+    throw new WasmException("Node.js ended unexpectedly with exit status " + status + error);
+  }
+
+  private String readStderr() {
+    try {
+      return new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException closed) {
+      return "";
+    }
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Kills the process, waits until it is gone, and deletes its scripts. */
+  @Override
+  public void close() {
+    // A version manager's "node" may be a wrapper, whose child is the real process.
+    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    process.destroyForcibly().onExit().join();
+    try {
+      for (String name : SCRIPTS) {
+        Files.deleteIfExists(scriptDirectory.resolve(name));
+      }
+      Files.deleteIfExists(scriptDirectory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.glomers.processes.wasm;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Builds a Go program as a WebAssembly module, with the user's own {@code go} command. */
+public final class GoCompiler {
+  private static final String INSTALL_GO =
+      "--go needs Go 1.21 or later on the PATH: install it from https://go.dev/dl, or with brew"
+          + " install go";
+
+  /** The error of Go 1.20 and earlier, which cannot compile for WASI. */
+  private static final String UNKNOWN_TARGET = "unsupported GOOS/GOARCH pair";
+
+  private GoCompiler() {}
+
+  /**
+   * Builds a main package, and returns the module. The same source gives the same bytes in any
+   * directory and at any commit, so the hash of a module changes only with its code.
+   *
+   * @param source the package's directory, or its only file
+   * @param messages receives the lines that the compiler prints
+   * @throws WasmException if Go is missing or the build fails
+   */
+  public static byte[] build(Path source, Consumer<String> messages) throws IOException {
+    Path output = Files.createTempFile("glomers-node", ".wasm");
+    try {
+      Process go = start(command(source.toAbsolutePath(), output));
+      String printed = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (printed.contains(UNKNOWN_TARGET)) {
+        throw new WasmException(INSTALL_GO);
+      }
+      printed.lines().forEach(messages);
+      if (go.onExit().join().exitValue() != 0) {
+        throw new WasmException(
+            "go build failed for %s; if the program builds only natively, use glomers test instead"
+                .formatted(source));
+      }
+      byte[] module = Files.readAllBytes(output);
+      if (!WasmModule.isModule(module)) {
+        throw new WasmException(source + " is not a main package: name the directory of func main");
+      }
+      return module;
+    } finally {
+      Files.deleteIfExists(output);
+    }
+  }
+
+  /**
+   * Go finds the module of a package through its working directory, so it runs beside the source.
+   */
+  private static ProcessBuilder command(Path source, Path output) {
+    boolean isDirectory = Files.isDirectory(source);
+    String target = isDirectory ? "." : "./" + source.getFileName();
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                "go", "build", "-trimpath", "-buildvcs=false", "-o", output.toString(), target)
+            .directory((isDirectory ? source : source.resolveSibling(".")).toFile())
+            .redirectErrorStream(true);
+    builder.environment().putAll(Map.of("GOOS", "wasip1", "GOARCH", "wasm", "CGO_ENABLED", "0"));
+    return builder;
+  }
+
+  private static Process start(ProcessBuilder command) {
+    try {
+      return command.start();
+    } catch (IOException notInstalled) {
+      throw new WasmException(INSTALL_GO);
+    }
+  }
+}

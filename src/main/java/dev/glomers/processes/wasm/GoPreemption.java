@@ -1,0 +1,223 @@
+package dev.glomers.processes.wasm;
+
+import static dev.glomers.processes.wasm.Opcodes.BLOCK;
+import static dev.glomers.processes.wasm.Opcodes.BR_IF;
+import static dev.glomers.processes.wasm.Opcodes.BR_TABLE;
+import static dev.glomers.processes.wasm.Opcodes.CALL;
+import static dev.glomers.processes.wasm.Opcodes.END;
+import static dev.glomers.processes.wasm.Opcodes.FUNCTION_TYPE;
+import static dev.glomers.processes.wasm.Opcodes.GLOBAL_GET;
+import static dev.glomers.processes.wasm.Opcodes.GLOBAL_SET;
+import static dev.glomers.processes.wasm.Opcodes.I32;
+import static dev.glomers.processes.wasm.Opcodes.I32_ADD;
+import static dev.glomers.processes.wasm.Opcodes.I32_CONST;
+import static dev.glomers.processes.wasm.Opcodes.I32_EQ;
+import static dev.glomers.processes.wasm.Opcodes.I32_GE_U;
+import static dev.glomers.processes.wasm.Opcodes.I32_LE_U;
+import static dev.glomers.processes.wasm.Opcodes.I32_LOAD;
+import static dev.glomers.processes.wasm.Opcodes.I32_MUL;
+import static dev.glomers.processes.wasm.Opcodes.I32_SHR_U;
+import static dev.glomers.processes.wasm.Opcodes.I32_WRAP_I64;
+import static dev.glomers.processes.wasm.Opcodes.I64_CONST;
+import static dev.glomers.processes.wasm.Opcodes.I64_STORE;
+import static dev.glomers.processes.wasm.Opcodes.IF;
+import static dev.glomers.processes.wasm.Opcodes.LOCAL_GET;
+import static dev.glomers.processes.wasm.Opcodes.LOCAL_SET;
+import static dev.glomers.processes.wasm.Opcodes.LOOP;
+import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Adds seeded preemption of goroutines to a Go module. In WebAssembly, Go switches goroutines only
+ * when one of them blocks, which hides data races.
+ *
+ * <p>Most Go functions begin by comparing the stack pointer with the field {@code stackguard0} of
+ * the running goroutine. Natively, Go's scheduler preempts a goroutine by writing a special value
+ * to that field. This class inserts code before the comparison that does the same at random:
+ *
+ * <pre>{@code
+ * if threshold != 0 {
+ *     random = random*MULTIPLIER + INCREMENT
+ *     if random < threshold>>rarity && g != g.m.g0 {
+ *         g.stackguard0 = stackPreempt
+ *         count++
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>Go's runtime still decides whether a switch is safe, so every resulting schedule is one that a
+ * native program could have. The engine sets {@code threshold} and {@code random} before each step.
+ * The threshold is 0 without the fault, and the inserted code then touches nothing of Go's.
+ */
+final class GoPreemption {
+  /** The versions of Go whose runtime is known to have the layout below. */
+  private static final int OLDEST_MINOR_VERSION = 21;
+
+  private static final int NEWEST_MINOR_VERSION = 26;
+
+  private static final Pattern VERSION = Pattern.compile("go1\\.(\\d{1,4})");
+
+  /** The index of the global variable that points to the running goroutine, Go's {@code g}. */
+  private static final int G = 2;
+
+  private static final int STACKGUARD_OFFSET_IN_G = 16;
+  private static final int M_OFFSET_IN_G = 48;
+  private static final int G0_OFFSET_IN_M = 0;
+  private static final long STACK_PREEMPT = -1314;
+
+  /** A larger frame would make the comparison with {@link #STACK_PREEMPT} overflow. */
+  private static final int MAX_FRAME_BYTES = 1024;
+
+  /** The constants of a linear congruential generator, from Numerical Recipes. */
+  private static final int MULTIPLIER = 1_664_525;
+
+  private static final int INCREMENT = 1_013_904_223;
+
+  /** The functions that Go calls in the middle of changing a map or a slice. */
+  private static final Pattern INSIDE_UPDATE =
+      Pattern.compile("internal_runtime_maps\\.|runtime\\.(hashGrow|growWork|evacuate|growslice)");
+
+  /** Packages that make most calls but share no state, so that preemption in them finds nothing. */
+  private static final Pattern UNINTERESTING =
+      Pattern.compile(
+          "(bytes|encoding|fmt|internal|math|reflect|runtime|slices|sort|strconv|strings|syscall"
+              + "|time|type|unicode)(_\\w*)?\\.");
+
+  /** Other functions are preempted 2 to the power of this number times less often than updates. */
+  private static final int RARITY_OUTSIDE_UPDATES = 2;
+
+  private static final byte[] CACHE_STACK_POINTER = code(GLOBAL_GET, 0, LOCAL_SET, 1);
+  private static final byte[] OPEN_BLOCK = code(BLOCK, NO_RESULT);
+  private static final byte[] OPEN_LOOP = code(LOOP, NO_RESULT);
+  private static final byte[] JUMP_TO_RESUME_POINT = code(LOCAL_GET, 0, BR_TABLE);
+  private static final byte[] LOAD_STACK_GUARD =
+      code(LOCAL_GET, 1, GLOBAL_GET, G, I32_WRAP_I64, I32_LOAD, 2, STACKGUARD_OFFSET_IN_G);
+
+  private GoPreemption() {}
+
+  private static byte[] code(int... bytes) {
+    return new ByteOutput().bytes(bytes).toByteArray();
+  }
+
+  /** Returns why preemption cannot be added to a module, or empty if it can. */
+  static Optional<String> findObstacle(WasmBinary module) {
+    String version = module.producerVersion("Go").orElse("");
+    Matcher minor = VERSION.matcher(version);
+    if (!minor.lookingAt()) {
+      return Optional.of("the Go compiler did not build this module");
+    }
+    int minorVersion = Integer.parseInt(minor.group(1));
+    if (minorVersion < OLDEST_MINOR_VERSION || minorVersion > NEWEST_MINOR_VERSION) {
+      return Optional.of(
+          "it supports Go 1.%d to 1.%d, but %s built this module"
+              .formatted(OLDEST_MINOR_VERSION, NEWEST_MINOR_VERSION, version));
+    }
+    if (module.functionNames().isEmpty()) {
+      return Optional.of("this module has no function names; build it without -ldflags=-s");
+    }
+    return Optional.empty();
+  }
+
+  /** Adds preemption to a module for which {@link #findObstacle} has found no obstacle. */
+  static void addTo(WasmBinary module) {
+    int threshold = module.addExportedGlobal("glomers.preemption_threshold");
+    int random = module.addExportedGlobal("glomers.preemption_random");
+    int count = module.addExportedGlobal("glomers.preemption_count");
+    ByteOutput takesOneI32 = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 0);
+    int maybePreempt = module.addFunction(takesOneI32, maybePreempt(threshold, random, count));
+
+    List<byte[]> bodies = module.bodies();
+    module
+        .functionNames()
+        .forEach(
+            (position, name) -> {
+              boolean isInsideUpdate = INSIDE_UPDATE.matcher(name).lookingAt();
+              if (isInsideUpdate || !UNINTERESTING.matcher(name).lookingAt()) {
+                ByteOutput call =
+                    new ByteOutput()
+                        .bytes(GLOBAL_GET, threshold, IF, NO_RESULT)
+                        .bytes(I32_CONST, isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES, CALL)
+                        .unsigned(maybePreempt)
+                        .bytes(END);
+                bodies.set(position, insertBeforeStackCheck(bodies.get(position), call));
+              }
+            });
+  }
+
+  /**
+   * Returns the code of the function that draws a number and requests a preemption. Its parameter
+   * is the rarity. Go has so few global variables that each index fits into one byte.
+   */
+  private static ByteOutput maybePreempt(int threshold, int random, int count) {
+    return new ByteOutput()
+        .unsigned(0) // No local variables
+        // random = random*MULTIPLIER + INCREMENT
+        .bytes(GLOBAL_GET, random, I32_CONST)
+        .signed(MULTIPLIER)
+        .bytes(I32_MUL, I32_CONST)
+        .signed(INCREMENT)
+        .bytes(I32_ADD, GLOBAL_SET, random)
+        // if random >= threshold>>rarity { return }
+        .bytes(GLOBAL_GET, random, GLOBAL_GET, threshold, LOCAL_GET, 0, I32_SHR_U)
+        .bytes(I32_GE_U, BR_IF, 0)
+        // if g == g.m.g0 { return }, because the scheduler's own stack must not be preempted
+        .bytes(GLOBAL_GET, G, I32_WRAP_I64, GLOBAL_GET, G, I32_WRAP_I64)
+        .bytes(I32_LOAD, 2, M_OFFSET_IN_G, I32_LOAD, 2, G0_OFFSET_IN_M)
+        .bytes(I32_EQ, BR_IF, 0)
+        // g.stackguard0 = stackPreempt
+        .bytes(GLOBAL_GET, G, I32_WRAP_I64, I64_CONST)
+        .signed(STACK_PREEMPT)
+        .bytes(I64_STORE, 3, STACKGUARD_OFFSET_IN_G)
+        // count++
+        .bytes(GLOBAL_GET, count, I32_CONST, 1, I32_ADD, GLOBAL_SET, count)
+        .bytes(END);
+  }
+
+  private static byte[] insertBeforeStackCheck(byte[] body, ByteOutput code) {
+    OptionalInt position = findStackCheck(body);
+    if (position.isEmpty()) {
+      return body;
+    }
+    return new ByteOutput()
+        .bytes(Arrays.copyOfRange(body, 0, position.getAsInt()))
+        .bytes(code.toByteArray())
+        .bytes(Arrays.copyOfRange(body, position.getAsInt(), body.length))
+        .toByteArray();
+  }
+
+  /**
+   * Returns the position of a function's stack check, or empty if it has none that can preempt. The
+   * check follows a jump table, through which Go resumes a function that it has suspended.
+   */
+  private static OptionalInt findStackCheck(byte[] body) {
+    ByteInput in = new ByteInput(body);
+    for (int groups = in.readUnsigned(); groups > 0; groups--) {
+      in.readUnsigned(); // The number of local variables in the group
+      in.readByte(); // Their type
+    }
+    in.skipIfNext(CACHE_STACK_POINTER);
+    while (in.skipIfNext(OPEN_BLOCK) || in.skipIfNext(OPEN_LOOP)) {
+      // The table has one block for each of its targets.
+    }
+    if (in.skipIfNext(JUMP_TO_RESUME_POINT)) {
+      for (int targets = in.readUnsigned() + 1; targets > 0; targets--) {
+        in.readUnsigned();
+      }
+      in.skipIfNext(code(END));
+    }
+    int position = in.position();
+    if (!in.skipIfNext(LOAD_STACK_GUARD)) {
+      return OptionalInt.empty();
+    }
+    boolean hasSmallFrame =
+        in.skipIfNext(code(I32_LE_U))
+            || (in.skipIfNext(code(I32_CONST)) && in.readUnsigned() <= MAX_FRAME_BYTES);
+    return hasSmallFrame ? OptionalInt.of(position) : OptionalInt.empty();
+  }
+}

@@ -1,0 +1,118 @@
+package dev.glomers.processes.wasm;
+
+import java.nio.BufferUnderflowException;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
+ * module, and applies {@link GoSignals} and {@link GoPreemption} to a Go module.
+ */
+public final class WasmModule {
+  /** The most memory that one guest may use. */
+  public static final int MAX_MEMORY_MIB = 512;
+
+  private static final int PAGES_PER_MIB = 16;
+  private static final String WASI = "wasi_snapshot_preview1";
+
+  private final String sha256;
+  private final byte[] code;
+  private final boolean hasGoroutines;
+  private final boolean callsGetpid;
+  private final Optional<String> preemptionObstacle;
+
+  private WasmModule(byte[] original, WasmBinary binary) {
+    sha256 = sha256Of(original);
+    // TinyGo has the same function names as Go, but does not name Go as the module's producer.
+    boolean isGo = binary.producerVersion("Go").isPresent();
+    hasGoroutines = isGo || binary.functionNames().containsValue("runtime.scheduler");
+    // The compiler inlines the call, but keeps the name in its table for stack traces.
+    callsGetpid = new String(binary.data(), StandardCharsets.ISO_8859_1).contains("\0os.Getpid\0");
+    preemptionObstacle = GoPreemption.findObstacle(binary);
+
+    binary.limitMemory(MAX_MEMORY_MIB * PAGES_PER_MIB);
+    if (isGo) {
+      GoSignals.removeBusyLoops(binary);
+    }
+    if (preemptionObstacle.isEmpty()) {
+      GoPreemption.addTo(binary);
+    }
+    code = binary.toByteArray();
+  }
+
+  /** Returns whether the first bytes of a file are those of a WebAssembly module. */
+  public static boolean isModule(byte[] start) {
+    return new ByteInput(start).skipIfNext(WasmBinary.HEADER);
+  }
+
+  /**
+   * Prepares a module.
+   *
+   * @param name the name of the file, for error messages
+   * @throws WasmException if the bytes are not a program for WASI preview 1
+   */
+  public static WasmModule of(String name, byte[] bytes) {
+    if (!isModule(bytes)) {
+      throw new WasmException(name + " is not a WebAssembly module for WASI preview 1 (wasip1)");
+    }
+    try {
+      WasmBinary binary = new WasmBinary(bytes);
+      requireWasiProgram(name, binary);
+      return new WasmModule(bytes, binary);
+    } catch (BufferUnderflowException e) {
+      throw new WasmException(name + " is truncated or damaged: build it again");
+    }
+  }
+
+  private static void requireWasiProgram(String name, WasmBinary binary) {
+    for (WasmBinary.Import needed : binary.imports()) {
+      if (!needed.module().equals(WASI) || !needed.isFunction()) {
+        throw new WasmException(
+            ("%s imports %s.%s, which is not a function of WASI: build it with GOOS=wasip1, or for"
+                    + " the target wasm32-wasip1")
+                .formatted(name, needed.module(), needed.name()));
+      }
+    }
+    if (!binary.exportNames().containsAll(List.of("_start", "memory"))) {
+      throw new WasmException(
+          name + " is a library, not a program: it must export _start and memory");
+    }
+  }
+
+  private static String sha256Of(byte[] bytes) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Returns the SHA-256 hash of the user's file, in hexadecimal. */
+  public String sha256() {
+    return sha256;
+  }
+
+  /** Returns whether the module has goroutines, all of which stop during a blocking call. */
+  public boolean hasGoroutines() {
+    return hasGoroutines;
+  }
+
+  /** Returns whether the module calls Go's {@code os.Getpid}, which is a constant under WASI. */
+  public boolean callsGetpid() {
+    return callsGetpid;
+  }
+
+  /** Returns why this module's goroutines cannot be preempted, or empty if they can. */
+  public Optional<String> preemptionObstacle() {
+    return preemptionObstacle;
+  }
+
+  /** Returns the prepared module. The caller must not modify the array. */
+  byte[] code() {
+    return code;
+  }
+}

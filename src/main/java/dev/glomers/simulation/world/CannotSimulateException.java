@@ -1,0 +1,13 @@
+package dev.glomers.simulation.world;
+
+/**
+ * Ends a run without a verdict, because a node does something that its platform cannot imitate
+ * faithfully. The node may well be correct. The message is a sentence for the user.
+ */
+public final class CannotSimulateException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public CannotSimulateException(String message) {
+    super(message);
+  }
+}

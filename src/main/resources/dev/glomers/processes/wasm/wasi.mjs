@@ -1,0 +1,220 @@
+// The WASI calls (preview 1) through which a guest sees the simulation: time, random numbers, the
+// command line and waiting. The calls for streams and files are in wasi-files.mjs. Any other call,
+// such as one for sockets, fails with ENOSYS. The specification defines the layout of each
+// structure: https://github.com/WebAssembly/WASI/blob/wasi-0.1/preview1/docs.md
+
+import { Errno, WasiError } from "./errno.mjs";
+import { GuestMemory } from "./memory.mjs";
+import { FileCalls } from "./wasi-files.mjs";
+import { NO_TIMEOUT, Outcome } from "./wire.mjs";
+
+/** @import { FileSystem } from "./files.mjs" */
+/** @import { Guest, Program } from "./guest.mjs" */
+
+/**
+ * @typedef {object} Subscription An event that `poll_oneoff` waits for.
+ * @property {bigint} userData
+ * @property {number} type
+ * @property {boolean} isStdin
+ * @property {bigint} [deadline] for a clock, the time on the monotonic clock
+ */
+
+const WALL_CLOCK = 0;
+const CLOCK_EVENT = 0;
+const READ_EVENT = 1;
+const ABSOLUTE_TIME_FLAG = 1;
+const SUBSCRIPTION_BYTES = 48;
+const EVENT_BYTES = 32;
+
+/** A guest sees none of the user's variables, because they would make its runs unrepeatable. */
+const ENVIRONMENT = ["HOME=/tmp", "PWD=/tmp"];
+
+/** The calls that may end a step. */
+const BLOCKING_CALLS = ["fd_read", "poll_oneoff"];
+
+/**
+ * Creates the imports for one instance of a module.
+ *
+ * @param {Guest} guest
+ * @param {Program} program
+ * @param {FileSystem} files
+ * @param {(call: Function) => Function} suspendable
+ * @returns {WebAssembly.Imports}
+ */
+export function wasiImports(guest, program, files, suspendable) {
+  const memory = new GuestMemory(() => guest.memory);
+  const providers = [
+    new ProcessCalls(guest, memory, ["node", ...program.args]),
+    new FileCalls(guest, memory, files),
+  ];
+  const imports = WebAssembly.Module.imports(program.module).map(({ name }) => {
+    const provider = providers.find((each) => name in each);
+    const call = provider === undefined ? () => Errno.NOSYS : returningErrno(provider, name);
+    return [name, BLOCKING_CALLS.includes(name) ? suspendable(call) : call];
+  });
+  return { wasi_snapshot_preview1: Object.fromEntries(imports) };
+}
+
+/**
+ * Wraps a method, which may return nothing or throw a WasiError, so that it returns an error code.
+ *
+ * @param {object} provider
+ * @param {string} name
+ */
+function returningErrno(provider, name) {
+  /** @type {Function} */
+  const method = Reflect.get(provider, name);
+  /** @param {unknown[]} args */
+  return (...args) => {
+    try {
+      return method.apply(provider, args) ?? Errno.SUCCESS;
+    } catch (error) {
+      if (error instanceof WasiError) {
+        return error.errno;
+      }
+      throw error;
+    }
+  };
+}
+
+/** Each public method is the WASI call of the same name. Its last arguments are result addresses. */
+class ProcessCalls {
+  #guest;
+  #memory;
+  #args;
+
+  /**
+   * @param {Guest} guest
+   * @param {GuestMemory} memory
+   * @param {string[]} args
+   */
+  constructor(guest, memory, args) {
+    this.#guest = guest;
+    this.#memory = memory;
+    this.#args = args;
+  }
+
+  /** @type {(countOut: number, sizeOut: number) => void} */
+  args_sizes_get(countOut, sizeOut) {
+    this.#measureStrings(this.#args, countOut, sizeOut);
+  }
+
+  /** @type {(pointersOut: number, textOut: number) => void} */
+  args_get(pointersOut, textOut) {
+    this.#copyStrings(this.#args, pointersOut, textOut);
+  }
+
+  /** @type {(countOut: number, sizeOut: number) => void} */
+  environ_sizes_get(countOut, sizeOut) {
+    this.#measureStrings(ENVIRONMENT, countOut, sizeOut);
+  }
+
+  /** @type {(pointersOut: number, textOut: number) => void} */
+  environ_get(pointersOut, textOut) {
+    this.#copyStrings(ENVIRONMENT, pointersOut, textOut);
+  }
+
+  /** @type {(clock: number, resolutionOut: number) => void} */
+  clock_res_get(_clock, resolutionOut) {
+    this.#memory.setU64(resolutionOut, 1);
+  }
+
+  /** @type {(clock: number, precision: bigint, timeOut: number) => void} */
+  clock_time_get(clock, _precision, timeOut) {
+    this.#guest.advanceClock();
+    this.#memory.setU64(timeOut, this.#timeOf(clock));
+  }
+
+  /** @type {(bufferOut: number, length: number) => void} */
+  random_get(bufferOut, length) {
+    this.#memory.bytes(bufferOut, length).set(this.#guest.randomBytes(length));
+  }
+
+  sched_yield() {}
+
+  /** @type {(status: number) => void} */
+  proc_exit(status) {
+    this.#guest.end({ outcome: Outcome.EXITED, value: BigInt(status) });
+  }
+
+  /** @type {(address: number, eventsOut: number, count: number, countOut: number) => unknown} */
+  poll_oneoff(address, eventsOut, count, countOut) {
+    /** @type {Subscription[]} */
+    const subscriptions = [];
+    for (let index = 0; index < count; index++) {
+      subscriptions.push(this.#readSubscription(address + index * SUBSCRIPTION_BYTES));
+    }
+    return count === 0 ? Errno.INVAL : this.#poll(subscriptions, eventsOut, countOut);
+  }
+
+  /**
+   * Reports the events that have occurred, and waits if there is none yet.
+   *
+   * @param {Subscription[]} subscriptions
+   * @param {number} eventsOut
+   * @param {number} countOut
+   * @returns {number | Promise<number>}
+   */
+  #poll(subscriptions, eventsOut, countOut) {
+    const now = this.#guest.monotonicNanos;
+    const occurred = subscriptions.filter(({ deadline, isStdin }) =>
+      deadline === undefined ? !isStdin || this.#guest.stdin.length > 0 : deadline <= now,
+    );
+    if (occurred.length === 0) {
+      const timeouts = subscriptions.flatMap(({ deadline }) => (deadline ? deadline - now : []));
+      const wantsInput = subscriptions.some(({ isStdin }) => isStdin);
+      const reason = {
+        outcome: wantsInput ? Outcome.POLLS_STDIN : Outcome.SLEEPS,
+        value: timeouts.length === 0 ? NO_TIMEOUT : timeouts.reduce((a, b) => (a < b ? a : b)),
+      };
+      return this.#guest.wait(reason, () => this.#poll(subscriptions, eventsOut, countOut));
+    }
+    occurred.forEach(({ userData, type }, index) => {
+      const event = eventsOut + index * EVENT_BYTES;
+      this.#memory.bytes(event, EVENT_BYTES).fill(0);
+      this.#memory.setU64(event, userData);
+      this.#memory.view.setUint8(event + 10, type);
+    });
+    this.#memory.setU32(countOut, occurred.length);
+    return Errno.SUCCESS;
+  }
+
+  /**
+   * @param {number} address
+   * @returns {Subscription}
+   */
+  #readSubscription(address) {
+    const { view } = this.#memory;
+    const userData = view.getBigUint64(address, true);
+    const type = view.getUint8(address + 8);
+    const clockOrFd = view.getUint32(address + 16, true);
+    if (type !== CLOCK_EVENT) {
+      return { userData, type, isStdin: type === READ_EVENT && clockOrFd === 0 };
+    }
+    const time = view.getBigUint64(address + 24, true);
+    const isAbsolute = (view.getUint16(address + 40, true) & ABSOLUTE_TIME_FLAG) !== 0;
+    const timeout = isAbsolute ? time - this.#timeOf(clockOrFd) : time;
+    return { userData, type, isStdin: false, deadline: this.#guest.monotonicNanos + timeout };
+  }
+
+  /** @param {number} clock */
+  #timeOf(clock) {
+    return clock === WALL_CLOCK ? this.#guest.wallClockNanos : this.#guest.monotonicNanos;
+  }
+
+  /** @type {(strings: string[], countOut: number, sizeOut: number) => void} */
+  #measureStrings(strings, countOut, sizeOut) {
+    this.#memory.setU32(countOut, strings.length);
+    this.#memory.setU32(sizeOut, Buffer.byteLength(strings.join("")) + strings.length);
+  }
+
+  /** @type {(strings: string[], pointersOut: number, textOut: number) => void} */
+  #copyStrings(strings, pointersOut, textOut) {
+    strings.forEach((string, index) => {
+      const bytes = Buffer.from(string + "\0");
+      this.#memory.setU32(pointersOut + 4 * index, textOut);
+      this.#memory.bytes(textOut, bytes.length).set(bytes);
+      textOut += bytes.length;
+    });
+  }
+}
