@@ -2,7 +2,9 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.part.Spelling;
+import dev.glomers.processes.wasm.WasmException;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.simulation.world.CannotSimulateException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
@@ -97,6 +99,8 @@ final class ErrorReport {
   private static boolean hasMessageForUsers(Throwable failure) {
     String message = failure.getMessage();
     return failure instanceof UserError
+        || failure instanceof WasmException
+        || failure instanceof CannotSimulateException
         || failure instanceof StorageException
         || failure instanceof ConfigurationException
         || (message != null && NAMES_A_SETTING.matcher(message).matches());

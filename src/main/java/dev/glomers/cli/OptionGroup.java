@@ -33,6 +33,8 @@ record OptionGroup(String heading, String note, List<String> names) {
 
   private static final OptionGroup SOLUTION = group("Solution options", "--solution");
 
+  private static final OptionGroup SIMULATED_NODE = group("Node options", "--go --bin --solution");
+
   private static final String ONE_FILE_PER_TEST =
       " If several tests run, each test's name is added to the file names.";
 
@@ -42,7 +44,7 @@ record OptionGroup(String heading, String note, List<String> names) {
       case "glomers" -> List.of(group("General options", "--parts -D --help --version"));
       case "simulate" ->
           List.of(
-              SOLUTION,
+              SIMULATED_NODE,
               TEST,
               FAULTS,
               group(
@@ -61,7 +63,7 @@ record OptionGroup(String heading, String note, List<String> names) {
               group("Node name options", "--node --nodes-file"),
               FAULTS.withNote(
                   "Only the simulator can inject the faults clock, damaged-record, failing-sync,"
-                      + " full-disk and slow-disk."),
+                      + " full-disk, preemption and slow-disk."),
               group("Run options", "--seed --test-count --run-to-end --shrink"),
               group(
                       "Output options",
@@ -73,7 +75,8 @@ record OptionGroup(String heading, String note, List<String> names) {
               GENERAL);
       case "watch" ->
           List.of(
-              group("Run options", "--solution --seed --do --replay"),
+              SIMULATED_NODE,
+              group("Run options", "--seed --do --replay"),
               TEST,
               FAULTS,
               group("Visualizer options", "--at --port --host"),

@@ -1,16 +1,24 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.module.ModuleReplay;
+import dev.glomers.cli.module.ModuleSource;
+import dev.glomers.cli.module.UserModule;
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.part.CommandLineProperties;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.world.StallMonitor;
+import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,11 +30,12 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "simulate",
-    customSynopsis = "glomers simulate <part|all> [options]",
+    customSynopsis = "glomers simulate <part|all> [options] [-- <argument>...]",
     description = {
       "Run a part's official test in the simulator.",
-      "Nodes, clients and network all run in one process on a virtual clock, and a seed"
-          + " determines the whole run. Options that Maelstrom also has mean the same here. For"
+      "Nodes, clients and network all run on a virtual clock, and a seed determines the whole"
+          + " run. The nodes are this project's Java solutions, or your own with --go or --bin."
+          + " Options that Maelstrom also has mean the same here. For"
           + " broadcast and g-set, the reported latency is the time that a value takes to reach"
           + " all nodes; otherwise it is the latency of operations. On Ctrl-C, the command prints"
           + " the results so far."
@@ -34,6 +43,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "glomers simulate all",
       "glomers simulate 3d --seeds 1000",
+      "glomers simulate 4 --go ./cmd/counter --seeds 100",
       "glomers simulate 3d --nemesis partition --report report.html",
       "glomers simulate 4 --nemesis partition,kill --seed 7 --trace trace.jsonl",
       "glomers simulate all --seed random --budget 8h --json >sweep.jsonl",
@@ -51,24 +61,71 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    SimulateSession session = new SimulateSession(options, testOptions, spec.commandLine());
-    if (options.failure.replayFile == null) {
-      return runUnlessStuck(session).code();
+    if (options.failure.replayFile != null) {
+      return replay(SavedFailure.read(options.failure.replayFile)).code();
     }
-    SavedFailure saved = SavedFailure.read(options.failure.replayFile);
+    Optional<ModuleSource> source = options.module.source(options.moduleArguments);
+    if (source.isEmpty()) {
+      return runUnlessStuck(newSession(new SimulatedNodes.Solutions())).code();
+    }
+    PartArgument.resolve(options.part.name); // A mistyped part should not wait for the build.
+    try (UserModule module = new UserModule(source.get())) {
+      return newSession(new SimulatedNodes.OwnModule(module, test -> 0)).run().code();
+    }
+  }
+
+  private SimulateSession newSession(SimulatedNodes nodes) {
+    return new SimulateSession(options, testOptions, nodes, spec.commandLine());
+  }
+
+  private ExitStatus replay(SavedFailure saved) throws Exception {
     Map<String, String> properties = new HashMap<>(saved.properties());
     properties.keySet().removeAll(CommandLineProperties.get().keySet());
     properties.forEach(System::setProperty);
     try {
       // Parsing again overwrites the fields of the mixins that the session reads.
       spec.root().commandLine().parseArgs(argumentsForReplay(saved));
-      return runUnlessStuck(session).code();
+      Optional<ModuleSource> source =
+          options.module.sourceForReplayOf(saved, options.moduleArguments);
+      return source.isEmpty() ? replaySolution(saved) : replayModule(saved, source.get());
     } finally {
       properties.keySet().forEach(System::clearProperty);
-      saved
-          .versionWarning(session.lastAnomalies())
-          .ifPresent(warning -> System.err.println("glomers: " + warning));
     }
+  }
+
+  private ExitStatus replaySolution(SavedFailure saved) throws Exception {
+    SimulateSession session = newSession(new SimulatedNodes.Solutions());
+    try {
+      return runUnlessStuck(session);
+    } finally {
+      warnAboutVersion(saved, session);
+    }
+  }
+
+  private ExitStatus replayModule(SavedFailure saved, ModuleSource source) throws Exception {
+    try (UserModule module = new UserModule(source)) {
+      Optional<ModuleReplay> changed = ModuleReplay.ifChanged(saved, module);
+      ToIntFunction<OfficialTest> variation =
+          test -> changed.map(replay -> replay.findFailingVariation(test)).orElse(0);
+      SimulateSession session = newSession(new SimulatedNodes.OwnModule(module, variation));
+      ExitStatus status = session.run();
+      if (changed.isPresent() && !options.sweep.isSweep()) {
+        PrintWriter out = options.json ? spec.commandLine().getErr() : spec.commandLine().getOut();
+        out.println();
+        Layout.current()
+            .paragraph("", changed.get().conclusion(session.lastAnomalies()))
+            .forEach(out::println);
+        out.flush();
+      }
+      warnAboutVersion(saved, session);
+      return status;
+    }
+  }
+
+  private static void warnAboutVersion(SavedFailure saved, SimulateSession session) {
+    saved
+        .versionWarning(session.lastAnomalies())
+        .ifPresent(warning -> System.err.println("glomers: " + warning));
   }
 
   /**

@@ -1,11 +1,18 @@
 package dev.glomers.cli;
 
+import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** The arguments of {@code glomers simulate}, except those that change the test itself. */
 final class SimulateOptions {
   @Mixin PartArgument part;
+
+  @Parameters(index = "1..*", paramLabel = "<argument>", description = ModuleOptions.ARGUMENTS_HELP)
+  List<String> moduleArguments = List.of();
+
+  @Mixin ModuleOptions module;
 
   @Mixin SweepOptions sweep;
 

@@ -6,6 +6,7 @@ import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepLine;
 import dev.glomers.cli.sweep.SweepReport;
 import dev.glomers.cli.sweep.TestCase;
+import dev.glomers.cli.sweep.TestText;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -13,15 +14,19 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.search.Swarm;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.world.CannotSimulateException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
 /**
@@ -31,6 +36,7 @@ import picocli.CommandLine;
 final class SimulateSession {
   private final SimulateOptions options;
   private final TestOptions testOptions;
+  private final SimulatedNodes nodes;
   private final CommandLine command;
 
   private final List<TestCase> plannedTests = new ArrayList<>();
@@ -43,7 +49,12 @@ final class SimulateSession {
 
   private List<Anomaly> lastAnomalies = List.of();
 
-  SimulateSession(SimulateOptions options, TestOptions testOptions, CommandLine command) {
+  /** The reason why a run has ended without a verdict, which stops the command. */
+  private @Nullable CannotSimulateException missingVerdict;
+
+  SimulateSession(
+      SimulateOptions options, TestOptions testOptions, SimulatedNodes nodes, CommandLine command) {
+    this.nodes = nodes;
     this.options = options;
     this.testOptions = testOptions;
     this.command = command;
@@ -55,13 +66,16 @@ final class SimulateSession {
   }
 
   /** Executes the command with the current values of the options. May be called only once. */
-  ExitStatus run() throws IOException {
+  ExitStatus run() throws IOException, InterruptedException, ExecutionException {
     long startNanos = System.nanoTime();
     StopCondition stopCondition =
         new StopCondition(options.sweep.budget, options.sweep.maxFailedRuns);
     options.output.validate();
     SeedRange seeds = options.sweep.chooseSeeds();
     List<Part> parts = PartArgument.resolve(options.part.name);
+    if (PartArgument.ALL.equals(options.part.name)) {
+      parts = nodes.selectFromAll(parts);
+    }
     planTests(parts);
     int testCount = plannedTests.size() + misconfiguredCount;
     boolean showsOverview = parts.size() > 1 && !options.json;
@@ -83,17 +97,25 @@ final class SimulateSession {
         System.err.printf("glomers: test %d of %d: %s%n", number, testCount, testCase.name());
       }
       skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, writer));
+      if (missingVerdict != null) {
+        stopCondition.stopCommand(StopCondition.Reason.NO_VERDICT);
+      }
     }
     stopCondition.commandStopReason().ifPresent(reason -> reportCanceled(remaining, reason));
     if (showsOverview) {
       System.err.println();
     }
 
-    report(stopCondition.wasInterrupted());
+    if (missingVerdict == null || !finishedTests.isEmpty()) {
+      report(stopCondition.wasInterrupted());
+    }
     if (showsOverview) {
       long passedCount = sweeps().stream().filter(Sweep::passed).count();
       double seconds = (System.nanoTime() - startNanos) / 1e9;
       command.getOut().printf("%n%d of %d valid, in %.0f s%n", passedCount, testCount, seconds);
+    }
+    if (missingVerdict != null) {
+      throw missingVerdict;
     }
     return exitStatus(writer, stopCondition);
   }
@@ -105,9 +127,7 @@ final class SimulateSession {
     }
     // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
     if (!options.sweep.swarm) {
-      for (TestCase testCase : plannedTests) {
-        SizeLimits.requireFeasible(testCase.part(), testCase.test());
-      }
+      plannedTests.forEach(nodes::requireFeasible);
     }
   }
 
@@ -128,7 +148,11 @@ final class SimulateSession {
         .ifPresent(warning -> System.err.println("glomers: " + warning));
     SimulatedTest test =
         new SimulatedTest(newSweep(testCase), simulationOfSeed, options.checkDeterminism);
-    runner.run(test);
+    try {
+      runner.run(test);
+    } catch (CannotSimulateException e) {
+      missingVerdict = e; // The results of the earlier seeds are still worth a report.
+    }
     if (test.sweep().runCount() > 0) {
       finishedTests.add(test);
       if (options.logStderr) {
@@ -150,11 +174,18 @@ final class SimulateSession {
             + reconcile
             + ConfigOptions.propertiesAsCommandLine();
     boolean official = changes.isEmpty();
-    return new Sweep(testCase, seed -> replayCommand + " --seed " + seed, official);
+    Path replayFile = options.failure.replayFile;
+    if (replayFile != null && nodes.toSaved().isPresent() && !options.sweep.isSweep()) {
+      // Only a replay finds the timing with which a changed module still fails.
+      String replay = "glomers simulate --replay " + TestText.shellQuote(replayFile.toString());
+      return new Sweep(testCase, seed -> replay + nodes.asCommandLine(), official);
+    }
+    return new Sweep(
+        testCase, seed -> replayCommand + " --seed " + seed + nodes.asCommandLine(), official);
   }
 
   private LongFunction<Simulation> simulationOfSeed(TestCase testCase) {
-    Simulation plain = Simulation.of(testCase.part(), testCase.test());
+    Simulation plain = nodes.simulation(testCase);
     // Only a sweep tracks coverage points; a single run cannot be expected to reach them all.
     Simulation simulation = options.sweep.isSweep() ? plain.marking() : plain;
     if (!options.sweep.swarm) {
@@ -163,7 +194,7 @@ final class SimulateSession {
     List<String> faults =
         testOptions.isGiven(TestOption.NEMESIS)
             ? testCase.test().nemesis()
-            : testCase.part().toleratedFaults();
+            : nodes.toleratedFaults(testCase.part());
     return new Swarm(simulation, faults)::of;
   }
 
@@ -209,7 +240,10 @@ final class SimulateSession {
         finishedTests.stream().filter(test -> test.sweep().invalidCount() > 0).findFirst();
     if (analyzesFailures && firstInvalid.isPresent()) {
       PrintWriter out = options.json ? command.getErr() : command.getOut();
-      firstInvalid.get().shrinkAndSave(options.failure.shrinkBudget, options.failure.saveFile, out);
+      firstInvalid
+          .get()
+          .shrinkAndSave(
+              options.failure.shrinkBudget, options.failure.saveFile, nodes.toSaved(), out);
     }
   }
 

@@ -4,9 +4,9 @@ import dev.glomers.cli.sweep.AnomalyPrinter;
 import dev.glomers.cli.sweep.CommandLayout;
 import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.SavedFailure;
+import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.TestText;
-import dev.glomers.part.Part;
 import dev.glomers.report.TextTimeline;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -16,6 +16,7 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.world.CannotSimulateException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +50,13 @@ record SimulatedTest(
   /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
   Run run(long seed) {
     Simulation simulation = simulationOfSeed.apply(seed);
-    Run run = simulation.runWithoutHistory(seed);
+    Run run;
+    try {
+      run = simulation.runWithoutHistory(seed);
+    } catch (CannotSimulateException e) {
+      throw new CannotSimulateException(
+          "%s, seed %d: %s".formatted(sweep.testCase().name(), seed, e.getMessage()));
+    }
     if (!checksDeterminism) {
       return run;
     }
@@ -129,8 +137,11 @@ record SimulatedTest(
    * Shrinks the first invalid run, prints the result, and saves it for {@code --replay}.
    *
    * @param saveFile the file to write, or null for a new temporary file
+   * @param module the module that the nodes run, if any
    */
-  void shrinkAndSave(Duration budget, @Nullable Path saveFile, PrintWriter out) throws IOException {
+  void shrinkAndSave(
+      Duration budget, @Nullable Path saveFile, Optional<SavedModule> module, PrintWriter out)
+      throws IOException {
     if (budget.isZero()) {
       return;
     }
@@ -156,7 +167,8 @@ record SimulatedTest(
         .forEach(out::println);
     AnomalyPrinter.print(shrunk.run().anomalies().get(0), out);
     printTimeline(simulation.testing(shrunk.test()), seed, out);
-    save(shrunk, saveFile, out);
+    SavedFailure saved = SavedFailure.of(sweep.testCase().part(), shrunk);
+    save(module.map(saved::withModule).orElse(saved), saveFile, out);
     out.flush();
   }
 
@@ -171,12 +183,13 @@ record SimulatedTest(
     }
   }
 
-  private void save(Shrinker.Failure failure, @Nullable Path saveFile, PrintWriter out)
+  private static void save(SavedFailure failure, @Nullable Path saveFile, PrintWriter out)
       throws IOException {
-    Part part = sweep.testCase().part();
     Path file =
-        saveFile == null ? Files.createTempFile("glomers-" + part + "-", ".json") : saveFile;
-    Files.writeString(file, SavedFailure.of(part, failure).toJson() + "\n");
+        saveFile == null
+            ? Files.createTempFile("glomers-" + failure.part() + "-", ".json")
+            : saveFile;
+    Files.writeString(file, failure.toJson() + "\n");
     String quotedFile = TestText.shellQuote(file.toString());
     Layout layout = Layout.current();
     CommandLayout.labeled("to reproduce:", "glomers simulate --replay " + quotedFile, layout)

@@ -1,5 +1,7 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepReport;
 import dev.glomers.cli.sweep.TestCase;
@@ -14,6 +16,7 @@ import dev.glomers.page.VisualizerServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
+import dev.glomers.processes.GoExecutable;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -23,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -139,6 +141,7 @@ final class TestCommand implements Callable<Integer> {
       }
     }
     shrinkFirstFailure(runner, out);
+    suggestSimulator(sweeps, out);
     out.flush();
     archive.printLocation();
     if (runner.hadError()) {
@@ -156,18 +159,8 @@ final class TestCommand implements Callable<Integer> {
     if (!target.selectsAllParts() || target.bin == null) {
       return parts;
     }
-    List<Part> implemented =
-        WorkloadDetector.implementedParts(target.findProgram(parts.get(0)), parts);
-    if (implemented.isEmpty()) {
-      System.err.printf(
-          "glomers: %s implements no known workload; testing the first part to show why%n",
-          target.bin);
-      return parts.subList(0, 1);
-    }
-    String names = implemented.stream().map(Part::name).collect(Collectors.joining(", "));
-    System.err.printf(
-        "glomers: testing only the parts that %s implements: %s%n", target.bin, names);
-    return implemented;
+    return WorkloadDetector.selectAndAnnounce(
+        target.bin.toString(), target.findProgram(parts.get(0)), parts);
   }
 
   /** Runs the tests of the parts in order. The parts of a challenge stop at the first failure. */
@@ -189,6 +182,40 @@ final class TestCommand implements Callable<Integer> {
       }
     }
     return sweeps;
+  }
+
+  /** If a Go program has failed, says how to run it in the simulator. */
+  private void suggestSimulator(List<Sweep> sweeps, PrintWriter out) throws IOException {
+    Optional<Part> failedPart =
+        sweeps.stream()
+            .filter(sweep -> !sweep.passed())
+            .map(sweep -> sweep.testCase().part())
+            .findFirst();
+    if (failedPart.isEmpty()
+        || !GoExecutable.isGoExecutable(target.findProgram(failedPart.get()).file())) {
+      return;
+    }
+    String workload = failedPart.get().tests().get(0).workload();
+    // The simulator needs a part, so the first part of a workload stands in for that workload.
+    String part =
+        target.workload == null
+            ? failedPart.get().name()
+            : Parts.find().matching(PartArgument.ALL).stream()
+                .filter(each -> each.tests().get(0).workload().equals(workload))
+                .map(Part::name)
+                .findFirst()
+                .orElse(workload);
+    Layout layout = Layout.current();
+    out.println();
+    layout
+        .paragraph(
+            "",
+            "The simulator can run this Go node unchanged, with many seeds and an exact replay of"
+                + " each failure. In the directory of its main package, run:")
+        .forEach(out::println);
+    String command =
+        "glomers simulate " + part + testOptions.asCommandLine() + " --go . --seeds 100";
+    CommandLayout.wrap("  ", command, layout).forEach(out::println);
   }
 
   private void shrinkFirstFailure(ProcessTestRunner runner, PrintWriter out)

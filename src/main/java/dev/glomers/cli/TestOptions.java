@@ -56,7 +56,8 @@ final class TestOptions implements IModelTransformer {
       spec.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
     }
     if (option.equals(TestOption.NEMESIS)) {
-      spec.completionCandidates(Stream.concat(Faults.names().stream(), Stream.of("none")).toList());
+      spec.completionCandidates(
+          Stream.concat(Faults.namesWithPreemption().stream(), Stream.of("none")).toList());
     }
     return spec.build();
   }

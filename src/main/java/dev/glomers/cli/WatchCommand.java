@@ -1,7 +1,11 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.module.ModuleReplay;
+import dev.glomers.cli.module.ModuleSource;
+import dev.glomers.cli.module.UserModule;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.UserError;
+import dev.glomers.page.ModuleView;
 import dev.glomers.page.RunAddress;
 import dev.glomers.page.SimulatedRun;
 import dev.glomers.page.VisualizerHtml;
@@ -9,9 +13,11 @@ import dev.glomers.page.VisualizerServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import io.quarkus.runtime.Quarkus;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,7 +35,7 @@ import picocli.CommandLine.Spec;
  */
 @Command(
     name = "watch",
-    customSynopsis = "glomers watch <part|url> [options]",
+    customSynopsis = "glomers watch <part|url> [options] [-- <argument>...]",
     description = {
       "Show a simulated run in the browser.",
       "The command starts the visualizer's web server and prints a URL. In the visualizer"
@@ -39,6 +45,7 @@ import picocli.CommandLine.Spec;
     },
     footer = {
       "glomers watch 3c",
+      "glomers watch 4 --go ./cmd/counter",
       "glomers watch 3d --nemesis kill --seed 7",
       "glomers watch 4 --do '3.5 kill n0' --do '4 cut n1 n2' --at 3.4",
       "glomers watch 'http://127.0.0.1:1234/.../#part=3c-broadcast&seed=7'",
@@ -46,7 +53,10 @@ import picocli.CommandLine.Spec;
 final class WatchCommand implements Callable<Integer> {
   /** The options that do not define the run, and therefore do not belong in its address. */
   private static final List<String> NON_ADDRESS_OPTIONS =
-      List.of("host", "port", "replay", "parts");
+      List.of("host", "port", "replay", "parts", "go", "bin");
+
+  /** The number of hexadecimal digits of a module's hash that an address holds. */
+  private static final int HASH_DIGITS = 12;
 
   @Spec CommandSpec spec;
 
@@ -68,6 +78,11 @@ final class WatchCommand implements Callable<Integer> {
   long seed;
 
   @Mixin SolutionOption solution;
+
+  @Parameters(index = "1..*", paramLabel = "<argument>", description = ModuleOptions.ARGUMENTS_HELP)
+  List<String> moduleArguments = List.of();
+
+  @Mixin ModuleOptions moduleOptions;
 
   @Mixin TestOptions testOptions;
 
@@ -100,13 +115,49 @@ final class WatchCommand implements Callable<Integer> {
   @Mixin ListenOptions listenOptions;
 
   @Override
-  public Integer call() {
+  public Integer call() throws IOException {
     RunAddress address = address();
+    Optional<SavedFailure> saved = Optional.ofNullable(replayFile).map(SavedFailure::read);
+    Optional<ModuleSource> source =
+        saved.isPresent()
+            ? moduleOptions.sourceForReplayOf(saved.get(), moduleArguments)
+            : moduleOptions.source(moduleArguments);
+    if (source.isEmpty()) {
+      return serveUntilExit(address, null);
+    }
+    try (UserModule module = new UserModule(source.get())) {
+      selectModule(address, module);
+      saved
+          .flatMap(failure -> ModuleReplay.ifChanged(failure, module))
+          .ifPresent(replay -> selectFailingVariation(address, module, replay));
+      return serveUntilExit(address, module.toView());
+    }
+  }
+
+  private static void selectModule(RunAddress address, UserModule module) {
+    if (!module.sha256().startsWith(address.get(RunAddress.MODULE))) {
+      System.err.println("glomers: the module has changed since this URL was made");
+    }
+    address
+        .remove(RunAddress.MODULE)
+        .add(RunAddress.MODULE, module.sha256().substring(0, HASH_DIGITS));
+  }
+
+  private static void selectFailingVariation(
+      RunAddress address, UserModule module, ModuleReplay replay) {
+    int variation =
+        replay.findFailingVariation(toRun(address, module.toView()).simulation().test());
+    if (variation != 0) {
+      address.add(RunAddress.VARIATION, Integer.toString(variation));
+    }
+  }
+
+  private int serveUntilExit(RunAddress address, @Nullable ModuleView module) {
     // Build the run now, so that an invalid option is reported in the terminal, not in the browser.
-    SimulatedRun run = toRun(address);
+    SimulatedRun run = toRun(address, module);
     // Copy overridden properties into the URL, so that it shows the same run in any environment.
     run.part().overridden().forEach(address::setProperty);
-    try (VisualizerServer server = serve(listenOptions)) {
+    try (VisualizerServer server = serve(listenOptions, module)) {
       PrintWriter out = spec.commandLine().getOut();
       out.println(server.url() + "#" + address);
       out.flush();
@@ -115,16 +166,20 @@ final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  /** Starts a server that simulates whichever run the visualizer requests. */
-  static VisualizerServer serve(ListenOptions options) {
+  /**
+   * Starts a server that simulates whichever run the visualizer requests.
+   *
+   * @param module the only module that an address can ask for, or null if there is none
+   */
+  static VisualizerServer serve(ListenOptions options, @Nullable ModuleView module) {
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return options.listen(
         VisualizerHtml.forServer(Parts.find().matching(PartArgument.ALL)),
-        address -> toRun(address.withTunedAsDefault())::streamTo);
+        address -> toRun(address.withTunedAsDefault(), module)::streamTo);
   }
 
-  private static SimulatedRun toRun(RunAddress address) {
-    return SimulatedRun.of(address, PartArgument::resolveSingle);
+  private static SimulatedRun toRun(RunAddress address, @Nullable ModuleView module) {
+    return SimulatedRun.of(address, PartArgument::resolveSingle, module);
   }
 
   /** Returns the address of the run to show. Options override the values from a URL or a file. */

@@ -31,7 +31,7 @@ public final class Recording {
   public Recording(Part part, OfficialTest test, long seed, String replayCommand) {
     this.part = part;
     title = part.name() + ", seed " + seed;
-    visualizerTrace.sendSetting(part, test, seed, replayCommand);
+    visualizerTrace.sendSetting(part, test, seed, replayCommand, /* module= */ null);
   }
 
   /**

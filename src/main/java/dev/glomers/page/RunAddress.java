@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  * <ul>
  *   <li>{@code part} and {@code seed};
  *   <li>{@code solution}, which is short for the property {@code glomers.solution};
+ *   <li>{@code module}, the beginning of the hash of the user's WebAssembly module, if the nodes
+ *       run one, and {@code variation}, which selects their timing. An address never names a file,
+ *       so a link cannot make the server run a program;
  *   <li>{@code v}, the version of the address format;
  *   <li>any test option, such as {@code rate}, and any property, such as {@code
  *       glomers.durability};
@@ -34,6 +37,8 @@ public final class RunAddress {
   private static final String FORMAT_VERSION = "2";
 
   static final String SOLUTION = "solution";
+  public static final String MODULE = "module";
+  public static final String VARIATION = "variation";
 
   private final List<Map.Entry<String, String>> parameters = new ArrayList<>();
 
@@ -96,7 +101,7 @@ public final class RunAddress {
   }
 
   /** Returns the values of a parameter joined by commas, or "" if the parameter is absent. */
-  String get(String name) {
+  public String get(String name) {
     return String.join(",", values(name));
   }
 

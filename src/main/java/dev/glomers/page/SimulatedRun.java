@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated run that is fully determined by its {@link RunAddress}, and can be streamed to the
@@ -23,14 +24,36 @@ import java.util.function.Function;
  * @param official whether the run is the unchanged official test, without interventions, so that
  *     the part's performance limits apply
  * @param fromNanos the time of the first event to send; the visualizer already has earlier events
+ * @param module the user's module if the nodes run it, or null if they run a Java solution
  */
 public record SimulatedRun(
-    Part part, Simulation simulation, long seed, boolean official, long fromNanos) {
+    Part part,
+    Simulation simulation,
+    long seed,
+    boolean official,
+    long fromNanos,
+    @Nullable ModuleView module) {
   /** The parameters of an address that are neither test options nor properties. */
   private static final List<String> RESERVED_PARAMETERS =
-      List.of("part", RunAddress.SOLUTION, "v", "seed", "do", "at", "follow", "from");
+      List.of(
+          "part",
+          RunAddress.SOLUTION,
+          RunAddress.MODULE,
+          RunAddress.VARIATION,
+          "v",
+          "seed",
+          "do",
+          "at",
+          "follow",
+          "from");
 
   private static final String PROPERTY_PREFIX = "glomers.";
+
+  /** Creates the run of a Java solution. */
+  public SimulatedRun(
+      Part part, Simulation simulation, long seed, boolean official, long fromNanos) {
+    this(part, simulation, seed, official, fromNanos, null);
+  }
 
   /**
    * Validates an address and prepares the run that it describes.
@@ -39,6 +62,22 @@ public record SimulatedRun(
    * @throws RuntimeException if the address is invalid; the message names the offending parameter
    */
   public static SimulatedRun of(RunAddress address, Function<String, Part> partByName) {
+    return of(address, partByName, null);
+  }
+
+  /**
+   * Prepares a run as {@link #of(RunAddress, Function)} does, on a server that may have a module.
+   *
+   * @param servedModule runs as the nodes if the address asks for a module
+   */
+  public static SimulatedRun of(
+      RunAddress address, Function<String, Part> partByName, @Nullable ModuleView servedModule) {
+    boolean needsModule = !address.get(RunAddress.MODULE).isEmpty();
+    if (needsModule && servedModule == null) {
+      throw new IllegalArgumentException(
+          "--go or --bin is missing: this run is of your own node, so glomers watch needs that node");
+    }
+    ModuleView module = needsModule ? servedModule : null;
     Part unchanged = partByName.apply(address.get("part"));
     Map<String, String> properties = properties(address, unchanged);
     Map<String, String> options = testOptions(address);
@@ -51,8 +90,14 @@ public record SimulatedRun(
     List<OfficialTest> officialTests = part.tests();
     OfficialTest.Builder test = officialTests.get(0).but();
     options.forEach((name, text) -> test.read(TestOption.named(name), text));
-    Simulation simulation = Simulation.of(part, test.build());
-    SizeLimits.requireFeasible(part, simulation.test());
+    Simulation simulation;
+    if (module == null) {
+      simulation = Simulation.of(part, test.build());
+      SizeLimits.requireFeasible(part, simulation.test());
+    } else {
+      int variation = (int) longParameter(address, RunAddress.VARIATION, 0);
+      simulation = module.simulationOf().apply(test.build(), variation);
+    }
 
     List<String> interventions = address.values("do");
     try {
@@ -65,7 +110,8 @@ public record SimulatedRun(
     // Some invalid settings are detected only when the nodes are created. A run of zero length
     // reports them here, before any event has been sent.
     simulation.until(0).run(seed);
-    return new SimulatedRun(part, simulation, seed, official, longParameter(address, "from", 0));
+    return new SimulatedRun(
+        part, simulation, seed, official, longParameter(address, "from", 0), module);
   }
 
   /** An address may set the application's own properties, but not those of Quarkus. */
@@ -121,7 +167,7 @@ public record SimulatedRun(
    */
   public void streamTo(EventSink sink) {
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
-    trace.sendSetting(part, simulation.test(), seed, "");
+    trace.sendSetting(part, simulation.test(), seed, "", module);
     Run run = simulation.run(seed, trace);
     RunSummary summary = new RunSummary(part, official, run);
     Transcript transcript = new Transcript();

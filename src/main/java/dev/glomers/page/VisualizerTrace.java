@@ -120,7 +120,8 @@ final class VisualizerTrace implements Trace {
    *
    * @param replayCommand the command line that repeats the run, or "" if the run's address suffices
    */
-  void sendSetting(Part part, OfficialTest test, long seed, String replayCommand) {
+  void sendSetting(
+      Part part, OfficialTest test, long seed, String replayCommand, @Nullable ModuleView module) {
     pictures.setWorkload(test.workload());
     Map<String, Object> setting = new LinkedHashMap<>();
     setting.put("part", part.name());
@@ -133,6 +134,11 @@ final class VisualizerTrace implements Trace {
     properties.remove(Solution.PROPERTY);
     setting.put("properties", properties);
     setting.put("again", replayCommand);
+    if (module != null) {
+      setting.put("module", module.name());
+      setting.put("module_options", module.commandLine());
+      setting.put("faults", module.faults());
+    }
     sendEvent("setting", fromNanos, setting);
   }
 

@@ -19,7 +19,7 @@ function writeAddress() {
   history.replaceState(null, "", "#" + textOf(address));
   view.hash = location.hash;
 }
-const command = () => view.run.setting.again || `glomers watch '#${textOf(view.address)}'`;
+const command = () => view.run.setting.again || `glomers watch '#${textOf(view.address)}'${view.run.setting.module_options ?? ""}`;
 
 // Loading
 

@@ -103,20 +103,20 @@ function drawLists(run) {
   write(ui.pace, view.speed === Infinity ? "top" : view.speed + " ×");
 }
 
-/** The solution of a run: "tuned", "textbook" or the name of a challenge. */
-const solutionOf = ({ solution, properties }) => solution === "tuned" ? properties["glomers.challenge"] ?? solution : solution;
+/** The solution of a run: "tuned", "textbook", or the name of a challenge or of the user's module. */
+const solutionOf = ({ module, solution, properties }) => module ?? (solution === "tuned" ? properties["glomers.challenge"] ?? solution : solution);
 
 function drawSolutions(run) {
   const { part } = run.setting, solution = solutionOf(run.setting);
   // A recording or a live run cannot be switched, and may be of the user's own program.
-  fill(ui.solutions, [run], () => !isSimulated ? [solution !== "tuned" && make("a", solution, { ariaCurrent: true })]
+  fill(ui.solutions, [run], () => !isSimulated || run.setting.module ? [solution !== "tuned" && make("a", solution, { ariaCurrent: true })]
     : solutionLinks(view.address, [...new Set([...guides.hasTextbook(part) ? ["textbook"] : [], "tuned", solution])], solution));
   ui.home.hash = solution === "textbook" ? "solution=textbook" : "";
 }
 
 function bannerRows(run) {
   const { part } = run.setting, solution = solutionOf(run.setting), cause = run.result?.causes[0];
-  const { task, summary, suggestion } = isSimulated ? guides.describe(part, solution) : { task: guides.describe(part, solution).task };
+  const { task, summary, suggestion } = isSimulated && !run.setting.module ? guides.describe(part, solution) : { task: guides.describe(part, solution).task };
   const isSuggested = suggestion && isSameRun(view.address, guides.addressOf(part, solution, suggestion));
   return [
     ["Note", view.notice], ["Task", task], ["Solution", summary],

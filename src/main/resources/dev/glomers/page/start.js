@@ -41,7 +41,7 @@ async function openFailure(file) {
   const options = Object.entries(saved.options).map(([name, value]) => [name.slice(2), value || "true"]);
   const properties = Object.entries(saved.properties ?? {}).map(([name, value]) => [name === "glomers.solution" ? "solution" : name, value]);
   location.hash = textOf(new URLSearchParams([["part", saved.part], ["v", saved.format ?? 1], ["seed", text.match(/"seed"\s*:\s*(-?\d+)/)?.[1]],
-    ...options, ...properties, ["at", "failure"]]));
+    ...options, ...properties, ...saved.module ? [["module", String(saved.module.sha256).slice(0, 12)]] : [], ["at", "failure"]]));
 }
 
 const USUAL = ["seed", "node-count", "rate", "time-limit", "latency", "latency-dist", "concurrency", "nemesis-interval"];
@@ -57,7 +57,7 @@ function openSettings() {
   };
   ui.usual.replaceChildren(...fields.filter(([name]) => USUAL.includes(name)).map(field));
   ui.rare.replaceChildren(...fields.filter(([name]) => !USUAL.includes(name)).map(field));
-  ui.faults.replaceChildren(...given.faults.map(value =>
+  ui.faults.replaceChildren(...(view.run.setting.faults ?? given.faults).map(value =>
     make("label", make("input", { type: "checkbox", value, checked: options["--nemesis"].split(",").includes(value) }), " " + value)));
   ui.form.properties.value = Object.entries(properties).map(pair => pair.join("=")).join("\n");
   ui.form.done.value = acts().join("\n");

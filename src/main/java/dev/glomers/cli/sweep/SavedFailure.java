@@ -1,5 +1,8 @@
 package dev.glomers.cli.sweep;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.part.BuildVersion;
@@ -19,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON file that describes a failed run, so that {@code --replay} can reproduce the run. The
@@ -30,7 +34,9 @@ import java.util.TreeMap;
  *     environment variables
  * @param anomaly the description of the run's first anomaly, which begins with the anomaly's kind
  * @param version the version of the program that saved the failure
- * @param format the version of the file format
+ * @param format the version of the file format. Only a failure with a module needs format 3, so
+ *     earlier versions can still read all other failures.
+ * @param module the WebAssembly module that the nodes ran, or null if they ran a Java solution
  */
 @RegisterForReflection
 public record SavedFailure(
@@ -40,8 +46,11 @@ public record SavedFailure(
     Map<String, String> properties,
     String anomaly,
     String version,
-    int format) {
+    int format,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+        @Nullable SavedModule module) {
   private static final int FORMAT = 2;
+  private static final int FORMAT_WITH_MODULE = 3;
 
   /** Migrates a file of format 1, which used other names for the latency distributions. */
   public SavedFailure {
@@ -51,6 +60,24 @@ public record SavedFailure(
           "--latency-dist", (name, kind) -> LatencyDistribution.nameFromVersion1(kind));
       format = FORMAT;
     }
+  }
+
+  /** Creates the failure of a Java solution. */
+  public SavedFailure(
+      String part,
+      long seed,
+      Map<String, String> options,
+      Map<String, String> properties,
+      String anomaly,
+      String version,
+      int format) {
+    this(part, seed, options, properties, anomaly, version, format, null);
+  }
+
+  /** Returns a copy of this failure whose nodes ran a module. */
+  public SavedFailure withModule(SavedModule module) {
+    return new SavedFailure(
+        part, seed, options, properties, anomaly, version, FORMAT_WITH_MODULE, module);
   }
 
   public static SavedFailure of(Part part, Shrinker.Failure failure) {
@@ -75,7 +102,7 @@ public record SavedFailure(
     try (Reader text = TextFiles.open(file)) {
       JsonNode json = StoredJson.MAPPER.readTree(text);
       return StoredJson.toRecord(
-          json, SavedFailure.class, FORMAT, List.of("part", "seed", "options"));
+          json, SavedFailure.class, FORMAT_WITH_MODULE, List.of("part", "seed", "options"));
     } catch (UserError e) {
       throw new UserError("--replay: " + file + ": " + e.getMessage());
     } catch (JsonProcessingException e) {
@@ -92,7 +119,7 @@ public record SavedFailure(
    * @param found the anomalies that the replay found
    */
   public Optional<String> versionWarning(List<Anomaly> found) {
-    if (version.equals(BuildVersion.text()) || found.stream().anyMatch(this::hasSavedKind)) {
+    if (version.equals(BuildVersion.text()) || recursIn(found)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -102,11 +129,12 @@ public record SavedFailure(
   }
 
   /**
-   * Returns whether an anomaly has the saved kind, which is the first word of the saved text. The
+   * Returns whether some anomaly has the saved kind, which is the first word of the saved text. The
    * rest of that text is for people, and other versions may word it differently.
    */
-  private boolean hasSavedKind(Anomaly found) {
-    return anomaly.split("[ :]", 2)[0].equals(found.kind());
+  public boolean recursIn(List<Anomaly> found) {
+    String savedKind = anomaly.split("[ :]", 2)[0];
+    return found.stream().anyMatch(each -> each.kind().equals(savedKind));
   }
 
   /** Returns the arguments with which {@code glomers simulate} reproduces this failure. */

@@ -16,6 +16,7 @@ public final class StopCondition {
     TIME_BUDGET("the time budget ran out"),
     FAIL_FAST("the --fail-fast limit was reached"),
     INTERRUPTED("interrupted"),
+    NO_VERDICT("a run had no verdict"),
     STDOUT_CLOSED("stdout was closed");
 
     private final String description;

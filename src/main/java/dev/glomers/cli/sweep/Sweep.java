@@ -170,6 +170,14 @@ public final class Sweep {
     return replayCommand.apply(seed);
   }
 
+  /**
+   * Returns whether the nodes are the user's own, which a sweep line records only in its command.
+   */
+  boolean testsUsersProgram() {
+    String command = replayCommand(0);
+    return command.contains(" --bin ") || command.contains(" --go ");
+  }
+
   /** Creates an empty recording, in which the run of a seed can be stored for the visualizer. */
   public Recording newRecording(long seed) {
     return new Recording(testCase.part(), testCase.test(), seed, replayCommand(seed));

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Prints the results of a command's sweeps for people: the diagnosed causes of failures, the table
@@ -59,8 +58,7 @@ public final class SweepReport {
   }
 
   private boolean testsOurSolutions() {
-    OptionSpec program = command.getCommandSpec().findOption("--bin");
-    return program == null || program.getValue() == null;
+    return sweeps.stream().noneMatch(Sweep::testsUsersProgram);
   }
 
   private void printCauses(Sweep sweep) {

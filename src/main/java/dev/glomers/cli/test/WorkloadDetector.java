@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -81,6 +82,24 @@ public final class WorkloadDetector {
     return parts.stream()
         .filter(part -> implemented.contains(part.tests().get(0).workload()))
         .toList();
+  }
+
+  /**
+   * Returns the parts to test when the user asks for all parts, and explains the choice on stderr.
+   *
+   * @param name the name by which the user knows the program
+   */
+  public static List<Part> selectAndAnnounce(String name, TestRunner program, List<Part> parts)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Part> implemented = implementedParts(program, parts);
+    if (implemented.isEmpty()) {
+      System.err.printf(
+          "glomers: %s implements no known workload; testing the first part to show why%n", name);
+      return parts.subList(0, 1);
+    }
+    String names = implemented.stream().map(Part::name).collect(Collectors.joining(", "));
+    System.err.printf("glomers: testing only the parts that %s implements: %s%n", name, names);
+    return implemented;
   }
 
   /** Probes each workload once, with a shortened test of the first part that has the workload. */

@@ -1,0 +1,75 @@
+package dev.glomers.cli.module;
+
+import dev.glomers.cli.sweep.SavedFailure;
+import dev.glomers.cli.sweep.SavedModule;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.workload.Anomaly;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * The replay of a saved failure with a module that differs from the saved one, usually because the
+ * user has tried to fix the bug.
+ *
+ * <p>Any change of a module can change the timing of its runs, and so hide a bug without fixing it.
+ * The replay therefore repeats the saved operations and faults with several variations of the
+ * timing, and shows the first variation that still fails.
+ */
+public final class ModuleReplay {
+  private static final int MAX_VARIATIONS = 100;
+
+  /**
+   * A failure that could not be shrunk much gets fewer variations, so that a replay stays short.
+   */
+  private static final int MAX_OPERATIONS_IN_ALL_VARIATIONS = 20_000;
+
+  private final SavedFailure failure;
+  private final UserModule module;
+  private int variationCount;
+
+  private ModuleReplay(SavedFailure failure, UserModule module) {
+    this.failure = failure;
+    this.module = module;
+  }
+
+  /** Returns the replay and tells the user about the change, or returns empty if there is none. */
+  public static Optional<ModuleReplay> ifChanged(SavedFailure failure, UserModule module) {
+    SavedModule saved = failure.module();
+    if (saved == null || saved.sha256().equals(module.sha256())) {
+      return Optional.empty();
+    }
+    System.err.println("glomers: the module has changed since this failure was saved");
+    return Optional.of(new ModuleReplay(failure, module));
+  }
+
+  /** Returns the first variation with which the saved test fails as it did, or else 0. */
+  public int findFailingVariation(OfficialTest test) {
+    int operations = module.simulation(test, 0).run(failure.seed()).operations();
+    int affordable = MAX_OPERATIONS_IN_ALL_VARIATIONS / Math.max(1, operations);
+    variationCount = Math.max(2, Math.min(MAX_VARIATIONS, affordable));
+    return IntStream.range(0, variationCount)
+        .filter(
+            variation ->
+                failure.recursIn(
+                    module
+                        .simulation(test, variation)
+                        .runWithoutHistory(failure.seed())
+                        .anomalies()))
+        .findFirst()
+        .orElse(0);
+  }
+
+  /** Tells the user what the anomalies of the replay say about the saved bug. */
+  public String conclusion(List<Anomaly> found) {
+    if (failure.recursIn(found)) {
+      return "The bug is still there: the changed module fails the saved test in the same way.";
+    }
+    if (!found.isEmpty()) {
+      return "The saved anomaly is gone, but the changed module fails the test in another way.";
+    }
+    return ("The bug is gone from the saved test: the changed module does not show it with any of"
+            + " %d timings. Run a new sweep with --seeds to confirm the fix.")
+        .formatted(variationCount);
+  }
+}

@@ -1,0 +1,87 @@
+package dev.glomers.cli.module;
+
+import dev.glomers.cli.sweep.SavedModule;
+import dev.glomers.cli.sweep.TestText;
+import dev.glomers.cli.sweep.UserError;
+import dev.glomers.processes.GoExecutable;
+import dev.glomers.processes.wasm.GoCompiler;
+import dev.glomers.processes.wasm.WasmModule;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Says where the user's module comes from, and how to start it.
+ *
+ * @param path a module, or a Go package
+ * @param isGoPackage whether the path was given to {@code --go}, rather than to {@code --bin}
+ * @param arguments the module's command-line arguments
+ */
+public record ModuleSource(Path path, boolean isGoPackage, List<String> arguments) {
+  /** Returns the source of a saved failure's module. Its existence is checked here. */
+  public static ModuleSource of(SavedModule saved) {
+    UserError.throwUnless(
+        !saved.path().isEmpty() && Files.exists(Path.of(saved.path())),
+        "--replay: the failure was found with %s, which does not exist here; name the node with %s"
+            .formatted(saved.path(), saved.go() ? "--go" : "--bin"));
+    return new ModuleSource(Path.of(saved.path()), saved.go(), saved.arguments());
+  }
+
+  public ModuleSource withArguments(List<String> newArguments) {
+    return new ModuleSource(path, isGoPackage, newArguments);
+  }
+
+  /** Reads or builds the module. */
+  WasmModule load() throws IOException {
+    UserError.throwUnless(Files.exists(path), option() + ": " + path + " does not exist");
+    return WasmModule.of(path.toString(), isGoPackage ? build() : read());
+  }
+
+  private byte[] build() throws IOException {
+    UserError.throwUnless(
+        Files.isDirectory(path) || isGoFile(),
+        "--go: " + path + " is not Go source: name the directory of your main package");
+    return GoCompiler.build(path, System.err::println);
+  }
+
+  private byte[] read() throws IOException {
+    UserError.throwUnless(
+        !Files.isDirectory(path) && !isGoFile(),
+        "--bin: %s is not a module; did you mean --go %s?".formatted(path, quotedPath()));
+    byte[] bytes = Files.readAllBytes(path);
+    if (WasmModule.isModule(bytes)) {
+      return bytes;
+    }
+    String problem =
+        GoExecutable.isGoExecutable(path)
+            ? "is a native executable; pass the directory of its source to --go instead"
+            : "is not a WebAssembly module for WASI preview 1; glomers test runs any other program";
+    throw new UserError("--bin: " + path + " " + problem);
+  }
+
+  private boolean isGoFile() {
+    return path.toString().endsWith(".go");
+  }
+
+  private String option() {
+    return isGoPackage ? "--go" : "--bin";
+  }
+
+  private String quotedPath() {
+    return TestText.shellQuote(path.toString());
+  }
+
+  /** Returns the name of the file or directory, without its parents. */
+  String shortName() {
+    return String.valueOf(path.toAbsolutePath().normalize().getFileName());
+  }
+
+  /** Returns the words that select this module, for the end of a command and after a space. */
+  public String asCommandLine() {
+    String quotedArguments =
+        arguments.stream().map(TestText::shellQuote).collect(Collectors.joining(" ", " -- ", ""));
+    return " " + option() + " " + quotedPath() + (arguments.isEmpty() ? "" : quotedArguments);
+  }
+}
