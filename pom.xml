@@ -572,7 +572,7 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- Runs ESLint and the TypeScript compiler on the visualizer's ES modules -->
+            <!-- Runs ESLint and the TypeScript compiler on the ES modules of the visualizer and the engine -->
             <groupId>com.github.eirslett</groupId>
             <artifactId>frontend-maven-plugin</artifactId>
             <version>2.0.2</version>

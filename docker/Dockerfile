@@ -8,8 +8,12 @@ FROM eclipse-temurin:25-jdk-noble
 SHELL ["/bin/bash", "-o", "pipefail", "-c"]
 # hadolint ignore=DL3008
 RUN apt-get update \
-  && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git gnuplot-nox graphviz \
+  && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git gnuplot-nox graphviz libatomic1 \
   && rm -rf /var/lib/apt/lists/*
+# glomers simulate --go builds a node with Go, and runs it in Node.js. Any user can write these caches.
+COPY --from=golang:1.26 /usr/local/go /usr/local/go
+COPY --from=node:26-slim /usr/local/bin/node /usr/local/bin/node
+ENV PATH=$PATH:/usr/local/go/bin GOCACHE=/tmp/go/cache GOPATH=/tmp/go/path
 ARG MAELSTROM_VERSION=0.2.4
 RUN curl --fail --location --silent --show-error \
     "https://github.com/jepsen-io/maelstrom/releases/download/v$MAELSTROM_VERSION/maelstrom.tar.bz2" \

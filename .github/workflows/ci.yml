@@ -25,4 +25,11 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - uses: actions/setup-go@v6
+        with:
+          go-version: "1.26"
+          cache: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - run: bash .ci/run

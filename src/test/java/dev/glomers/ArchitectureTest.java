@@ -75,10 +75,13 @@ class ArchitectureTest {
    */
   private static final String ALLOWED_DEPENDENCIES =
       """
-      cli: cli.sweep cli.test limits maelstrom node page part processes report results runtime simulation
+      cli: cli.module cli.sweep cli.test limits maelstrom node page part processes processes.wasm report
+          results runtime simulation
           simulation.diagnosis simulation.fault simulation.network simulation.search simulation.workload
           simulation.world
           simulation.diagnosis.Diagnosis
+      cli.module: cli.sweep limits page part processes processes.wasm simulation simulation.fault
+          simulation.workload simulation.world
       cli.test: cli.sweep page part processes simulation simulation.diagnosis simulation.network
           simulation.search simulation.workload
           simulation.diagnosis.Diagnosis
@@ -93,7 +96,9 @@ class ArchitectureTest {
       limits: gossip part
       report: protocol simulation.network simulation.workload
       maelstrom: part processes
-      processes: simulation.evidence protocol simulation.fault simulation.network simulation.workload simulation.world
+      processes: processes.wasm protocol simulation.evidence simulation.fault simulation.network
+          simulation.workload simulation.world
+      processes.wasm:
       node: protocol runtime
       challenge.kafka: gossip protocol runtime
       challenge.textbook: protocol runtime

@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs as an operating-system process. Each incarnation is a new process. */
-final class ProcessNode extends StdioNode implements ChildProcess.Listener {
+final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
   /** If more bytes than this wait for stdin, the process counts as not reading it. */
   private final long maxUnreadBytes = Runtime.getRuntime().maxMemory() / 8;
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * when the step begins, but the step's output appears only when the step ends in virtual time. A
  * message is therefore never received before a time that its sender has read from the clock.
  */
-final class WasmNode extends StdioNode {
+final class WasmNode extends ProgramNode {
   private static final long NEVER = Long.MAX_VALUE;
 
   /** The monotonic clock of a new guest. Go refuses to start if that clock shows 0. */

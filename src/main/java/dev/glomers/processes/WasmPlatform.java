@@ -36,6 +36,10 @@ public record WasmPlatform(EnginePool engines, int variation) implements Platfor
   private static final Set<String> DISK_FAULTS =
       Set.of("slow-disk", "failing-sync", "full-disk", "damaged-record");
 
+  /** The faults of a Go module. Any other module has the same faults, except preemption. */
+  public static final List<String> GO_FAULTS =
+      Faults.namesWithPreemption().stream().filter(name -> !DISK_FAULTS.contains(name)).toList();
+
   public WasmPlatform(EnginePool engines) {
     this(engines, 0);
   }
@@ -67,8 +71,8 @@ public record WasmPlatform(EnginePool engines, int variation) implements Platfor
   @Override
   public List<String> faults() {
     boolean canPreempt = engines.module().preemptionObstacle().isEmpty();
-    return Faults.namesWithPreemption().stream()
-        .filter(name -> name.equals(Faults.PREEMPTION) ? canPreempt : !DISK_FAULTS.contains(name))
+    return GO_FAULTS.stream()
+        .filter(name -> canPreempt || !name.equals(Faults.PREEMPTION))
         .toList();
   }
 }

@@ -1,13 +1,14 @@
 /**
  * Runs other people's nodes: any program that speaks Maelstrom's protocol on stdin and stdout.
- * Begin with {@link dev.glomers.processes.ProcessPlatform}.
+ * {@link dev.glomers.processes.ProcessPlatform} runs a program as real processes, and {@link
+ * dev.glomers.processes.WasmPlatform} runs a WebAssembly module deterministically.
  *
- * <p>The nodes are real processes and time is real, but the network, the clients, the faults and
- * the checkers are the simulation's, and run on its single thread. Each process has its own threads
+ * <p>With real processes, time is real too, but the network, the clients, the faults and the
+ * checkers are the simulation's, and run on its single thread. Each process has its own threads
  * that wait at its pipes. When the simulation falls behind, they stop reading stdout, so a node
  * that never stops writing blocks only itself.
  *
- * <p>The processes are treated as Maelstrom treats them:
+ * <p>Both platforms treat a node as Maelstrom does:
  *
  * <ul>
  *   <li>A process starts in the directory for temporary files and receives {@code init} as its

@@ -30,7 +30,9 @@ class DeploymentFilesTest {
   private static final Map<String, Integer> FIRST_VERSION_ON_NODE_24 =
       Map.of(
           "actions/checkout", 5,
+          "actions/setup-go", 6,
           "actions/setup-java", 5,
+          "actions/setup-node", 5,
           "actions/upload-artifact", 6,
           "actions/download-artifact", 7,
           "actions/upload-pages-artifact", 5,

@@ -83,7 +83,9 @@ class HelpTest {
         new ProcessPlatform(Path.of("unused"), List.of(), false, Duration.ZERO)) {
       assertThat(note.split(",\\s+|\\s+and\\s+"))
           .containsExactlyElementsOf(
-              Faults.names().stream().filter(name -> !processes.faults().contains(name)).toList());
+              Faults.namesWithPreemption().stream()
+                  .filter(name -> !processes.faults().contains(name))
+                  .toList());
     }
   }
 

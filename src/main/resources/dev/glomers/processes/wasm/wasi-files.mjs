@@ -27,7 +27,7 @@ const ALL_RIGHTS = (1 << 30) - 1;
 const FILESTAT_BYTES = 64;
 const DIRENT_BYTES = 24;
 
-/** Each public method is the WASI call of the same name. Its last arguments are result addresses. */
+/** Each public method is the WASI call of the same name. Results go to "Out" addresses. */
 export class FileCalls {
   #guest;
   #memory;
@@ -59,7 +59,10 @@ export class FileCalls {
     ];
   }
 
-  /** @type {(fd: number, iovecs: number, count: number, sizeOut: number) => number | Promise<number>} */
+  /**
+   * @type {(fd: number, iovecs: number, count: number, sizeOut: number) =>
+   *     number | Promise<number>}
+   */
   fd_read(fd, iovecs, count, sizeOut) {
     const open = this.#descriptor(fd);
     if ("inode" in open) {
@@ -100,14 +103,14 @@ export class FileCalls {
     this.#memory.setU32(sizeOut, size);
   }
 
-  /** @type {(fd: number, iovecs: number, count: number, offset: bigint, sizeOut: number) => void} */
-  fd_pread(fd, iovecs, count, offset, sizeOut) {
-    this.#readFile(this.#openFile(fd).inode, Number(offset), iovecs, count, sizeOut);
+  /** @type {(fd: number, iovecs: number, count: number, offset: bigint, out: number) => void} */
+  fd_pread(fd, iovecs, count, offset, out) {
+    this.#readFile(this.#openFile(fd).inode, Number(offset), iovecs, count, out);
   }
 
-  /** @type {(fd: number, iovecs: number, count: number, offset: bigint, sizeOut: number) => void} */
-  fd_pwrite(fd, iovecs, count, offset, sizeOut) {
-    this.#writeFile(this.#openFile(fd).inode, Number(offset), iovecs, count, sizeOut);
+  /** @type {(fd: number, iovecs: number, count: number, offset: bigint, out: number) => void} */
+  fd_pwrite(fd, iovecs, count, offset, out) {
+    this.#writeFile(this.#openFile(fd).inode, Number(offset), iovecs, count, out);
   }
 
   /** @type {(fd: number, offset: bigint, whence: number, positionOut: number) => void} */
@@ -130,7 +133,7 @@ export class FileCalls {
     this.#descriptors[fd] = undefined;
   }
 
-  /** A written byte survives a kill even without a sync, as it does when a real process is killed. */
+  /** A write survives a kill even without a sync, as it does when a real process is killed. */
   fd_sync() {}
 
   fd_datasync() {}
@@ -138,7 +141,7 @@ export class FileCalls {
   /** @type {(fd: number, statOut: number) => void} */
   fd_fdstat_get(fd, statOut) {
     const open = this.#descriptor(fd);
-    this.#memory.view.setUint16(statOut, fileTypeOf("inode" in open ? open.inode : undefined), true);
+    this.#memory.view.setUint8(statOut, fileTypeOf("inode" in open ? open.inode : undefined));
     this.#memory.view.setUint16(statOut + 2, open.flags, true);
     this.#memory.setU64(statOut + 8, ALL_RIGHTS);
     this.#memory.setU64(statOut + 16, ALL_RIGHTS);

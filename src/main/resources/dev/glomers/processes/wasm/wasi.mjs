@@ -77,7 +77,7 @@ function returningErrno(provider, name) {
   };
 }
 
-/** Each public method is the WASI call of the same name. Its last arguments are result addresses. */
+/** Each public method is the WASI call of the same name. Results go to "Out" addresses. */
 class ProcessCalls {
   #guest;
   #memory;

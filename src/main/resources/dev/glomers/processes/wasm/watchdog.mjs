@@ -50,7 +50,7 @@ async function waitForEndlessStep() {
 }
 
 /**
- * Returns the function of the user's code in which a thread spends most time, or "" if none is seen.
+ * Returns the function of the user's code in which a thread spends most time, or else "".
  *
  * @param {number} threadId
  */

@@ -10,6 +10,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
 import dev.glomers.processes.ProcessPlatform;
+import dev.glomers.processes.WasmPlatform;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +35,8 @@ class FaultsReferenceTest {
 
   @Test
   void everyFaultHasAnEntry() throws IOException {
-    assertThat(entriesByFault().keySet()).containsExactlyInAnyOrderElementsOf(Faults.names());
+    assertThat(entriesByFault().keySet())
+        .containsExactlyInAnyOrderElementsOf(Faults.namesWithPreemption());
   }
 
   @Test
@@ -46,11 +48,15 @@ class FaultsReferenceTest {
     }
     StringBuilder table =
         new StringBuilder(
-            "| Fault | `simulate` | `test` | Maelstrom |\n| --- | --- | --- | --- |\n");
-    for (String fault : Faults.names()) {
+            "| Fault | `simulate` | `simulate --go` | `test` | Maelstrom |\n"
+                + "| --- | --- | --- | --- | --- |\n");
+    for (String fault : Faults.namesWithPreemption()) {
+      String forJava = Faults.names().contains(fault) ? "yes" : "no";
+      String forGo = WasmPlatform.GO_FAULTS.contains(fault) ? "yes" : "no";
       String inTest = processFaults.contains(fault) ? "yes" : "no";
       String inMaelstrom = MAELSTROM_SUPPORT.getOrDefault(fault, "no");
-      table.append("| `%s` | yes | %s | %s |\n".formatted(fault, inTest, inMaelstrom));
+      table.append(
+          "| `%s` | %s | %s | %s | %s |\n".formatted(fault, forJava, forGo, inTest, inMaelstrom));
     }
     new GeneratedSection(PAGE, "support").assertIsUpToDate(table.toString());
   }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * A node that exchanges lines of JSON on stdin and stdout. This class applies Maelstrom's rules to
  * those lines and to {@code init}, and a subclass runs the program.
  */
-abstract class StdioNode extends ServerNode {
+abstract class ProgramNode extends ServerNode {
   /** How long the frames of a stack trace may take to follow the error that they belong to. */
   private static final Duration STACK_TRACE_DELAY = Duration.ofMillis(100);
 
@@ -31,7 +31,7 @@ abstract class StdioNode extends ServerNode {
   /** Whether the node was paused since the timer for {@code init} last started. */
   private boolean pausedDuringInit;
 
-  StdioNode(String id, World world, Duration initTimeout) {
+  ProgramNode(String id, World world, Duration initTimeout) {
     super(id, world);
     this.initTimeout = initTimeout;
   }
