@@ -52,7 +52,7 @@ final class ByteInput {
     return readBytes(buffer.remaining());
   }
 
-  private byte[] readBytes(int count) {
+  byte[] readBytes(int count) {
     if (count < 0 || count > buffer.remaining()) {
       throw new BufferUnderflowException();
     }
@@ -62,13 +62,16 @@ final class ByteInput {
   }
 
   /** Skips the given bytes if they come next, and returns whether they did. */
-  boolean skipIfNext(byte[] expected) {
-    boolean isNext =
-        expected.length <= buffer.remaining()
-            && buffer.slice(position(), expected.length).equals(ByteBuffer.wrap(expected));
-    if (isNext) {
-      buffer.position(position() + expected.length);
+  boolean skipIfNext(int... expected) {
+    if (expected.length > buffer.remaining()) {
+      return false;
     }
-    return isNext;
+    for (int i = 0; i < expected.length; i++) {
+      if (Byte.toUnsignedInt(buffer.get(position() + i)) != expected[i]) {
+        return false;
+      }
+    }
+    buffer.position(position() + expected.length);
+    return true;
   }
 }

@@ -1,8 +1,6 @@
 package dev.glomers.processes.wasm;
 
-import static dev.glomers.processes.wasm.Opcodes.BLOCK;
 import static dev.glomers.processes.wasm.Opcodes.BR_IF;
-import static dev.glomers.processes.wasm.Opcodes.BR_TABLE;
 import static dev.glomers.processes.wasm.Opcodes.CALL;
 import static dev.glomers.processes.wasm.Opcodes.END;
 import static dev.glomers.processes.wasm.Opcodes.FUNCTION_TYPE;
@@ -22,8 +20,6 @@ import static dev.glomers.processes.wasm.Opcodes.I64_CONST;
 import static dev.glomers.processes.wasm.Opcodes.I64_STORE;
 import static dev.glomers.processes.wasm.Opcodes.IF;
 import static dev.glomers.processes.wasm.Opcodes.LOCAL_GET;
-import static dev.glomers.processes.wasm.Opcodes.LOCAL_SET;
-import static dev.glomers.processes.wasm.Opcodes.LOOP;
 import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
 
 import java.util.Arrays;
@@ -92,18 +88,7 @@ final class GoPreemption {
   /** Other functions are preempted 2 to the power of this number times less often than updates. */
   private static final int RARITY_OUTSIDE_UPDATES = 2;
 
-  private static final byte[] CACHE_STACK_POINTER = code(GLOBAL_GET, 0, LOCAL_SET, 1);
-  private static final byte[] OPEN_BLOCK = code(BLOCK, NO_RESULT);
-  private static final byte[] OPEN_LOOP = code(LOOP, NO_RESULT);
-  private static final byte[] JUMP_TO_RESUME_POINT = code(LOCAL_GET, 0, BR_TABLE);
-  private static final byte[] LOAD_STACK_GUARD =
-      code(LOCAL_GET, 1, GLOBAL_GET, G, I32_WRAP_I64, I32_LOAD, 2, STACKGUARD_OFFSET_IN_G);
-
   private GoPreemption() {}
-
-  private static byte[] code(int... bytes) {
-    return new ByteOutput().bytes(bytes).toByteArray();
-  }
 
   /** Returns why preemption cannot be added to a module, or empty if it can. */
   static Optional<String> findObstacle(WasmBinary module) {
@@ -191,33 +176,20 @@ final class GoPreemption {
         .toByteArray();
   }
 
-  /**
-   * Returns the position of a function's stack check, or empty if it has none that can preempt. The
-   * check follows a jump table, through which Go resumes a function that it has suspended.
-   */
+  /** Returns the position of a function's stack check, or empty if it has none that can preempt. */
   private static OptionalInt findStackCheck(byte[] body) {
     ByteInput in = new ByteInput(body);
-    for (int groups = in.readUnsigned(); groups > 0; groups--) {
-      in.readUnsigned(); // The number of local variables in the group
-      in.readByte(); // Their type
-    }
-    in.skipIfNext(CACHE_STACK_POINTER);
-    while (in.skipIfNext(OPEN_BLOCK) || in.skipIfNext(OPEN_LOOP)) {
-      // The table has one block for each of its targets.
-    }
-    if (in.skipIfNext(JUMP_TO_RESUME_POINT)) {
-      for (int targets = in.readUnsigned() + 1; targets > 0; targets--) {
-        in.readUnsigned();
-      }
-      in.skipIfNext(code(END));
+    if (!GoPrologue.read(in).targetLevels().isEmpty()) {
+      in.skipIfNext(END);
     }
     int position = in.position();
-    if (!in.skipIfNext(LOAD_STACK_GUARD)) {
+    if (!in.skipIfNext(
+        LOCAL_GET, 1, GLOBAL_GET, G, I32_WRAP_I64, I32_LOAD, 2, STACKGUARD_OFFSET_IN_G)) {
       return OptionalInt.empty();
     }
     boolean hasSmallFrame =
-        in.skipIfNext(code(I32_LE_U))
-            || (in.skipIfNext(code(I32_CONST)) && in.readUnsigned() <= MAX_FRAME_BYTES);
+        in.skipIfNext(I32_LE_U)
+            || (in.skipIfNext(I32_CONST) && in.readUnsigned() <= MAX_FRAME_BYTES);
     return hasSmallFrame ? OptionalInt.of(position) : OptionalInt.empty();
   }
 }

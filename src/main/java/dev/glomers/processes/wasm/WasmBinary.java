@@ -5,6 +5,7 @@ import static dev.glomers.processes.wasm.Opcodes.I32;
 import static dev.glomers.processes.wasm.Opcodes.I32_CONST;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.Optional;
  */
 final class WasmBinary {
   /** The first bytes of a module: a magic number and the version of the format. */
-  static final byte[] HEADER = {0, 'a', 's', 'm', 1, 0, 0, 0};
+  private static final byte[] HEADER = {0, 'a', 's', 'm', 1, 0, 0, 0};
 
   private static final int CUSTOM_SECTION = 0;
   private static final int TYPE_SECTION = 1;
@@ -52,7 +53,7 @@ final class WasmBinary {
   /** Splits a module that begins with the {@link #HEADER}. */
   WasmBinary(byte[] bytes) {
     ByteInput in = new ByteInput(bytes);
-    in.skipIfNext(HEADER);
+    in.readBytes(HEADER.length);
     while (in.hasRemaining()) {
       int id = in.readByte();
       ByteInput section = new ByteInput(in.readSized());
@@ -66,6 +67,10 @@ final class WasmBinary {
     for (int count = code.readUnsigned(); count > 0; count--) {
       bodies.add(code.readSized());
     }
+  }
+
+  static boolean hasHeader(byte[] bytes) {
+    return Arrays.equals(HEADER, Arrays.copyOf(bytes, Math.min(bytes.length, HEADER.length)));
   }
 
   /** Opens a section, which begins with the number of its entries. A missing section has none. */

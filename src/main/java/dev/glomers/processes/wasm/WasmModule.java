@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
- * module, and applies {@link GoSignals} and {@link GoPreemption} to a Go module.
+ * module, and applies {@link GoSignals}, {@link GoJumps} and {@link GoPreemption} to a Go module.
  */
 public final class WasmModule {
   /** The most memory that one guest may use. */
@@ -37,6 +37,7 @@ public final class WasmModule {
     binary.limitMemory(MAX_MEMORY_MIB * PAGES_PER_MIB);
     if (isGo) {
       GoSignals.removeBusyLoops(binary);
+      GoJumps.shorten(binary);
     }
     if (preemptionObstacle.isEmpty()) {
       GoPreemption.addTo(binary);
@@ -46,7 +47,7 @@ public final class WasmModule {
 
   /** Returns whether the first bytes of a file are those of a WebAssembly module. */
   public static boolean isModule(byte[] start) {
-    return new ByteInput(start).skipIfNext(WasmBinary.HEADER);
+    return WasmBinary.hasHeader(start);
   }
 
   /**
