@@ -31,7 +31,7 @@ final class WasmLimits {
    * Throws if a step has ended because of a limit, rather than by waiting, exiting or panicking.
    */
   static void check(String node, Step.Result step, StderrBuffer stderr, WasmModule module) {
-    String place = step.detail().isEmpty() ? "" : " in " + readableName(step.detail());
+    String place = step.detail().isEmpty() ? "" : " in " + FunctionNames.readable(step.detail());
     switch (step.outcome()) {
       case SLEEPS, POLLS_STDIN -> {}
       case BLOCKS_ON_STDIN -> {
@@ -79,11 +79,6 @@ final class WasmLimits {
                   + " machine's files and programs")
               .formatted(node, excerpt.headline()));
     }
-  }
-
-  /** Restores the punctuation that Go's linker replaces, as in {@code main.(*Server).run}. */
-  private static String readableName(String function) {
-    return StdoutLine.abbreviate(function.replaceFirst("\\.__(\\w+)_\\.", ".(*$1)."));
   }
 
   static CannotSimulateException messageStorm(StdoutLine latest) {
