@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,13 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link PictureEvents} adds the events that serve only the pictures of the data.
  */
 final class VisualizerTrace implements Trace {
+  /**
+   * Matches the lines in which Maelstrom's Go library logs each message. The visualizer shows the
+   * messages themselves, and these lines would bury the node's own log.
+   */
+  private static final Pattern LOGGED_MESSAGE =
+      Pattern.compile("\\S+: [\\d/]+ [\\d:.]+ (Received|Sent) \\{");
+
   /** The length at which log lines and descriptions of operations are truncated. */
   private static final int MAX_TEXT_LENGTH = 300;
 
@@ -335,7 +343,7 @@ final class VisualizerTrace implements Trace {
 
   @Override
   public void logged(long timeNanos, String node, String line) {
-    if (isBelowSizeLimit()) {
+    if (isBelowSizeLimit() && !LOGGED_MESSAGE.matcher(line).lookingAt()) {
       sendEvent("logged", timeNanos, node, truncate(line));
     }
   }
