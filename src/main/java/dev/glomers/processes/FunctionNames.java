@@ -17,9 +17,15 @@ final class FunctionNames {
   /** Returns a name such as {@code main.(*Server).run} or {@code counter::run}. */
   static String readable(String name) {
     Matcher rust = RUST_NAME.matcher(name);
-    // Go's linker replaces the punctuation of a method's receiver with underscores.
-    return StdoutLine.abbreviate(
-        rust.matches() ? rustPath(rust.group(1)) : name.replaceFirst("\\.__(\\w+)_\\.", ".(*$1)."));
+    return StdoutLine.abbreviate(rust.matches() ? rustPath(rust.group(1)) : goName(name));
+  }
+
+  private static String goName(String name) {
+    return name
+        // The linker replaces the punctuation of a method's receiver with underscores.
+        .replaceFirst("\\.__(\\w+)_\\.", ".(*$1).")
+        // The compiler may inline the function of a go statement into a wrapper.
+        .replaceFirst("(.+)\\.gowrap\\d+$", "a goroutine that $1 starts");
   }
 
   private static String rustPath(String encoded) {

@@ -39,7 +39,7 @@ final class WasmLimits {
           throw limit(
               node
                   + " reads stdin in blocking mode, which stops all its goroutines in WebAssembly."
-                  + " TinyGo does that, and so does Go after a call of os.Stdin.Fd");
+                  + " Build it with Go 1.21 or later, and not with TinyGo");
         }
       }
       case SPINS ->
@@ -70,8 +70,8 @@ final class WasmLimits {
     if (OUT_OF_MEMORY.matcher(excerpt.headline()).find()) {
       String place = excerpt.context().stream().findFirst().map(frame -> " " + frame).orElse("");
       throw limit(
-          "%s needed more than the %d MiB of memory that a simulated node may use%s"
-              .formatted(node, WasmModule.MAX_MEMORY_MIB, place.startsWith(" in ") ? place : ""));
+          "%s ran out of memory%s. A simulated node may use %d MiB"
+              .formatted(node, place.startsWith(" in ") ? place : "", WasmModule.MAX_MEMORY_MIB));
     }
     if (MISSING_FEATURE.matcher(excerpt.headline()).find()) {
       throw limit(
