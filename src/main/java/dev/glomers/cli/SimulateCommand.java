@@ -9,6 +9,7 @@ import dev.glomers.part.CommandLineProperties;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.world.StallMonitor;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +63,7 @@ final class SimulateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     if (options.failure.replayFile != null) {
-      return replay(SavedFailure.read(options.failure.replayFile)).code();
+      return replay(options.failure.replayFile).code();
     }
     Optional<ModuleSource> source = options.module.source(options.moduleArguments);
     if (source.isEmpty()) {
@@ -78,13 +79,15 @@ final class SimulateCommand implements Callable<Integer> {
     return new SimulateSession(options, testOptions, nodes, spec.commandLine());
   }
 
-  private ExitStatus replay(SavedFailure saved) throws Exception {
+  private ExitStatus replay(Path file) throws Exception {
+    SavedFailure saved = SavedFailure.read(file);
     Map<String, String> properties = new HashMap<>(saved.properties());
     properties.keySet().removeAll(CommandLineProperties.get().keySet());
     properties.forEach(System::setProperty);
     try {
       // Parsing again overwrites the fields of the mixins that the session reads.
       spec.root().commandLine().parseArgs(argumentsForReplay(saved));
+      options.failure.replayFile = file; // The saved arguments have replaced this option.
       Optional<ModuleSource> source =
           options.module.sourceForReplayOf(saved, options.moduleArguments);
       return source.isEmpty() ? replaySolution(saved) : replayModule(saved, source.get());
