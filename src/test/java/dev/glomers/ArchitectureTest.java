@@ -111,6 +111,7 @@ class ArchitectureTest {
       gossip.peers: gossip.logs runtime
       gossip.logs: protocol runtime
       simulation.search: part simulation simulation.diagnosis simulation.fault simulation.network
+          simulation.world
           simulation.workload
           simulation.diagnosis.Diagnosis
       simulation.diagnosis.Diagnosis: part simulation simulation.workload simulation.diagnosis

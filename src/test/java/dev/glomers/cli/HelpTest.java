@@ -30,9 +30,9 @@ class HelpTest {
 
   @ParameterizedTest
   @CsvSource({
-    "simulate, Solution Test Fault Sweep Output Failure General",
+    "simulate, Node Test Fault Sweep Output Failure General",
     "test, Program Test Fault Run Output Store Visualizer General",
-    "watch, Run Test Fault Visualizer General"
+    "watch, Node Run Test Fault Visualizer General"
   })
   void commonGroupsOfOptionsComeFirst(String command, String groups) {
     assertThat(help(command))
