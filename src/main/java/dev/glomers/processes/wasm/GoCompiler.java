@@ -16,6 +16,9 @@ public final class GoCompiler {
   /** The error of Go 1.20 and earlier, which cannot compile for WASI. */
   private static final String UNKNOWN_TARGET = "unsupported GOOS/GOARCH pair";
 
+  /** Disables inlining of the package {@code os}, for {@link WasmModule#callsGetpid}. */
+  private static final String KEEP_OS_CALLS = "-gcflags=os=-l";
+
   private GoCompiler() {}
 
   /**
@@ -58,7 +61,14 @@ public final class GoCompiler {
     String target = isDirectory ? "." : "./" + source.getFileName();
     ProcessBuilder builder =
         new ProcessBuilder(
-                "go", "build", "-trimpath", "-buildvcs=false", "-o", output.toString(), target)
+                "go",
+                "build",
+                "-trimpath",
+                "-buildvcs=false",
+                KEEP_OS_CALLS,
+                "-o",
+                output.toString(),
+                target)
             .directory((isDirectory ? source : source.resolveSibling(".")).toFile())
             .redirectErrorStream(true);
     builder.environment().putAll(Map.of("GOOS", "wasip1", "GOARCH", "wasm", "CGO_ENABLED", "0"));

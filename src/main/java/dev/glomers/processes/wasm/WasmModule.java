@@ -30,7 +30,7 @@ public final class WasmModule {
     // TinyGo has the same function names as Go, but does not name Go as the module's producer.
     boolean isGo = binary.producerVersion("Go").isPresent();
     hasGoroutines = isGo || binary.functionNames().containsValue("runtime.scheduler");
-    // The compiler inlines the call, but keeps the name in its table for stack traces.
+    // The name is in Go's table for stack traces, unless the compiler has inlined every call.
     callsGetpid = new String(binary.data(), StandardCharsets.ISO_8859_1).contains("\0os.Getpid\0");
     preemptionObstacle = GoPreemption.findObstacle(binary);
 
@@ -102,7 +102,11 @@ public final class WasmModule {
     return hasGoroutines;
   }
 
-  /** Returns whether the module calls Go's {@code os.Getpid}, which is a constant under WASI. */
+  /**
+   * Returns whether the module calls Go's {@code os.Getpid}, which is a constant under WASI. A
+   * plain {@code go build} leaves no trace of that call, so only a module that {@link GoCompiler}
+   * has built reveals it.
+   */
   public boolean callsGetpid() {
     return callsGetpid;
   }
