@@ -92,7 +92,12 @@ final class TargetOptions {
       command.append(" --bin ").append(TestText.shellQuote(bin.toString()));
     }
     command.append(testOptions).append(ConfigOptions.propertiesAsCommandLine());
-    command.append(" --seed ").append(seed);
+    return command.append(" --seed ").append(seed).append(argumentsAsCommandLine()).toString();
+  }
+
+  /** Returns the program's arguments for the end of a command, preceded by a space, or else "". */
+  String argumentsAsCommandLine() {
+    StringBuilder command = new StringBuilder();
     if (!programArguments().isEmpty()) {
       command.append(" --");
       for (String argument : programArguments()) {

@@ -215,7 +215,8 @@ final class TestCommand implements Callable<Integer> {
         .forEach(out::println);
     String command =
         "glomers simulate " + part + testOptions.asCommandLine() + " --go . --seeds 100";
-    CommandLayout.wrap("  ", command, layout).forEach(out::println);
+    CommandLayout.wrap("  ", command + target.argumentsAsCommandLine(), layout)
+        .forEach(out::println);
   }
 
   private void shrinkFirstFailure(ProcessTestRunner runner, PrintWriter out)
