@@ -81,7 +81,7 @@ sealed interface SimulatedNodes {
         throws IOException, InterruptedException, ExecutionException {
       return WorkloadDetector.selectAndAnnounce(
           module.source().path().toString(),
-          (test, seed, trace) -> module.simulation(test, 0).run(seed, trace),
+          (test, seed, trace) -> module.probe(test).run(seed, trace),
           parts);
     }
 

@@ -58,6 +58,11 @@ public final class UserModule implements AutoCloseable {
     return Simulation.of(test, new WasmPlatform(engines, variation));
   }
 
+  /** Returns a simulation whose verdict is ignored, so that no test has to be refused. */
+  public Simulation probe(OfficialTest test) {
+    return Simulation.of(test, new WasmPlatform(engines));
+  }
+
   public ModuleSource source() {
     return source;
   }
