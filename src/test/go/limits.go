@@ -1,0 +1,76 @@
+package main
+
+import (
+	"os"
+	"runtime"
+	"syscall"
+)
+
+// Each function in this file reaches one limit of the simulator. The tests look for its name in the
+// error message.
+
+var (
+	neverClosed = make(chan struct{})
+	hoard       [][]byte
+)
+
+func spinOnSelect() {
+	for {
+		select {
+		case <-neverClosed:
+			return
+		default:
+		}
+	}
+}
+
+func spinOnGosched() {
+	for {
+		runtime.Gosched()
+	}
+}
+
+func spinInEmptyLoop() {
+	for {
+	}
+}
+
+func recurse(depth int) int {
+	return recurse(depth+1) + 1
+}
+
+func hoardMemory() {
+	for {
+		hoard = append(hoard, make([]byte, 64<<20))
+	}
+}
+
+func growFile() {
+	file, err := os.Create("huge")
+	check(err)
+	check(file.Truncate(1 << 30))
+}
+
+func readConfiguration() {
+	_, err := os.ReadFile("node.conf")
+	check(err)
+}
+
+func blockOnStdin(n *Node) {
+	check(syscall.SetNonblock(syscall.Stdin, false))
+	echo(n)
+}
+
+// storm answers every ping with a ping to each peer, so the nodes never fall silent.
+func storm(n *Node) {
+	pingPeers := func() {
+		for _, peer := range n.Peers {
+			n.Send(peer, Body{"type": "ping"})
+		}
+	}
+	beforeEcho(pingPeers)(n)
+	n.Handlers["ping"] = func(Body) Body {
+		pingPeers()
+		return Body{}
+	}
+}
