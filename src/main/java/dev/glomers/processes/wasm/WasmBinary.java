@@ -125,7 +125,7 @@ final class WasmBinary {
     return names;
   }
 
-  /** Returns the version of a language or tool that the section {@code producers} names. */
+  /** Returns the version of a language or tool that the section "producers" names. */
   Optional<String> producerVersion(String producer) {
     ByteInput in = new ByteInput(customSections.getOrDefault("producers", new byte[] {0}));
     for (int fields = in.readUnsigned(); fields > 0; fields--) {
