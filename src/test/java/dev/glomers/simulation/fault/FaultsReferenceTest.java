@@ -48,8 +48,10 @@ class FaultsReferenceTest {
     }
     StringBuilder table =
         new StringBuilder(
-            "| Fault | `simulate` | `simulate --go` | `test` | Maelstrom |\n"
-                + "| --- | --- | --- | --- | --- |\n");
+            """
+            | Fault | `simulate` | `simulate --go` | `test` | Maelstrom |
+            | --- | --- | --- | --- | --- |
+            """);
     for (String fault : Faults.namesWithPreemption()) {
       String forJava = Faults.names().contains(fault) ? "yes" : "no";
       String forGo = WasmPlatform.GO_FAULTS.contains(fault) ? "yes" : "no";
