@@ -1,0 +1,235 @@
+package dev.glomers.processes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.processes.wasm.EnginePool;
+import dev.glomers.processes.wasm.NodeJs;
+import dev.glomers.simulation.Intervention;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.Tests;
+import dev.glomers.simulation.network.JsonLinesTrace;
+import dev.glomers.simulation.network.Trace;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the {@link GoNodes} in the simulator, without the command line. */
+class WasmPlatformTest {
+  private static final int SEEDS = 5;
+
+  private static final OfficialTest ECHO = Tests.of("echo", 1, 10, 1, 0);
+
+  private static final OfficialTest ALL_FAULTS =
+      broadcast("partition,loss,duplication,reordering,kill,pause,clock,preemption");
+
+  /** One node whose many clients keep several of its handlers running at once. */
+  private static final OfficialTest CONCURRENT_BROADCASTS =
+      Tests.of("broadcast", 1, 200, 1, 0).but().concurrency("10").build();
+
+  private static final OfficialTest PREEMPTED_BROADCASTS =
+      CONCURRENT_BROADCASTS.but().nemesis(List.of("preemption")).nemesisInterval(100).build();
+
+  /** Starting an engine takes longer than most of these tests, so they share their engines. */
+  private static final Map<List<String>, EnginePool> POOLS = new HashMap<>();
+
+  @AfterAll
+  static void closeEngines() {
+    POOLS.values().forEach(EnginePool::close);
+    POOLS.clear();
+  }
+
+  private static EnginePool shared(String... arguments) throws IOException {
+    EnginePool pool = POOLS.get(List.of(arguments));
+    if (pool == null) {
+      pool = GoNodes.engines(arguments);
+      POOLS.put(List.of(arguments), pool);
+    }
+    return pool;
+  }
+
+  private static OfficialTest broadcast(String faults) {
+    return Tests.of("broadcast", 3, 10, 3, 10, faults).but().nemesisInterval(0.5).build();
+  }
+
+  private static Simulation simulation(OfficialTest test, EnginePool engines) {
+    return Simulation.of(test, new WasmPlatform(engines)).recovering(Duration.ofSeconds(5));
+  }
+
+  private static List<Run> sweep(OfficialTest test, String behavior) throws IOException {
+    return LongStream.range(0, SEEDS).mapToObj(simulation(test, shared(behavior))::run).toList();
+  }
+
+  /** Returns the lines that the nodes write to stderr in the runs of {@link #sweep}. */
+  private static List<String> logOfSweep(OfficialTest test, String... arguments)
+      throws IOException {
+    return logOfSweep(simulation(test, shared(arguments)));
+  }
+
+  private static List<String> logOfSweep(Simulation simulation) {
+    List<String> log = new ArrayList<>();
+    Trace logger =
+        new Trace() {
+          @Override
+          public void logged(long timeNanos, String node, String line) {
+            log.add(line);
+          }
+        };
+    LongStream.range(0, SEEDS).forEach(seed -> simulation.run(seed, logger));
+    return log;
+  }
+
+  private static List<String> trace(OfficialTest test, EnginePool engines, long seed) {
+    List<String> lines = new ArrayList<>();
+    simulation(test, engines).run(seed, new JsonLinesTrace(lines::add));
+    return lines;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "partition,loss", "kill", "pause", "clock", "preemption"})
+  void sameSeedGivesTheSameTrace(String faults) throws IOException {
+    assertThat(trace(broadcast(faults), shared("broadcast"), 1))
+        .anyMatch(line -> line.contains("read_ok"))
+        .isEqualTo(trace(broadcast(faults), shared("broadcast"), 1));
+  }
+
+  @Test
+  void reusedEngineGivesTheSameTraceAsANewOne() throws IOException {
+    trace(ALL_FAULTS, shared("broadcast"), 2);
+    try (EnginePool unused = GoNodes.engines("broadcast")) {
+      assertThat(trace(ALL_FAULTS, shared("broadcast"), 1)).isEqualTo(trace(ALL_FAULTS, unused, 1));
+    }
+  }
+
+  /** Node.js 22 and earlier cannot switch stacks. Hiding that feature imitates those versions. */
+  @Test
+  void engineWithAThreadForEachNodeGivesTheSameTrace(@TempDir Path directory) throws IOException {
+    List<String> expected = trace(ALL_FAULTS, shared("broadcast"), 1);
+    Files.writeString(directory.resolve("old.cjs"), "delete WebAssembly.Suspending;");
+    String script = "#!/bin/sh\nexec node --require \"${0%/*}/old.cjs\" \"$@\"\n";
+    Path wrapper = Files.writeString(directory.resolve("old-node"), script);
+    assertThat(wrapper.toFile().setExecutable(true)).isTrue();
+    NodeJs old = new NodeJs(wrapper.toString(), 22);
+    try (EnginePool engines = new EnginePool(old, GoNodes.module(), List.of("broadcast"))) {
+      assertThat(trace(ALL_FAULTS, engines, 1)).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void eachSeedAndNodeHasItsOwnRandomNumbers() throws IOException {
+    assertThat(logOfSweep(ECHO.but().nodeCount(2).build(), "report-random"))
+        .filteredOn(line -> line.contains("random="))
+        .map(line -> line.substring(line.indexOf("random=")))
+        .hasSize(2 * SEEDS)
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void variationChangesTheTraceOfASeed() throws IOException {
+    List<String> varied = new ArrayList<>();
+    Simulation.of(ECHO, new WasmPlatform(shared("report-random"), 1))
+        .run(1, new JsonLinesTrace(varied::add));
+    List<String> plain = new ArrayList<>();
+    Simulation.of(ECHO, new WasmPlatform(shared("report-random")))
+        .run(1, new JsonLinesTrace(plain::add));
+    assertThat(varied).isNotEqualTo(plain);
+  }
+
+  @Test
+  void retryingBroadcastToleratesPartitionsAndPauses() throws IOException {
+    assertThat(sweep(broadcast("partition,duplication,pause,clock"), "broadcast"))
+        .allSatisfy(run -> assertThat(run.anomalies()).isEmpty())
+        .anyMatch(run -> run.effects().containsKey("partition: dropped"));
+  }
+
+  @Test
+  void killErasesTheMemoryOfANode() throws IOException {
+    assertThat(sweep(broadcast("kill"), "broadcast"))
+        .anyMatch(run -> Tests.anomalyKinds(run).contains("lost"));
+  }
+
+  @Test
+  void filesSurviveAKill() throws IOException {
+    List<Intervention> restarts =
+        Stream.of("4 kill n0", "4.1 start n0", "14 kill n0", "14.1 start n0")
+            .map(Intervention::parse)
+            .toList();
+    Simulation simulation =
+        simulation(Tests.of("broadcast", 1, 4, 16, 0), shared("durable")).with(restarts);
+    assertThat(simulation.run(1).anomalies()).isEmpty();
+    assertThat(logOfSweep(simulation)).anyMatch(line -> line.contains("found 2 segments"));
+  }
+
+  @Test
+  void filesDoNotSurviveTheEndOfARun() throws IOException {
+    assertThat(logOfSweep(broadcast("none").but().nodeCount(1).build(), "durable"))
+        .hasSize(SEEDS)
+        .allMatch(line -> line.contains("found 0 segments"));
+  }
+
+  @Test
+  void nodeSeesNoFileNetworkOrVariableOfTheHost(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("host.txt"), "outside the simulation");
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      String address = "127.0.0.1:" + server.getLocalPort();
+      assertThat(logOfSweep(ECHO, "report-host", file.toString(), address).get(0))
+          .contains("file=false", "network=false")
+          .doesNotContain("PATH=");
+    }
+  }
+
+  @Test
+  void wallClockJumpsOnlyUnderTheClockFault() throws IOException {
+    assertThat(logOfSweep(ECHO, "report-clock")).isEmpty();
+    assertThat(logOfSweep(ECHO.but().nemesis(List.of("clock")).build(), "report-clock"))
+        .anyMatch(line -> line.contains("has jumped"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"signals", "slow-init"})
+  void unusualButCorrectNodeIsValid(String behavior) throws IOException {
+    Run run = simulation(Tests.totallyAvailable(ECHO), shared(behavior)).run(1);
+    assertThat(run.anomalies()).isEmpty();
+  }
+
+  @Test
+  void deadlockIsAFailureOfTheNodeAndNoLimitOfTheSimulator() throws IOException {
+    Run run = simulation(broadcast("none"), shared("deadlock")).run(1);
+    assertThat(Tests.anomalyKinds(run)).contains("lost");
+  }
+
+  @Test
+  void preemptionExposesAnUnguardedMap() throws IOException {
+    assertThat(sweep(PREEMPTED_BROADCASTS, "unguarded-map"))
+        .flatMap(Run::anomalies)
+        .anyMatch(anomaly -> anomaly.toString().contains("concurrent map"));
+  }
+
+  @Test
+  void unguardedMapStaysHiddenWithoutPreemption() throws IOException {
+    assertThat(sweep(CONCURRENT_BROADCASTS, "unguarded-map")).flatMap(Run::anomalies).isEmpty();
+  }
+
+  @Test
+  void guardedMapWithstandsPreemption() throws IOException {
+    assertThat(sweep(PREEMPTED_BROADCASTS, "broadcast"))
+        .allMatch(run -> run.effects().containsKey("preemption: preempted"))
+        .flatMap(Run::anomalies)
+        .isEmpty();
+  }
+}
