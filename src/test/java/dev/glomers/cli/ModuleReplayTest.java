@@ -1,0 +1,112 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.glomers.processes.GoNodes;
+import dev.glomers.processes.wasm.TinyModules;
+import io.quarkus.test.junit.main.LaunchResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Follows one bug of a Go node from the sweep that finds it to the replay that confirms its fix.
+ */
+class ModuleReplayTest extends ModuleFixture {
+  /** About half of these seeds have two adds that overlap. */
+  private static final String SWEEP =
+      "simulate 4 --nemesis none --time-limit 1 --rate 30 --latency 10 --seeds 16 --save";
+
+  @TempDir static Path directory;
+
+  private static @Nullable LaunchResult sweep;
+
+  /** Runs the sweep, unless an earlier test has run it. */
+  private static LaunchResult sweep() throws IOException {
+    if (sweep == null) {
+      GoNodes.assumeGo();
+      GoNodes.assumeNodeJs();
+      Path file = directory.resolve("failure.json");
+      sweep = glomers(SWEEP, file, "--go", GoNodes.SOURCE, "--", "lossy-counter");
+    }
+    return sweep;
+  }
+
+  private static Path savedFailure() throws IOException {
+    outputWithStatus(1, sweep());
+    return directory.resolve("failure.json");
+  }
+
+  private static Path rebuiltModule() throws IOException {
+    byte[] original = Files.readAllBytes(GoNodes.moduleFile());
+    return Files.write(directory.resolve("rebuilt.wasm"), TinyModules.rebuilt(original));
+  }
+
+  private static JsonNode read(Path failure) throws IOException {
+    return new ObjectMapper().readTree(failure.toFile());
+  }
+
+  @Test
+  void sweepFindsTheLostAddInSomeSeeds() throws IOException {
+    assertThat(outputWithStatus(1, sweep()))
+        .containsPattern("invalid \\(\\d+ of 16 seeds")
+        .contains("lost-add")
+        .doesNotContain("16 of 16");
+  }
+
+  @Test
+  void diagnosisNamesTheMissingCompareAndSet() throws IOException {
+    assertThat(outputWithStatus(1, sweep())).containsPattern("Cause: .* without cas");
+  }
+
+  @Test
+  void failureIsShrunkToAFewOperations() throws IOException {
+    assertThat(outputWithStatus(1, sweep())).containsPattern("shrunk .* operations [2-5] ");
+  }
+
+  /** The fixture has built its module separately, so this test also shows a repeatable build. */
+  @Test
+  void savedFailureRecordsTheHashOfTheModule() throws IOException, NoSuchAlgorithmException {
+    byte[] module = Files.readAllBytes(GoNodes.moduleFile());
+    String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(module));
+    JsonNode saved = read(savedFailure());
+    assertThat(saved.path("format").asInt()).isEqualTo(3);
+    assertThat(saved.at("/module/sha256").asText()).isEqualTo(hash);
+  }
+
+  @Test
+  void failureOfAJavaSolutionKeepsTheEarlierFormat() throws IOException {
+    Path file = directory.resolve("java.json");
+    glomers("simulate 3c --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save", file);
+    assertThat(read(file).path("format").asInt()).isEqualTo(2);
+    assertThat(read(file).has("module")).isFalse();
+  }
+
+  @Test
+  void replayBuildsTheSavedPackageAndRepeatsTheAnomaly() throws IOException {
+    assertThat(outputWithStatus(1, glomers("simulate --replay", savedFailure())))
+        .contains(read(savedFailure()).path("anomaly").asText())
+        .doesNotContain("changed");
+  }
+
+  @Test
+  void replayWithAChangedModuleSaysThatTheBugRemains() throws IOException {
+    LaunchResult result = glomers("simulate --replay", savedFailure(), "--bin", rebuiltModule());
+    assertThat(outputWithStatus(1, result)).contains("has changed", "still there");
+  }
+
+  @Test
+  void replayWithAFixedModuleSaysThatTheBugIsGone() throws IOException {
+    LaunchResult result =
+        glomers("simulate --replay", savedFailure(), "--bin", rebuiltModule(), "--", "counter");
+    assertThat(outputWithStatus(0, result)).contains("has changed", "is gone");
+  }
+}

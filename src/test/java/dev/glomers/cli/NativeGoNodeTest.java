@@ -1,0 +1,35 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.processes.GoNodes;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests what {@code glomers test} says about a deadlock in a native Go program. */
+class NativeGoNodeTest extends ModuleFixture {
+  private static final String TEST =
+      "test 3b --node-count 2 --time-limit 1 --rate 30 --recovery 2 --shrink 0s --bin";
+
+  private static @Nullable String output;
+
+  /** The test runs on the real clock, so it runs only once. */
+  private static String output() throws IOException {
+    if (output == null) {
+      output = outputWithStatus(1, glomers(TEST, GoNodes.executable(), "--", "deadlock"));
+    }
+    return output;
+  }
+
+  @Test
+  void diagnosisNamesTheLineAtWhichTheGoroutinesWait() throws IOException {
+    assertThat(output()).contains("waiting for a lock in main.lockTwice at broadcast.go:");
+  }
+
+  @Test
+  void failureSuggestsTheSameTestInTheSimulator() throws IOException {
+    assertThat(output())
+        .containsPattern("glomers simulate 3b\\S* --node-count 2 .*--go \\. .*-- deadlock");
+  }
+}

@@ -1,0 +1,120 @@
+package dev.glomers.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.processes.GoNodes;
+import dev.glomers.processes.wasm.TinyModules;
+import io.quarkus.test.junit.main.LaunchResult;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the features and the limits of {@code glomers simulate} with a user's module. */
+class SimulateModuleTest extends ModuleFixture {
+  private static final String ECHO = "1 --time-limit 1 --shrink 0s";
+  private static final String COUNTER = "4 --time-limit 1 --rate 10 --shrink 0s";
+  private static final String LOG_LINE = "received an echo request";
+
+  @TempDir Path directory;
+
+  @Test
+  void logStderrPrintsTheLogOfTheNode() throws IOException {
+    assertThat(simulate("echo", ECHO + " --log-stderr").getErrorOutput()).contains("n0", LOG_LINE);
+  }
+
+  @Test
+  void reportContainsTheLogOfTheNode() throws IOException {
+    Path report = directory.resolve("report.html");
+    outputWithStatus(0, simulate("echo", ECHO + " --report", report));
+    Matcher packed = Pattern.compile("\"packed\":\"([^\"]+)").matcher(Files.readString(report));
+    assertThat(packed.find()).isTrue();
+    byte[] gzip = Base64.getDecoder().decode(packed.group(1));
+    try (InputStream events = new GZIPInputStream(new ByteArrayInputStream(gzip))) {
+      assertThat(new String(events.readAllBytes(), UTF_8)).contains(LOG_LINE);
+    }
+  }
+
+  @Test
+  void allRunsOnlyThePartsThatTheModuleImplements() throws IOException {
+    assertThat(outputWithStatus(0, simulate("echo", "all --time-limit 1")))
+        .contains("1-echo valid")
+        .doesNotContain("broadcast");
+  }
+
+  @Test
+  void correctNodePassesSwarmTesting() throws IOException {
+    assertThat(outputWithStatus(0, simulate("counter", COUNTER + " --swarm --seeds 2")))
+        .contains("valid (2 seeds)");
+  }
+
+  @Test
+  void shardsMergeIntoOneSweep() throws IOException {
+    Path[] shards = {directory.resolve("0.jsonl"), directory.resolve("1.jsonl")};
+    for (int shard = 0; shard < shards.length; shard++) {
+      LaunchResult result = simulate("panic", ECHO + " --seeds 2 --json --shard", shard + "/2");
+      Files.write(shards[shard], result.getOutputStream());
+    }
+    assertThat(outputWithStatus(1, glomers("merge", shards[0], shards[1])))
+        .contains("2 of 2 seeds", "--bin", "-- panic");
+  }
+
+  @Test
+  void panicIsAFailureThatNamesItsLine() throws IOException {
+    assertThat(outputWithStatus(1, simulate("panic", ECHO)))
+        .contains("nil map", "main.writeToNilMap at echo.go:");
+  }
+
+  @Test
+  void moduleThatGoDidNotBuildMayBlockOnStdin() throws IOException {
+    GoNodes.assumeNodeJs();
+    Path module = Files.write(directory.resolve("copy.wasm"), TinyModules.program());
+    assertThat(outputWithStatus(1, glomers("simulate " + ECHO + " --bin", module)))
+        .contains("exit status 0", "\"dest\":\"n0\"");
+  }
+
+  /** A loop without calls is omitted, because it takes the same slow path as the select. */
+  @ParameterizedTest
+  @CsvSource({
+    "spin-select, main.spinOnSelect",
+    "spin-gosched, main.spinOnGosched",
+    "recursion, stack in main.recurse",
+    "memory, main.hoardMemory",
+    "huge-file, main.growFile",
+    "missing-file, node.conf",
+    "blocking-stdin, blocking mode",
+    "storm, message storm"
+  })
+  void limitOfTheSimulatorEndsTheRunWithoutAVerdict(String behavior, String cause)
+      throws IOException {
+    assertThat(outputWithStatus(2, simulate(behavior, ECHO + " --node-count 3")))
+        .contains(cause, "glomers test")
+        .doesNotContain("invalid");
+  }
+
+  @Test
+  void uniqueIdsAreNotCheckedIfTheyMayDependOnTheProcessId() {
+    assertThat(outputWithStatus(2, simulateGetpid("2"))).contains("os.Getpid", "glomers test");
+  }
+
+  @Test
+  void callOfGetpidDoesNotPreventTheDetectionOfWorkloads() {
+    assertThat(outputWithStatus(1, simulateGetpid("all"))).contains("no known workload");
+  }
+
+  private static LaunchResult simulateGetpid(String part) {
+    GoNodes.assumeGo();
+    GoNodes.assumeNodeJs();
+    return glomers("simulate --shrink 0s", part, "--go", GoNodes.SOURCE.resolve("getpid"));
+  }
+}

@@ -1,0 +1,39 @@
+package dev.glomers.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.cli.module.ModuleSource;
+import dev.glomers.cli.module.UserModule;
+import dev.glomers.processes.GoNodes;
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Tests the server of {@code glomers watch} with a user's module. */
+class WatchModuleTest extends WatchServerFixture {
+  private static final String ADDRESS = "part=3a&module=abc&time-limit=2&rate=10&recovery=1";
+
+  @Test
+  void injectedKillRestartsTheModuleAndLeavesThePastUnchanged() throws IOException {
+    ModuleSource source = new ModuleSource(GoNodes.moduleFile(), false, List.of("durable"));
+    try (UserModule module = new UserModule(source)) {
+      server.close();
+      server = WatchCommand.serve(listenOptions(), module.toView());
+      List<JsonNode> plain = run(ADDRESS);
+      List<JsonNode> killed = run(ADDRESS + interventions("1.5 kill n0", "1.6 start n0"));
+
+      assertThat(before(1.4, killed)).isEqualTo(before(1.4, plain));
+      assertThat(last(plain, "logged", "n0").toString()).contains("found 0 segments");
+      assertThat(last(killed, "logged", "n0").toString()).contains("found 1 segments");
+    }
+  }
+
+  @Test
+  void serverWithoutAModuleRefusesTheAddressOfAModule() {
+    HttpResponse<String> response = get("run?" + ADDRESS);
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(response.body()).contains("--go", "--bin");
+  }
+}
