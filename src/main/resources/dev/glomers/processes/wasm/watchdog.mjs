@@ -105,7 +105,8 @@ async function inspectWorker(session, threadId) {
   /** @type {string} */
   const sessionId = await new Promise((resolve) => {
     session.on("NodeWorker.attachedToWorker", ({ params }) => {
-      if (params.workerInfo.workerId === String(threadId)) {
+      // The inspector has its own worker IDs. The thread's ID is in the title, as in "[worker 2]".
+      if (params.workerInfo.title.match(/\d+/)?.[0] === String(threadId)) {
         resolve(params.sessionId);
       }
     });
