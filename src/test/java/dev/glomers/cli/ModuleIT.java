@@ -7,6 +7,7 @@ import dev.glomers.cli.Shell.Result;
 import dev.glomers.processes.GoNodes;
 import dev.glomers.processes.wasm.TinyModules;
 import java.io.OutputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -38,8 +39,11 @@ class ModuleIT extends LauncherFixture {
   }
 
   @Test
-  void terminatedSweepLeavesNoEngineBehind() throws Exception {
-    interruptSweep(glomers -> glomers.toHandle().destroy());
+  void terminatedWatchLeavesNoEngineBehind() throws Exception {
+    interrupt(
+        "watch 1",
+        url -> WatchServerFixture.get(URI.create(url.replace("#", "run?"))),
+        glomers -> glomers.toHandle().destroy());
   }
 
   @Test
@@ -78,20 +82,28 @@ class ModuleIT extends LauncherFixture {
     return run(Map.of("PATH", bin.toString()), "", glomers(arguments));
   }
 
-  /**
-   * Passes the process of a long sweep to an action, once a seed has finished. Then asserts that
-   * the sweep and its engine end, and that the engine's scripts have been deleted.
-   */
   private Result interruptSweep(Consumer<Process> action) throws Exception {
+    return interrupt(
+        "simulate 1 --seeds 1000000 --json", seed -> assertThat(seed).contains("valid"), action);
+  }
+
+  /**
+   * Starts a long command with an echo node, and passes its process to an action. Then asserts that
+   * the command and its engine end, and that the engine's scripts have been deleted.
+   *
+   * @param onFirstLine receives the first line of stdout; an engine must be running afterwards
+   */
+  private Result interrupt(String command, Consumer<String> onFirstLine, Consumer<Process> action)
+      throws Exception {
     Files.copy(GoNodes.moduleFile(), workDirectory.resolve("node.wasm"));
-    String sweep = "simulate 1 --seeds 1000000 --json --bin node.wasm -- echo";
+    String[] arguments = (command + " --bin node.wasm -- echo").split(" ");
     Path err = workDirectory.resolve("err");
-    ProcessBuilder builder = new ProcessBuilder(glomers(sweep.split(" ")));
+    ProcessBuilder builder = new ProcessBuilder(glomers(arguments));
     builder.directory(workDirectory.toFile()).redirectError(err.toFile());
     builder.environment().put("COLUMNS", "1000");
     Process process = builder.start();
     try {
-      assertThat(process.inputReader(UTF_8).readLine()).contains("\"valid\":true");
+      onFirstLine.accept(process.inputReader(UTF_8).readLine());
       ProcessHandle engine = GoNodes.enginesOf(process.toHandle()).get(0);
       Path scripts = GoNodes.scriptDirectoryOf(engine);
 

@@ -129,12 +129,10 @@ public final class Engine implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** Kills the process, waits until it is gone, and deletes its scripts. */
+  /** Deletes the scripts, kills the process, and waits until it is gone. */
   @Override
   public void close() {
-    // A version manager's "node" may be a wrapper, whose child is the real process.
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
-    process.destroyForcibly().onExit().join();
+    // The scripts go first: if this JVM halts meanwhile, only a live engine can finish the cleanup.
     try {
       for (String name : SCRIPTS) {
         Files.deleteIfExists(scriptDirectory.resolve(name));
@@ -142,6 +140,10 @@ public final class Engine implements AutoCloseable {
       Files.deleteIfExists(scriptDirectory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } finally {
+      // A version manager's "node" may be a wrapper, whose child is the real process.
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().onExit().join();
     }
   }
 }
