@@ -21,10 +21,12 @@ var behaviors = map[string]func(*Node){
 	"slow-init":     slowInit,
 	"report-host":   reportHost,
 	"report-random": reportRandom,
+	"pid-ids":       idsFromProcessID,
 	"report-clock":  reportClock,
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,
+	"constant-id":   constantID,
 	"unguarded-map": unguardedBroadcast,
 	"panic":         beforeEcho(writeToNilMap),
 	"deadlock":      deadlockedBroadcast,

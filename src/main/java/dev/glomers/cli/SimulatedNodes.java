@@ -36,6 +36,11 @@ sealed interface SimulatedNodes {
   /** Returns what a saved failure has to record about these nodes. */
   Optional<SavedModule> toSaved();
 
+  /** Returns a reason why the failure of a test might not be the fault of these nodes. */
+  default Optional<String> doubtAboutFailureOf(OfficialTest test) {
+    return Optional.empty();
+  }
+
   /** The challenges that the configuration of each part selects. */
   record Solutions() implements SimulatedNodes {
     @Override
@@ -81,7 +86,7 @@ sealed interface SimulatedNodes {
         throws IOException, InterruptedException, ExecutionException {
       return WorkloadDetector.selectAndAnnounce(
           module.source().path().toString(),
-          (test, seed, trace) -> module.probe(test).run(seed, trace),
+          (test, seed, trace) -> module.simulation(test, 0).run(seed, trace),
           parts);
     }
 
@@ -109,6 +114,11 @@ sealed interface SimulatedNodes {
     @Override
     public Optional<SavedModule> toSaved() {
       return Optional.of(module.toSaved());
+    }
+
+    @Override
+    public Optional<String> doubtAboutFailureOf(OfficialTest test) {
+      return module.doubtAboutFailureOf(test);
     }
   }
 }

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests the features and the limits of {@code glomers simulate} with a user's module. */
 class SimulateModuleTest extends ModuleFixture {
   private static final String ECHO = "1 --time-limit 1 --shrink 0s";
+  private static final String IDS = "2 --time-limit 2 --rate 20 --shrink 0s";
   private static final String COUNTER = "4 --time-limit 1 --rate 10 --shrink 0s";
   private static final String LOG_LINE = "received an echo request";
 
@@ -103,18 +104,16 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
-  void uniqueIdsAreNotCheckedIfTheyMayDependOnTheProcessId() {
-    assertThat(outputWithStatus(2, simulateGetpid("2"))).contains("os.Getpid", "glomers test");
+  void eachIncarnationHasItsOwnProcessId() throws IOException {
+    String output =
+        outputWithStatus(
+            0,
+            simulate("pid-ids", IDS + " --nemesis kill --nemesis-interval 0.2 --availability 0"));
+    assertThat(output).contains("killed");
   }
 
   @Test
-  void callOfGetpidDoesNotPreventTheDetectionOfWorkloads() {
-    assertThat(outputWithStatus(1, simulateGetpid("all"))).contains("no known workload");
-  }
-
-  private static LaunchResult simulateGetpid(String part) {
-    GoNodes.assumeGo();
-    GoNodes.assumeNodeJs();
-    return glomers("simulate --shrink 0s", part, "--go", GoNodes.SOURCE.resolve("getpid"));
+  void duplicateIdsOfAPrebuiltGoModuleComeWithAWarningAboutGetpid() throws IOException {
+    assertThat(outputWithStatus(1, simulate("constant-id", IDS))).contains("os.Getpid", "--go");
   }
 }

@@ -13,14 +13,12 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Faults;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** The user's own node as a WebAssembly module, ready to simulate. Closing it ends its engines. */
 public final class UserModule implements AutoCloseable {
   /** Each guest reserves gigabytes of address space, and needs megabytes of real memory. */
   private static final int MAX_NODES = 100;
-
-  private static final String GETPID_PROBLEM =
-      "the node calls os.Getpid, which returns the same number on every node in WebAssembly";
 
   private final ModuleSource source;
   private final WasmModule module;
@@ -32,9 +30,6 @@ public final class UserModule implements AutoCloseable {
     this.source = source;
     module = source.load();
     engines = new EnginePool(nodeJs, module, source.arguments());
-    if (module.callsGetpid()) {
-      System.err.println("glomers: " + GETPID_PROBLEM + "; confirm a failure with glomers test");
-    }
   }
 
   /**
@@ -48,9 +43,7 @@ public final class UserModule implements AutoCloseable {
     UserError.throwUnless(
         test.nodeCount() <= MAX_NODES,
         "--node-count: a WebAssembly module can run as at most " + MAX_NODES + " nodes");
-    UserError.throwUnless(
-        !module.callsGetpid() || !test.workload().equals("unique-ids"),
-        "IDs made from a process ID would collide only in the simulator: use glomers test instead");
+
     if (test.nemesis().contains(Faults.PREEMPTION) && module.preemptionObstacle().isPresent()) {
       throw new UserError(
           "--nemesis: preemption is not available, because " + module.preemptionObstacle().get());
@@ -58,9 +51,14 @@ public final class UserModule implements AutoCloseable {
     return Simulation.of(test, new WasmPlatform(engines, variation));
   }
 
-  /** Returns a simulation whose verdict is ignored, so that no test has to be refused. */
-  public Simulation probe(OfficialTest test) {
-    return Simulation.of(test, new WasmPlatform(engines));
+  /** Returns a doubt about the failure of a test, if the way of building may have caused it. */
+  public Optional<String> doubtAboutFailureOf(OfficialTest test) {
+    boolean mayHaveInlinedGetpid = module.hasGoroutines() && !source.isGoPackage();
+    return mayHaveInlinedGetpid && test.workload().equals("unique-ids")
+        ? Optional.of(
+            "if your IDs contain os.Getpid(), use --go instead of --bin: after a plain go build,"
+                + " that function returns 3 on every node")
+        : Optional.empty();
   }
 
   public ModuleSource source() {

@@ -16,7 +16,7 @@ public final class GoCompiler {
   /** The error of Go 1.20 and earlier, which cannot compile for WASI. */
   private static final String UNKNOWN_TARGET = "unsupported GOOS/GOARCH pair";
 
-  /** Disables inlining of the package {@code os}, for {@link WasmModule#callsGetpid}. */
+  /** Disables inlining of the package {@code os}, so that {@link GoSystemCalls} finds Getpid. */
   private static final String KEEP_OS_CALLS = "-gcflags=os=-l";
 
   private GoCompiler() {}

@@ -32,6 +32,7 @@ final class Opcodes {
   static final int I32_MUL = 0x6c;
   static final int I32_SHR_U = 0x76;
   static final int I32_WRAP_I64 = 0xa7;
+  static final int I64_EXTEND_I32_U = 0xad;
   static final int I64_EXTEND32_S = 0xc4;
 
   /** The first byte of the instructions that the three following numbers identify. */

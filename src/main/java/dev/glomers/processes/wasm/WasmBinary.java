@@ -31,7 +31,6 @@ final class WasmBinary {
   private static final int GLOBAL_SECTION = 6;
   private static final int EXPORT_SECTION = 7;
   private static final int CODE_SECTION = 10;
-  private static final int DATA_SECTION = 11;
 
   private static final int FUNCTION_KIND = 0;
   private static final int GLOBAL_KIND = 3;
@@ -139,11 +138,6 @@ final class WasmBinary {
       }
     }
     return Optional.empty();
-  }
-
-  /** Returns the section with the initial contents of the memory, such as string constants. */
-  byte[] data() {
-    return read(DATA_SECTION).readRemaining();
   }
 
   /** Returns the code of the module's functions. Replacing an element edits the module. */

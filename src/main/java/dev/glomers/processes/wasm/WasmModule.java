@@ -1,7 +1,6 @@
 package dev.glomers.processes.wasm;
 
 import java.nio.BufferUnderflowException;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -10,7 +9,8 @@ import java.util.Optional;
 
 /**
  * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
- * module, and applies {@link GoSignals}, {@link GoJumps} and {@link GoPreemption} to a Go module.
+ * module, and applies {@link GoSystemCalls}, {@link GoJumps} and {@link GoPreemption} to a Go
+ * module.
  */
 public final class WasmModule {
   /** The most memory that one guest may use. */
@@ -22,7 +22,7 @@ public final class WasmModule {
   private final String sha256;
   private final byte[] code;
   private final boolean hasGoroutines;
-  private final boolean callsGetpid;
+
   private final Optional<String> preemptionObstacle;
 
   private WasmModule(byte[] original, WasmBinary binary) {
@@ -30,13 +30,12 @@ public final class WasmModule {
     // TinyGo has the same function names as Go, but does not name Go as the module's producer.
     boolean isGo = binary.producerVersion("Go").isPresent();
     hasGoroutines = isGo || binary.functionNames().containsValue("runtime.scheduler");
-    // The name is in Go's table for stack traces, unless the compiler has inlined every call.
-    callsGetpid = new String(binary.data(), StandardCharsets.ISO_8859_1).contains("\0os.Getpid\0");
+
     preemptionObstacle = GoPreemption.findObstacle(binary);
 
     binary.limitMemory(MAX_MEMORY_MIB * PAGES_PER_MIB);
     if (isGo) {
-      GoSignals.removeBusyLoops(binary);
+      GoSystemCalls.replaceIn(binary);
       GoJumps.shorten(binary);
     }
     if (preemptionObstacle.isEmpty()) {
@@ -100,15 +99,6 @@ public final class WasmModule {
   /** Returns whether the module has goroutines, all of which stop during a blocking call. */
   public boolean hasGoroutines() {
     return hasGoroutines;
-  }
-
-  /**
-   * Returns whether the module calls Go's {@code os.Getpid}, which is a constant under WASI. A
-   * plain {@code go build} leaves no trace of that call, so only a module that {@link GoCompiler}
-   * has built reveals it.
-   */
-  public boolean callsGetpid() {
-    return callsGetpid;
   }
 
   /** Returns why this module's goroutines cannot be preempted, or empty if they can. */

@@ -51,6 +51,11 @@ export class Inode {
   }
 }
 
+/** The file /dev/null, which is always empty. */
+class NullDevice extends Inode {
+  write() {}
+}
+
 /**
  * A tree of files, addressed by normalized absolute paths. Creating a file also creates its missing
  * parent directories, because a node may log to a directory that only its author's machine has.
@@ -62,6 +67,8 @@ export class FileSystem {
 
   constructor() {
     this.create("/tmp", true);
+    this.create("/dev", true);
+    this.#inodes.set("/dev/null", new NullDevice(++this.#createdCount, false));
   }
 
   /** @param {string} path */

@@ -35,7 +35,11 @@ const MAX_STEP_NANOS = 50_000_000;
 /** The most that a guest may write to stdout or stderr in one step, or leave unread on stdin. */
 const MAX_BUFFERED_BYTES = 128 << 20;
 
-/** The global variables that GoPreemption.java adds to a module. */
+/** The number of process IDs on Linux. */
+const MAX_PROCESS_ID = 1 << 22;
+
+/** The global variables that GoSystemCalls.java and GoPreemption.java add to a module. */
+const PROCESS_ID = "glomers.process_id";
 const PREEMPTION_THRESHOLD = "glomers.preemption_threshold";
 const PREEMPTION_RANDOM = "glomers.preemption_random";
 const PREEMPTION_COUNT = "glomers.preemption_count";
@@ -115,6 +119,9 @@ export class Guest {
     try {
       const imports = wasiImports(this, program, files, this.#suspension.suspendable);
       this.#exports = new WebAssembly.Instance(program.module, imports).exports;
+      // Like a real process ID, this one differs between the nodes and between their incarnations.
+      const drawn = Number(BigInt.asUintN(32, this.#request.randomSeed));
+      this.#swapGlobal(PROCESS_ID, 2 + (drawn % MAX_PROCESS_ID));
       this.#beginStep(this.#request);
       await this.#suspension.entryPoint(/** @type {Function} */ (this.#exports._start))();
       return this.#endStep({ outcome: Outcome.EXITED, value: 0n });
