@@ -45,6 +45,17 @@ func hoardMemory() {
 	}
 }
 
+// reserveMemory stays within the limit of one node, but six such nodes exceed their common limit.
+func reserveMemory(n *Node) {
+	hoard = append(hoard, make([]byte, 400<<20))
+	echo(n)
+}
+
+func findExecutable() {
+	_, err := os.Executable()
+	check(err)
+}
+
 func growFile() {
 	file, err := os.Create("huge")
 	check(err)

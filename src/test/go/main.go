@@ -35,6 +35,8 @@ var behaviors = map[string]func(*Node){
 	"spin-select":    beforeEcho(spinOnSelect),
 	"spin-gosched":   beforeEcho(spinOnGosched),
 	"spin-loop":      beforeEcho(spinInEmptyLoop),
+	"large-nodes":    reserveMemory,
+	"executable":     beforeEcho(findExecutable),
 	"recursion":      beforeEcho(func() { recurse(0) }),
 	"memory":         beforeEcho(hoardMemory),
 	"huge-file":      beforeEcho(growFile),

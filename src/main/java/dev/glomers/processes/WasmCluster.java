@@ -6,9 +6,11 @@ import dev.glomers.processes.wasm.Step;
 import dev.glomers.processes.wasm.WasmException;
 import dev.glomers.processes.wasm.WasmModule;
 import dev.glomers.simulation.network.Packet;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The state that the {@link WasmNode}s of one run share: their engine, and their message rate. */
+/** The state that the {@link WasmNode}s of one run share: their engine and their limits. */
 final class WasmCluster {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -21,6 +23,11 @@ final class WasmCluster {
   private long countedSecond;
 
   private int messagesInSecond;
+
+  /** The size of each node's memory after its latest step, by the node's index. */
+  private final Map<Integer, Integer> memoryMibByNode = new HashMap<>();
+
+  private int totalMemoryMib;
 
   WasmCluster(EnginePool engines) {
     this.engines = engines;
@@ -35,9 +42,19 @@ final class WasmCluster {
       if (engine == null) {
         engine = engines.acquire();
       }
-      return engine.step(request);
+      Step.Result result = engine.step(request);
+      recordMemory(request.node(), result.memoryMib());
+      return result;
     } catch (WasmException e) {
       throw WasmLimits.engineFailed(e);
+    }
+  }
+
+  private void recordMemory(int node, int memoryMib) {
+    totalMemoryMib += memoryMib - memoryMibByNode.getOrDefault(node, 0);
+    memoryMibByNode.put(node, memoryMib);
+    if (totalMemoryMib > WasmLimits.MAX_CLUSTER_MEMORY_MIB) {
+      throw WasmLimits.clusterOutOfMemory();
     }
   }
 

@@ -15,6 +15,9 @@ final class WasmLimits {
   /** More messages between servers than the real Maelstrom can deliver. */
   static final int MAX_MESSAGES_PER_SECOND = 100_000;
 
+  /** The memory of all nodes of a run together. Several runs may be in progress at once. */
+  static final int MAX_CLUSTER_MEMORY_MIB = 2048;
+
   /** The last words of Go and Rust when they cannot get more memory. */
   private static final Pattern OUT_OF_MEMORY =
       Pattern.compile("out of memory|memory allocation of \\d+ bytes failed");
@@ -22,18 +25,19 @@ final class WasmLimits {
   /** The errors of Go and Rust for a file, thread, process or connection that a guest lacks. */
   private static final Pattern MISSING_FEATURE =
       Pattern.compile(
-          "No such file or directory|Not implemented on wasip1|Connection refused|unknown time zone"
-              + "|executable file not found|failed to spawn thread|not supported on this platform");
+          "No such file or directory|[Nn]ot implemented (on|for) wasip1|Connection refused"
+              + "|unknown time zone|executable file not found"
+              + "|failed to spawn thread|not supported on this platform");
 
   private WasmLimits() {}
 
   /**
    * Throws if a step has ended because of a limit, rather than by waiting, exiting or panicking.
    */
-  static void check(String node, Step.Result step, StderrBuffer stderr, WasmModule module) {
+  static void checkStep(String node, Step.Result step, WasmModule module) {
     String place = step.detail().isEmpty() ? "" : " in " + FunctionNames.readable(step.detail());
     switch (step.outcome()) {
-      case SLEEPS, POLLS_STDIN -> {}
+      case SLEEPS, POLLS_STDIN, EXITED, TRAPPED -> {}
       case BLOCKS_ON_STDIN -> {
         if (module.hasGoroutines()) {
           throw limit(
@@ -55,18 +59,11 @@ final class WasmLimits {
           throw limit(
               "%s has more data in its files or pipes%s than the simulator keeps"
                   .formatted(node, place));
-      case TRAPPED -> {
-        checkLastWords(node, stderr.explainExit());
-        // Rust traps after it has printed a panic, which would end a native process too.
-        if (!stderr.explainExit().isError()) {
-          throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
-        }
-      }
-      case EXITED -> checkLastWords(node, stderr.explainExit());
     }
   }
 
-  private static void checkLastWords(String node, StderrExcerpt excerpt) {
+  /** Throws if a guest has exited or trapped only because it runs in WebAssembly. */
+  static void checkExit(String node, Step.Result step, StderrExcerpt excerpt) {
     if (OUT_OF_MEMORY.matcher(excerpt.headline()).find()) {
       String place = excerpt.context().stream().findFirst().map(frame -> " " + frame).orElse("");
       throw limit(
@@ -78,6 +75,10 @@ final class WasmLimits {
           ("%s exited with \"%s\". A simulated node has no threads, no network, and none of this"
                   + " machine's files and programs")
               .formatted(node, excerpt.headline()));
+    }
+    // Rust traps after it has printed a panic, which would end a native process too.
+    if (step.outcome() == Step.Outcome.TRAPPED && !excerpt.isError()) {
+      throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
     }
   }
 
@@ -91,6 +92,11 @@ final class WasmLimits {
                 latest.src(),
                 latest.dest(),
                 StdoutLine.abbreviate(latest.body())));
+  }
+
+  static CannotSimulateException clusterOutOfMemory() {
+    return limit(
+        "the nodes ran out of memory. Together they may use " + MAX_CLUSTER_MEMORY_MIB + " MiB");
   }
 
   static CannotSimulateException engineFailed(WasmException failure) {

@@ -8,7 +8,9 @@ import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.world.World;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -48,11 +50,14 @@ final class WasmNode extends ProgramNode {
   /** The state of one incarnation. */
   private static final class Guest {
     final long startNanos;
-    final ByteArrayOutputStream newInput = new ByteArrayOutputStream();
+    final Queue<byte[]> newInput = new ArrayDeque<>();
     final LineSplitter stdout = new LineSplitter();
     final LineSplitter stderr = new LineSplitter();
     final StderrBuffer lastWords = new StderrBuffer();
     final StderrErrors errors = new StderrErrors();
+
+    /** Whether the guest has been given its first line, which is {@code init}. */
+    boolean hasReceivedInit;
 
     /** Whether input wakes the guest. This is false during a step. */
     boolean waitsForInput;
@@ -65,6 +70,20 @@ final class WasmNode extends ProgramNode {
 
     Guest(long startNanos) {
       this.startNanos = startNanos;
+    }
+
+    /**
+     * Removes and returns the input for a step. The line with {@code init} comes alone. Otherwise
+     * Go might run the handler of a peer's message before the node knows its own ID.
+     */
+    byte[] takeInput() {
+      ByteArrayOutputStream input = new ByteArrayOutputStream();
+      int maxLines = hasReceivedInit ? Integer.MAX_VALUE : 1;
+      for (int count = 0; count < maxLines && !newInput.isEmpty(); count++) {
+        input.writeBytes(newInput.remove());
+        hasReceivedInit = true;
+      }
+      return input.toByteArray();
     }
 
     void cancelNextEvent() {
@@ -82,12 +101,12 @@ final class WasmNode extends ProgramNode {
 
   @Override
   void writeToStdin(byte[] line) {
-    guest.newInput.writeBytes(line);
+    guest.newInput.add(line);
     wakeForInput();
   }
 
   private void wakeForInput() {
-    if (guest.waitsForInput && guest.newInput.size() > 0) {
+    if (guest.waitsForInput && !guest.newInput.isEmpty()) {
       guest.waitsForInput = false;
       wakeNoLaterThan(nowNanos() + timing.drawInputDelayNanos(world.faults().isPreempting()));
     }
@@ -128,9 +147,10 @@ final class WasmNode extends ProgramNode {
             random.nextLong(),
             INITIAL_MONOTONIC_NANOS + nowNanos() - guest.startNanos,
             RUN_START_EPOCH_NANOS + nowNanos() + wallClockOffsetNanos,
-            guest.newInput.toByteArray());
-    guest.newInput.reset();
+            guest.takeInput());
     Step.Result result = cluster.step(request);
+    // The watchdog may have ended the engine, so no other node may take a step before this check.
+    WasmLimits.checkStep(id(), result, cluster.module());
     guest.nextEvent =
         world.clock.after(WasmTiming.stepNanos(result.elapsedNanos()), () -> endStep(result));
   }
@@ -139,8 +159,8 @@ final class WasmNode extends ProgramNode {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.outcome() == Outcome.EXITED || result.outcome() == Outcome.TRAPPED) {
       guest.stderr.finish(this::onStderrLine);
+      WasmLimits.checkExit(id(), result, guest.lastWords.explainExit());
     }
-    WasmLimits.check(id(), result, guest.lastWords, cluster.module());
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
       world.faults().countEffect(Faults.PREEMPTION + ": preempted", result.preemptionCount());

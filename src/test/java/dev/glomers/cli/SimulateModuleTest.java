@@ -91,6 +91,8 @@ class SimulateModuleTest extends ModuleFixture {
     "spin-gosched, main.spinOnGosched",
     "recursion, stack in main.recurse",
     "memory, main.hoardMemory",
+    "large-nodes, Together they may use",
+    "executable, Executable not implemented",
     "huge-file, main.growFile",
     "missing-file, node.conf",
     "blocking-stdin, blocking mode",
@@ -98,7 +100,7 @@ class SimulateModuleTest extends ModuleFixture {
   })
   void limitOfTheSimulatorEndsTheRunWithoutAVerdict(String behavior, String cause)
       throws IOException {
-    assertThat(outputWithStatus(2, simulate(behavior, ECHO + " --node-count 3")))
+    assertThat(outputWithStatus(2, simulate(behavior, ECHO + " --node-count 6")))
         .contains(cause, "glomers test")
         .doesNotContain("invalid");
   }

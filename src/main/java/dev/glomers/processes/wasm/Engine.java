@@ -114,6 +114,9 @@ public final class Engine implements AutoCloseable {
             .findFirst()
             .map(line -> " (" + line + ")")
             .orElse("");
+    if (error.contains("CompileError")) {
+      throw new WasmException("the module is damaged, or needs a later version of Node.js" + error);
+    }
     throw new WasmException("Node.js ended unexpectedly with exit status " + status + error);
   }
 

@@ -41,8 +41,9 @@ public final class EnginePool implements AutoCloseable {
     return engine;
   }
 
+  /** Keeps an engine for a later run, unless it has ended or every core has an idle engine. */
   public synchronized void release(Engine engine) {
-    if (engine.isAlive()) {
+    if (engine.isAlive() && idle.size() < Runtime.getRuntime().availableProcessors()) {
       idle.push(engine);
     } else {
       all.remove(engine);

@@ -16,8 +16,10 @@ public final class GoCompiler {
   /** The error of Go 1.20 and earlier, which cannot compile for WASI. */
   private static final String UNKNOWN_TARGET = "unsupported GOOS/GOARCH pair";
 
-  /** Disables inlining of the package {@code os}, so that {@link GoSystemCalls} finds Getpid. */
-  private static final String KEEP_OS_CALLS = "-gcflags=os=-l";
+  /**
+   * Disables inlining of the package {@code syscall}, so that {@link GoSystemCalls} finds Getpid.
+   */
+  private static final String KEEP_SYSTEM_CALLS = "-gcflags=syscall=-l";
 
   private GoCompiler() {}
 
@@ -65,7 +67,7 @@ public final class GoCompiler {
                 "build",
                 "-trimpath",
                 "-buildvcs=false",
-                KEEP_OS_CALLS,
+                KEEP_SYSTEM_CALLS,
                 "-o",
                 output.toString(),
                 target)

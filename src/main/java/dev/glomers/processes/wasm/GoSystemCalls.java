@@ -27,7 +27,7 @@ final class GoSystemCalls {
   private static final Set<String> BUSY_LOOPS =
       Set.of("os_signal.loop", "os_signal.signalWaitUntilIdle");
 
-  private static final String GETPID = "os.Getpid";
+  private static final String GETPID = "syscall.Getpid";
 
   /** The index of the global variable that holds the top of the goroutine's stack. */
   private static final int STACK_POINTER = 0;

@@ -77,6 +77,7 @@ public final class Step {
    * @param value the timeout of a waiting guest in nanoseconds, counted from the end of the step,
    *     or the status of a guest that has exited
    * @param elapsedNanos how far the guest's clocks have advanced during the step
+   * @param memoryMib the size of the guest's memory
    * @param detail the text of a trap, or the name of the responsible function; may be empty
    */
   @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
@@ -85,6 +86,7 @@ public final class Step {
       long value,
       long elapsedNanos,
       int preemptionCount,
+      int memoryMib,
       byte[] stdout,
       byte[] stderr,
       String detail) {
@@ -96,17 +98,19 @@ public final class Step {
       long value = in.getLong();
       long elapsedNanos = in.getLong();
       int preemptionCount = in.getInt();
+      int memoryMib = in.getInt();
       byte[] stdout = new byte[in.getInt()];
       byte[] stderr = new byte[in.getInt()];
       byte[] detail = new byte[in.getInt()];
       in.get(stdout).get(stderr).get(detail);
       String text = new String(detail, StandardCharsets.UTF_8);
-      return new Result(outcome, value, elapsedNanos, preemptionCount, stdout, stderr, text);
+      return new Result(
+          outcome, value, elapsedNanos, preemptionCount, memoryMib, stdout, stderr, text);
     }
 
     /** Stands for a step that the engine's watchdog has ended. */
     static Result spinningIn(String function) {
-      return new Result(Outcome.SPINS, 0, 0, 0, new byte[0], new byte[0], function);
+      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function);
     }
   }
 }

@@ -223,6 +223,7 @@ export class Guest {
       ...(tookTooLong ? { outcome: Outcome.SPINS } : reason),
       elapsedNanos: this.#elapsedNanos,
       preemptionCount: this.#swapGlobal(PREEMPTION_COUNT, 0),
+      memoryMib: this.#exports.memory === undefined ? 0 : this.memory.byteLength >>> 20,
       stdout: this.stdout.take(this.stdout.length),
       stderr: this.stderr.take(this.stderr.length),
     });

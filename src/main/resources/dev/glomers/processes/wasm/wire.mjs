@@ -22,6 +22,7 @@ import { readSync, writeSync } from "node:fs";
  * @typedef {object} StepEffects
  * @property {number} elapsedNanos
  * @property {number} preemptionCount
+ * @property {number} memoryMib
  * @property {Uint8Array} stdout
  * @property {Uint8Array} stderr
  *
@@ -45,7 +46,7 @@ export const NO_TIMEOUT = -1n;
 const STDIN = 0;
 const STDOUT = 1;
 const LENGTH_BYTES = 4;
-const RESULT_HEADER_BYTES = 37;
+const RESULT_HEADER_BYTES = 41;
 
 /** Holds any ordinary frame, so that one system call reads it. Only one frame is ever in flight. */
 const inbox = Buffer.alloc(1 << 16);
@@ -111,9 +112,10 @@ export function writeResult(result) {
   frame.writeBigInt64BE(result.value ?? 0n, 5);
   frame.writeBigInt64BE(BigInt(result.elapsedNanos), 13);
   frame.writeInt32BE(result.preemptionCount, 21);
-  frame.writeInt32BE(result.stdout.length, 25);
-  frame.writeInt32BE(result.stderr.length, 29);
-  frame.writeInt32BE(detail.length, 33);
+  frame.writeInt32BE(result.memoryMib, 25);
+  frame.writeInt32BE(result.stdout.length, 29);
+  frame.writeInt32BE(result.stderr.length, 33);
+  frame.writeInt32BE(detail.length, 37);
   for (let written = 0; written < frame.length; ) {
     written += writeSync(STDOUT, frame, written);
   }
