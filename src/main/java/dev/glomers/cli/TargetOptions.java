@@ -97,14 +97,7 @@ final class TargetOptions {
 
   /** Returns the program's arguments for the end of a command, preceded by a space, or else "". */
   String argumentsAsCommandLine() {
-    StringBuilder command = new StringBuilder();
-    if (!programArguments().isEmpty()) {
-      command.append(" --");
-      for (String argument : programArguments()) {
-        command.append(' ').append(TestText.shellQuote(argument));
-      }
-    }
-    return command.toString();
+    return TestText.nodeArguments(programArguments());
   }
 
   private List<String> programArguments() {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Says where the user's module comes from, and how to start it.
@@ -80,8 +79,6 @@ public record ModuleSource(Path path, boolean isGoPackage, List<String> argument
 
   /** Returns the words that select this module, for the end of a command and after a space. */
   public String asCommandLine() {
-    String quotedArguments =
-        arguments.stream().map(TestText::shellQuote).collect(Collectors.joining(" ", " -- ", ""));
-    return " " + option() + " " + quotedPath() + (arguments.isEmpty() ? "" : quotedArguments);
+    return " " + option() + " " + quotedPath() + TestText.nodeArguments(arguments);
   }
 }

@@ -3,6 +3,8 @@ package dev.glomers.cli.sweep;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** Formats the size of a test, and the arguments of the command that reproduces a test. */
 public final class TestText {
@@ -19,6 +21,13 @@ public final class TestText {
             test.clients(),
             plan.faults().size(),
             plan.operations().size());
+  }
+
+  /** Returns a node's arguments for the end of a command, after " --", or "" if there are none. */
+  public static String nodeArguments(List<String> arguments) {
+    return arguments.isEmpty()
+        ? ""
+        : arguments.stream().map(TestText::shellQuote).collect(Collectors.joining(" ", " -- ", ""));
   }
 
   /** Quotes an argument for a POSIX shell, unless it contains only harmless characters. */
