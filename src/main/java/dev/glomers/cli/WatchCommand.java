@@ -116,8 +116,8 @@ final class WatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    RunAddress address = address();
-    Optional<SavedFailure> saved = Optional.ofNullable(replayFile).map(SavedFailure::read);
+    Optional<SavedFailure> saved = readSavedFailure();
+    RunAddress address = address(saved);
     Optional<ModuleSource> source =
         saved.isPresent()
             ? moduleOptions.sourceForReplayOf(saved.get(), moduleArguments)
@@ -184,7 +184,16 @@ final class WatchCommand implements Callable<Integer> {
 
   /** Returns the address of the run to show. Options override the values from a URL or a file. */
   RunAddress address() {
-    RunAddress address = baseAddress();
+    return address(readSavedFailure());
+  }
+
+  private Optional<SavedFailure> readSavedFailure() {
+    return Optional.ofNullable(replayFile).map(SavedFailure::read);
+  }
+
+  private RunAddress address(Optional<SavedFailure> saved) {
+    RunAddress address =
+        saved.map(WatchCommand::addressOfFailure).orElseGet(this::addressOfArgument);
     for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
       String name = withoutDashes(option.longestName());
       // The properties of -D reach the address through the part.
@@ -199,10 +208,7 @@ final class WatchCommand implements Callable<Integer> {
     return address;
   }
 
-  private RunAddress baseAddress() {
-    if (replayFile != null) {
-      return addressOfFailure(SavedFailure.read(replayFile));
-    }
+  private RunAddress addressOfArgument() {
     if (partOrUrl != null && partOrUrl.contains("#")) {
       return addressInUrl(partOrUrl);
     }

@@ -3,6 +3,7 @@ package dev.glomers.cli.module;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.List;
 import java.util.Optional;
@@ -45,19 +46,20 @@ public final class ModuleReplay {
 
   /** Returns the first variation with which the saved test fails as it did, or else 0. */
   public int findFailingVariation(OfficialTest test) {
-    int operations = module.simulation(test, 0).run(failure.seed()).operations();
-    int affordable = MAX_OPERATIONS_IN_ALL_VARIATIONS / Math.max(1, operations);
+    Run first = run(test, 0);
+    int affordable = MAX_OPERATIONS_IN_ALL_VARIATIONS / Math.max(1, first.operations());
     variationCount = Math.max(2, Math.min(MAX_VARIATIONS, affordable));
-    return IntStream.range(0, variationCount)
-        .filter(
-            variation ->
-                failure.recursIn(
-                    module
-                        .simulation(test, variation)
-                        .runWithoutHistory(failure.seed())
-                        .anomalies()))
+    if (failure.recursIn(first.anomalies())) {
+      return 0;
+    }
+    return IntStream.range(1, variationCount)
+        .filter(variation -> failure.recursIn(run(test, variation).anomalies()))
         .findFirst()
         .orElse(0);
+  }
+
+  private Run run(OfficialTest test, int variation) {
+    return module.simulation(test, variation).runWithoutHistory(failure.seed());
   }
 
   /** Tells the user what the anomalies of the replay say about the saved bug. */
