@@ -32,10 +32,11 @@ public record Program(Path file, List<String> arguments) implements TestRunner {
     UserError.throwUnless(
         !Files.isDirectory(file),
         name + " is a directory: pass the executable that you built there to --bin");
-    UserError.throwUnless(
-        !name.toString().endsWith(".wasm"),
-        name + " is a WebAssembly module: run it with glomers simulate --bin");
+
     if (!Files.isExecutable(file) || !Files.isRegularFile(file)) {
+      UserError.throwUnless(
+          !name.toString().endsWith(".wasm"),
+          name + " is a WebAssembly module: run it with glomers simulate --bin");
       UserError.throwUnless(
           !SOURCE_FILE.matcher(name.toString()).matches(),
           name + " is source code: build it, and pass the executable to --bin");
