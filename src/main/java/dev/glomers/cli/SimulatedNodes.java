@@ -18,7 +18,7 @@ import java.util.function.ToIntFunction;
  * The nodes that {@code glomers simulate} tests: each part's Java solution, or the user's module.
  */
 sealed interface SimulatedNodes {
-  /** Returns those of all parts that these nodes can take. */
+  /** Returns the parts whose workloads these nodes implement. */
   List<Part> selectFromAll(List<Part> parts)
       throws IOException, InterruptedException, ExecutionException;
 
@@ -30,10 +30,10 @@ sealed interface SimulatedNodes {
   /** Returns the faults from which swarm testing draws unless the user names the faults. */
   List<String> toleratedFaults(Part part);
 
-  /** Returns the words that select these nodes, for the end of a command and after a space. */
+  /** Returns the options that select these nodes, for the end of a command and after a space. */
   String asCommandLine();
 
-  /** Returns what a saved failure has to record about these nodes. */
+  /** Returns the module that a saved failure has to record, or empty for a Java solution. */
   Optional<SavedModule> toSaved();
 
   /** Returns a reason why the failure of a test might not be the fault of these nodes. */

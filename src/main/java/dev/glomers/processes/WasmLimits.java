@@ -18,7 +18,7 @@ final class WasmLimits {
   /** The memory of all nodes of a run together. Several runs may be in progress at once. */
   static final int MAX_CLUSTER_MEMORY_MIB = 2048;
 
-  /** The last words of Go and Rust when they cannot get more memory. */
+  /** The errors that Go and Rust print when they cannot get more memory. */
   private static final Pattern OUT_OF_MEMORY =
       Pattern.compile("out of memory|memory allocation of \\d+ bytes failed");
 

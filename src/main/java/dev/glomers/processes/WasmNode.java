@@ -53,7 +53,7 @@ final class WasmNode extends ProgramNode {
     final Queue<byte[]> newInput = new ArrayDeque<>();
     final LineSplitter stdout = new LineSplitter();
     final LineSplitter stderr = new LineSplitter();
-    final StderrBuffer lastWords = new StderrBuffer();
+    final StderrBuffer stderrBuffer = new StderrBuffer();
     final StderrErrors errors = new StderrErrors();
 
     /** Whether the guest has been given its first line, which is {@code init}. */
@@ -159,7 +159,7 @@ final class WasmNode extends ProgramNode {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.outcome() == Outcome.EXITED || result.outcome() == Outcome.TRAPPED) {
       guest.stderr.finish(this::onStderrLine);
-      WasmLimits.checkExit(id(), result, guest.lastWords.explainExit());
+      WasmLimits.checkExit(id(), result, guest.stderrBuffer.explainExit());
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
@@ -187,13 +187,13 @@ final class WasmNode extends ProgramNode {
   }
 
   private void onStderrLine(String line) {
-    guest.lastWords.add(line);
+    guest.stderrBuffer.add(line);
     guest.errors.accept(line).ifPresent(this::traceError);
     world.trace().logged(nowNanos(), id(), id() + ": " + line);
   }
 
   private void reportExit(int status) {
-    abortRun(new ProtocolViolation.Exited(id(), status, guest.lastWords.explainExit()));
+    abortRun(new ProtocolViolation.Exited(id(), status, guest.stderrBuffer.explainExit()));
   }
 
   @Override
@@ -208,7 +208,7 @@ final class WasmNode extends ProgramNode {
 
   @Override
   List<String> lastStderrLines() {
-    return guest.lastWords.lastLines();
+    return guest.stderrBuffer.lastLines();
   }
 
   /** The engine discards the guest when the node's next incarnation or run takes its first step. */

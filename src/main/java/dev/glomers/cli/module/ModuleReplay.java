@@ -34,7 +34,9 @@ public final class ModuleReplay {
     this.module = module;
   }
 
-  /** Returns the replay and tells the user about the change, or returns empty if there is none. */
+  /**
+   * Returns empty if the module is unchanged. Otherwise prints a notice, and returns the replay.
+   */
   public static Optional<ModuleReplay> ifChanged(SavedFailure failure, UserModule module) {
     SavedModule saved = failure.module();
     if (saved == null || saved.sha256().equals(module.sha256())) {
@@ -62,7 +64,7 @@ public final class ModuleReplay {
     return module.simulation(test, variation).runWithoutHistory(failure.seed());
   }
 
-  /** Tells the user what the anomalies of the replay say about the saved bug. */
+  /** Returns a sentence that says whether the anomalies of the replay include the saved bug. */
   public String conclusion(List<Anomaly> found) {
     if (failure.recursIn(found)) {
       return "The bug is still there: the changed module fails the saved test in the same way.";

@@ -77,7 +77,7 @@ public record ModuleSource(Path path, boolean isGoPackage, List<String> argument
     return String.valueOf(path.toAbsolutePath().normalize().getFileName());
   }
 
-  /** Returns the words that select this module, for the end of a command and after a space. */
+  /** Returns the options that select this module, for the end of a command and after a space. */
   public String asCommandLine() {
     return " " + option() + " " + quotedPath() + TestText.nodeArguments(arguments);
   }

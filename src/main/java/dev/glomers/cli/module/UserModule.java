@@ -51,7 +51,7 @@ public final class UserModule implements AutoCloseable {
     return Simulation.of(test, new WasmPlatform(engines, variation));
   }
 
-  /** Returns a doubt about the failure of a test, if the way of building may have caused it. */
+  /** Returns a warning if the flags of the module's build may have caused a test's failure. */
   public Optional<String> doubtAboutFailureOf(OfficialTest test) {
     boolean mayHaveInlinedGetpid = module.hasGoroutines() && !source.isGoPackage();
     return mayHaveInlinedGetpid && test.workload().equals("unique-ids")

@@ -22,7 +22,6 @@ public final class WasmModule {
   private final String sha256;
   private final byte[] code;
   private final boolean hasGoroutines;
-
   private final Optional<String> preemptionObstacle;
 
   private WasmModule(byte[] original, WasmBinary binary) {
