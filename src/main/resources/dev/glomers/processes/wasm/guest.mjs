@@ -220,7 +220,9 @@ export class Guest {
     const isWaiting = reason.outcome < Outcome.EXITED;
     const tookTooLong = isWaiting && this.#elapsedNanos >= MAX_STEP_NANOS;
     return this.#suspension.endStep({
-      ...(tookTooLong ? { outcome: Outcome.SPINS } : reason),
+      outcome: tookTooLong ? Outcome.SPINS : reason.outcome,
+      value: reason.value,
+      detail: reason.detail,
       elapsedNanos: this.#elapsedNanos,
       preemptionCount: this.#swapGlobal(PREEMPTION_COUNT, 0),
       memoryMib: this.#exports.memory === undefined ? 0 : this.memory.byteLength >>> 20,

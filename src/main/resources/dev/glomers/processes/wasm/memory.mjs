@@ -1,7 +1,9 @@
 /** Reads and writes the arguments and results of WASI calls in a guest's memory. */
 export class GuestMemory {
   #currentBuffer;
-  #view = new DataView(new ArrayBuffer(0));
+  #buffer = new ArrayBuffer(0);
+  #bytes = new Uint8Array(0);
+  #view = new DataView(this.#buffer);
 
   /** @param {() => ArrayBuffer} currentBuffer returns the memory, which changes when it grows */
   constructor(currentBuffer) {
@@ -9,11 +11,17 @@ export class GuestMemory {
   }
 
   get view() {
-    // Growing the memory detaches the old buffer, which then has the length 0.
-    if (this.#view.buffer.byteLength === 0) {
-      this.#view = new DataView(this.#currentBuffer());
-    }
+    this.#followGrowth();
     return this.#view;
+  }
+
+  /** Growing the memory detaches the old buffer, whose views then have the length 0. */
+  #followGrowth() {
+    if (this.#bytes.length === 0) {
+      this.#buffer = this.#currentBuffer();
+      this.#bytes = new Uint8Array(this.#buffer);
+      this.#view = new DataView(this.#buffer);
+    }
   }
 
   /**
@@ -21,7 +29,8 @@ export class GuestMemory {
    * @param {number} length
    */
   bytes(address, length) {
-    return new Uint8Array(this.view.buffer, address, length);
+    this.#followGrowth();
+    return new Uint8Array(this.#buffer, address, length);
   }
 
   /**

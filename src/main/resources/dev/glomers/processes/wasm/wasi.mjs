@@ -157,26 +157,35 @@ class ProcessCalls {
    */
   #poll(subscriptions, eventsOut, countOut) {
     const now = this.#guest.monotonicNanos;
-    const occurred = subscriptions.filter(({ deadline, isStdin }) =>
-      deadline === undefined ? !isStdin || this.#guest.stdin.length > 0 : deadline <= now,
-    );
-    if (occurred.length === 0) {
-      const timeouts = subscriptions.flatMap(({ deadline }) => (deadline ? deadline - now : []));
-      const wantsInput = subscriptions.some(({ isStdin }) => isStdin);
-      const reason = {
-        outcome: wantsInput ? Outcome.POLLS_STDIN : Outcome.SLEEPS,
-        value: timeouts.length === 0 ? NO_TIMEOUT : timeouts.reduce((a, b) => (a < b ? a : b)),
-      };
-      return this.#guest.wait(reason, () => this.#poll(subscriptions, eventsOut, countOut));
+    let eventCount = 0;
+    let outcome = Outcome.SLEEPS;
+    let timeout = NO_TIMEOUT;
+    for (const subscription of subscriptions) {
+      const { deadline, isStdin } = subscription;
+      if (deadline !== undefined && deadline > now) {
+        timeout = timeout === NO_TIMEOUT || deadline - now < timeout ? deadline - now : timeout;
+      } else if (isStdin && this.#guest.stdin.length === 0) {
+        outcome = Outcome.POLLS_STDIN;
+      } else {
+        this.#writeEvent(subscription, eventsOut + eventCount++ * EVENT_BYTES);
+      }
     }
-    occurred.forEach(({ userData, type }, index) => {
-      const event = eventsOut + index * EVENT_BYTES;
-      this.#memory.bytes(event, EVENT_BYTES).fill(0);
-      this.#memory.setU64(event, userData);
-      this.#memory.view.setUint8(event + 10, type);
-    });
-    this.#memory.setU32(countOut, occurred.length);
+    if (eventCount === 0) {
+      const pollAgain = () => this.#poll(subscriptions, eventsOut, countOut);
+      return this.#guest.wait({ outcome, value: timeout }, pollAgain);
+    }
+    this.#memory.setU32(countOut, eventCount);
     return Errno.SUCCESS;
+  }
+
+  /** @type {(subscription: Subscription, eventOut: number) => void} */
+  #writeEvent({ userData, type }, eventOut) {
+    const { view } = this.#memory;
+    view.setBigUint64(eventOut, userData, true);
+    view.setUint16(eventOut + 8, Errno.SUCCESS, true);
+    view.setUint8(eventOut + 10, type);
+    view.setBigUint64(eventOut + 16, 0n, true); // The number of bytes that are ready
+    view.setUint16(eventOut + 24, 0, true); // The flags
   }
 
   /**
