@@ -23,6 +23,7 @@ var behaviors = map[string]func(*Node){
 	"report-random": reportRandom,
 	"pid-ids":       idsFromProcessID,
 	"report-clock":  reportClock,
+	"report-stacks": reportStacks,
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,

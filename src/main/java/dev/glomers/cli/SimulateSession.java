@@ -245,9 +245,6 @@ final class SimulateSession {
           .shrinkAndSave(
               options.failure.shrinkBudget, options.failure.saveFile, nodes.toSaved(), out);
     }
-    firstInvalid
-        .flatMap(test -> nodes.doubtAboutFailureOf(test.sweep().testCase().test()))
-        .ifPresent(doubt -> System.err.println("glomers: " + doubt));
   }
 
   private ExitStatus exitStatus(OutputWriter writer, StopCondition stopCondition) {

@@ -36,11 +36,6 @@ sealed interface SimulatedNodes {
   /** Returns the module that a saved failure has to record, or empty for a Java solution. */
   Optional<SavedModule> toSaved();
 
-  /** Returns a reason why the failure of a test might not be the fault of these nodes. */
-  default Optional<String> doubtAboutFailureOf(OfficialTest test) {
-    return Optional.empty();
-  }
-
   /** The challenges that the configuration of each part selects. */
   record Solutions() implements SimulatedNodes {
     @Override
@@ -114,11 +109,6 @@ sealed interface SimulatedNodes {
     @Override
     public Optional<SavedModule> toSaved() {
       return Optional.of(module.toSaved());
-    }
-
-    @Override
-    public Optional<String> doubtAboutFailureOf(OfficialTest test) {
-      return module.doubtAboutFailureOf(test);
     }
   }
 }

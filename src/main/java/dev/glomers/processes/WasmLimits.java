@@ -82,6 +82,17 @@ final class WasmLimits {
     }
   }
 
+  /** Throws if IDs may have collided only because all nodes have the same process ID. */
+  static void checkAnomaly(String workload, String anomalyKind, WasmModule module) {
+    boolean isDuplicateId = workload.equals("unique-ids") && anomalyKind.equals("duplicate");
+    if (isDuplicateId && module.mayHaveFixedProcessId()) {
+      throw new CannotSimulateException(
+          "the nodes issued an ID twice, but that may be because os.Getpid returns 3 on every node"
+              + " after a plain go build. To get a verdict, use --go instead of --bin, or build"
+              + " with -gcflags=syscall=-l and without -ldflags=-s.");
+    }
+  }
+
   static CannotSimulateException messageStorm(StdoutLine latest) {
     return limit(
         ("the nodes are in a message storm: they sent more than %,d messages in one simulated"

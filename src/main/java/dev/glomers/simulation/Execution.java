@@ -62,6 +62,7 @@ final class Execution {
   private static final long WIND_DOWN_NANOS = NANOS_PER_SECOND / 2;
 
   private final OfficialTest test;
+  private final Platform platform;
   private final Clock clock;
   private final CoverageTracker coverage;
   private final World world;
@@ -94,6 +95,7 @@ final class Execution {
   Execution(
       OfficialTest test, Platform platform, CoverageTracker coverage, long seed, Trace trace) {
     this.test = test;
+    this.platform = platform;
     this.coverage = coverage;
     clock = platform.clock();
     LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
@@ -293,7 +295,12 @@ final class Execution {
     if (interventions.sentRawRequests()) {
       return skipped(SkippedCheck.Simple.MANUAL_REQUESTS);
     }
-    return clients.workload().checker().check(clients.history(), servers.endState(convergingNodes));
+    Findings findings =
+        clients.workload().checker().check(clients.history(), servers.endState(convergingNodes));
+    findings
+        .anomalies()
+        .forEach(anomaly -> platform.requireNodesAtFault(test.workload(), anomaly.kind()));
+    return findings;
   }
 
   private static Findings skipped(SkippedCheck check) {

@@ -115,7 +115,25 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
-  void duplicateIdsOfAPrebuiltGoModuleComeWithAWarningAboutGetpid() throws IOException {
-    assertThat(outputWithStatus(1, simulate("constant-id", IDS))).contains("os.Getpid", "--go");
+  void duplicateIdsAreTheFaultOfANodeThatHasItsOwnProcessId() throws IOException {
+    assertThat(outputWithStatus(1, simulate("constant-id", IDS))).doesNotContain("os.Getpid");
+  }
+
+  @Test
+  void duplicateIdsOfAModuleWithAFixedProcessIdGetNoVerdict() throws IOException {
+    LaunchResult result =
+        glomers("simulate " + IDS + " --bin", GoNodes.plainModuleFile(), "--", "pid-ids");
+    assertThat(outputWithStatus(2, result)).contains("os.Getpid", "--go");
+  }
+
+  @Test
+  void moduleWithAFixedProcessIdPassesIfItsIdsAreUnique() throws IOException {
+    LaunchResult result =
+        glomers(
+            "simulate " + IDS + " --node-count 1 --bin",
+            GoNodes.plainModuleFile(),
+            "--",
+            "pid-ids");
+    assertThat(outputWithStatus(0, result)).contains("valid");
   }
 }

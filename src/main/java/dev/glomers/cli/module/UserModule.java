@@ -13,7 +13,6 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Faults;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 /** The user's own node as a WebAssembly module, ready to simulate. Closing it ends its engines. */
 public final class UserModule implements AutoCloseable {
@@ -49,16 +48,6 @@ public final class UserModule implements AutoCloseable {
           "--nemesis: preemption is not available, because " + module.preemptionObstacle().get());
     }
     return Simulation.of(test, new WasmPlatform(engines, variation));
-  }
-
-  /** Returns a warning if the flags of the module's build may have caused a test's failure. */
-  public Optional<String> doubtAboutFailureOf(OfficialTest test) {
-    boolean mayHaveInlinedGetpid = module.hasGoroutines() && !source.isGoPackage();
-    return mayHaveInlinedGetpid && test.workload().equals("unique-ids")
-        ? Optional.of(
-            "if your IDs contain os.Getpid(), use --go instead of --bin: after a plain go build,"
-                + " that function returns 3 on every node")
-        : Optional.empty();
   }
 
   public ModuleSource source() {

@@ -19,7 +19,7 @@ public final class GoCompiler {
   /**
    * Disables inlining of the package {@code syscall}, so that {@link GoSystemCalls} finds Getpid.
    */
-  private static final String KEEP_SYSTEM_CALLS = "-gcflags=syscall=-l";
+  static final String KEEP_SYSTEM_CALLS = "-gcflags=syscall=-l";
 
   private GoCompiler() {}
 

@@ -37,6 +37,20 @@ final class GoSystemCalls {
 
   private GoSystemCalls() {}
 
+  /**
+   * Returns whether a Go module may call {@code Getpid} in a form that cannot be replaced. An
+   * inlined call leaves no trace, but the module's data names the flags of its build and all its
+   * functions.
+   */
+  static boolean mayHaveFixedProcessId(WasmBinary module) {
+    if (module.functionNames().containsValue(GETPID)) {
+      return false;
+    }
+    boolean mayBeInlined = !module.dataContains(GoCompiler.KEEP_SYSTEM_CALLS);
+    boolean hasLostItsName = module.dataContains(GETPID);
+    return mayBeInlined || hasLostItsName;
+  }
+
   static void replaceIn(WasmBinary module) {
     module
         .functionNames()

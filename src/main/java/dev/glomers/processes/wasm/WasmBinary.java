@@ -4,6 +4,7 @@ import static dev.glomers.processes.wasm.Opcodes.END;
 import static dev.glomers.processes.wasm.Opcodes.I32;
 import static dev.glomers.processes.wasm.Opcodes.I32_CONST;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -31,12 +32,14 @@ final class WasmBinary {
   private static final int GLOBAL_SECTION = 6;
   private static final int EXPORT_SECTION = 7;
   private static final int CODE_SECTION = 10;
+  private static final int DATA_SECTION = 11;
 
   private static final int FUNCTION_KIND = 0;
   private static final int GLOBAL_KIND = 3;
   private static final int FUNCTION_NAMES_SUBSECTION = 1;
   private static final int MUTABLE = 1;
   private static final int HAS_MAXIMUM = 1;
+  private static final int ACTIVE_SEGMENT = 0;
 
   /** The contents of the standard sections by ID, in the order of the file. */
   private final Map<Integer, byte[]> sections = new LinkedHashMap<>();
@@ -173,6 +176,19 @@ final class WasmBinary {
     int typeIndex = append(TYPE_SECTION, type);
     bodies.add(body.toByteArray());
     return imports().size() + append(FUNCTION_SECTION, new ByteOutput().unsigned(typeIndex));
+  }
+
+  /** Overrides the initial contents of the memory at an address. */
+  void addData(int address, byte[] bytes) {
+    append(
+        DATA_SECTION,
+        new ByteOutput().bytes(ACTIVE_SEGMENT, I32_CONST).signed(address).bytes(END).sized(bytes));
+  }
+
+  /** Returns whether the initial contents of the memory contain an ASCII text. */
+  boolean dataContains(String text) {
+    return new String(read(DATA_SECTION).readRemaining(), StandardCharsets.ISO_8859_1)
+        .contains(text);
   }
 
   /** Adds an entry to a section that exists already, and returns the entry's index. */

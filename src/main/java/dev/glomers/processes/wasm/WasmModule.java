@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
- * module, and applies {@link GoSystemCalls}, {@link GoJumps} and {@link GoPreemption} to a Go
- * module.
+ * module, and applies {@link GoSystemCalls}, {@link GoJumps}, {@link GoStacks} and {@link
+ * GoPreemption} to a Go module.
  */
 public final class WasmModule {
   /** The most memory that one guest may use. */
@@ -22,6 +22,7 @@ public final class WasmModule {
   private final String sha256;
   private final byte[] code;
   private final boolean hasGoroutines;
+  private final boolean mayHaveFixedProcessId;
   private final Optional<String> preemptionObstacle;
 
   private WasmModule(byte[] original, WasmBinary binary) {
@@ -30,6 +31,7 @@ public final class WasmModule {
     boolean isGo = binary.producerVersion("Go").isPresent();
     hasGoroutines = isGo || binary.functionNames().containsValue("runtime.scheduler");
 
+    mayHaveFixedProcessId = isGo && GoSystemCalls.mayHaveFixedProcessId(binary);
     preemptionObstacle = GoPreemption.findObstacle(binary);
 
     binary.limitMemory(MAX_MEMORY_MIB * PAGES_PER_MIB);
@@ -37,7 +39,9 @@ public final class WasmModule {
       GoSystemCalls.replaceIn(binary);
       GoJumps.shorten(binary);
     }
-    if (preemptionObstacle.isEmpty()) {
+    boolean hasKnownGoRuntime = preemptionObstacle.isEmpty();
+    if (hasKnownGoRuntime) {
+      GoStacks.enlarge(binary);
       GoPreemption.addTo(binary);
     }
     code = binary.toByteArray();
@@ -98,6 +102,11 @@ public final class WasmModule {
   /** Returns whether the module has goroutines, all of which stop during a blocking call. */
   public boolean hasGoroutines() {
     return hasGoroutines;
+  }
+
+  /** Returns whether the module may call {@code os.Getpid} and get the same ID on every node. */
+  public boolean mayHaveFixedProcessId() {
+    return mayHaveFixedProcessId;
   }
 
   /** Returns why this module's goroutines cannot be preempted, or empty if they can. */
