@@ -34,6 +34,7 @@ final class WasmNode extends ProgramNode {
   private final int index;
   private final SplittableRandom random;
   private final WasmTiming timing;
+  private final Stalls stalls;
   private long wallClockOffsetNanos;
 
   /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
@@ -45,6 +46,7 @@ final class WasmNode extends ProgramNode {
     index = world.nodeIds().indexOf(id);
     random = world.random().of(id, variation);
     timing = new WasmTiming(random.split());
+    stalls = new Stalls(random.split());
   }
 
   /** The state of one incarnation. */
@@ -108,7 +110,9 @@ final class WasmNode extends ProgramNode {
   private void wakeForInput() {
     if (guest.waitsForInput && !guest.newInput.isEmpty()) {
       guest.waitsForInput = false;
-      wakeNoLaterThan(nowNanos() + timing.drawInputDelayNanos(world.faults().isPreempting()));
+      long stalledNanos = stalls.advanceTo(nowNanos());
+      long delayNanos = timing.drawInputDelayNanos(world.faults().isPreempting());
+      wakeNoLaterThan(nowNanos() + stalledNanos + delayNanos);
     }
   }
 

@@ -140,6 +140,18 @@ class WasmPlatformTest {
   }
 
   @Test
+  void nodeUsuallyRepliesAtOnceButSometimesStalls() throws IOException {
+    Run run = simulation(ECHO.but().rate(500).build(), shared("echo")).run(1);
+    List<Long> latencyNanos =
+        run.history().orElseThrow().operations().stream()
+            .map(op -> op.completedAtNanos() - op.invokedAtNanos())
+            .sorted()
+            .toList();
+    assertThat(latencyNanos.get(latencyNanos.size() / 2)).isLessThan(1_000_000);
+    assertThat(latencyNanos).anyMatch(nanos -> nanos > 1_000_000);
+  }
+
+  @Test
   void goroutinesStartWithLargerStacks() throws IOException {
     assertThat(logOfSweep(ECHO, "report-stacks"))
         .anyMatch(line -> line.contains("stacks=8192,8192"));
