@@ -8,6 +8,7 @@ import dev.glomers.processes.wasm.WasmModule;
 import dev.glomers.simulation.network.Packet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The state that the {@link WasmNode}s of one run share: their engine and their limits. */
@@ -23,6 +24,11 @@ final class WasmCluster {
   private long countedSecond;
 
   private int messagesInSecond;
+
+  /**
+   * The latest request between servers. It says more about a storm than an acknowledgement does.
+   */
+  private @Nullable StdoutLine latestRequest;
 
   /** The size of each node's memory after its latest step, by the node's index. */
   private final Map<Integer, Integer> memoryMibByNode = new HashMap<>();
@@ -63,10 +69,17 @@ final class WasmCluster {
     if (nowNanos / NANOS_PER_SECOND != countedSecond) {
       countedSecond = nowNanos / NANOS_PER_SECOND;
       messagesInSecond = 0;
+      latestRequest = null;
     }
     boolean isToServer = !message.dest().isEmpty() && !Packet.isClient(message.dest());
-    if (isToServer && ++messagesInSecond > WasmLimits.MAX_MESSAGES_PER_SECOND) {
-      throw WasmLimits.messageStorm(message);
+    if (!isToServer) {
+      return;
+    }
+    if (++messagesInSecond > WasmLimits.MAX_MESSAGES_PER_SECOND) {
+      throw WasmLimits.messageStorm(Objects.requireNonNullElse(latestRequest, message));
+    }
+    if (!message.body().contains("\"in_reply_to\"")) {
+      latestRequest = message;
     }
   }
 

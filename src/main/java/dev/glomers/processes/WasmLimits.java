@@ -93,16 +93,16 @@ final class WasmLimits {
     }
   }
 
-  static CannotSimulateException messageStorm(StdoutLine latest) {
+  static CannotSimulateException messageStorm(StdoutLine example) {
     return limit(
         ("the nodes are in a message storm: they sent more than %,d messages in one simulated"
-                + " second, the last from %s to %s: %s. Look for a message that is forwarded or"
+                + " second, such as this one from %s to %s: %s. Look for a message that is forwarded or"
                 + " retried without end")
             .formatted(
                 MAX_MESSAGES_PER_SECOND,
-                latest.src(),
-                latest.dest(),
-                StdoutLine.abbreviate(latest.body())));
+                example.src(),
+                example.dest(),
+                StdoutLine.abbreviate(example.body())));
   }
 
   static CannotSimulateException clusterOutOfMemory() {
