@@ -109,7 +109,7 @@ final class WatchCommand implements Callable<Integer> {
       paramLabel = "<file>",
       description =
           "Instead of a part, show a failure that glomers simulate saved, starting at the"
-              + " moment when the anomaly is detected.")
+              + " moment that best explains the anomaly.")
   @Nullable Path replayFile;
 
   @Mixin ListenOptions listenOptions;
