@@ -122,7 +122,8 @@ final class Execution {
 
   /** Makes the run end early once an anomaly of one of the selected kinds is certain. */
   void endEarlyOn(Predicate<String> isFatalKind) {
-    watcher = new ViolationWatcher(test, world, servers, clients, isFatalKind, this::windDown);
+    Predicate<String> isWatchedKind = kind -> isFatalKind.test(kind) && !mayBeCausedBySeqKv(kind);
+    watcher = new ViolationWatcher(test, world, servers, clients, isWatchedKind, this::windDown);
   }
 
   private void windDown(Anomaly violation) {
@@ -297,10 +298,19 @@ final class Execution {
     }
     Findings findings =
         clients.workload().checker().check(clients.history(), servers.endState(convergingNodes));
-    findings
-        .anomalies()
-        .forEach(anomaly -> platform.requireNodesAtFault(test.workload(), anomaly.kind()));
+    if (findings.anomalies().stream().map(Anomaly::kind).anyMatch(this::mayBeCausedBySeqKv)) {
+      findings.removeKinds(this::mayBeCausedBySeqKv);
+      findings.skip(SkippedCheck.Simple.SEQ_KV_WENT_BACK);
+    }
+    for (Anomaly anomaly : findings.anomalies()) {
+      platform.requireNodesAtFault(test.workload(), anomaly.kind());
+    }
     return findings;
+  }
+
+  /** A correct node may rely on sequential consistency, and pass on the values that it reads. */
+  private boolean mayBeCausedBySeqKv(String anomalyKind) {
+    return anomalyKind.equals("went-back") && servers.hasSeqKvGoneBackInTime();
   }
 
   private static Findings skipped(SkippedCheck check) {
@@ -313,7 +323,8 @@ final class Execution {
     // Which messages a silenced node loses depends on timing, which would differ in Maelstrom.
     if (!MaelstromRules.supports(test)
         || interventions.appliedAny()
-        || world.protocolMonitor().isAnyNodeSilenced()) {
+        || world.protocolMonitor().isAnyNodeSilenced()
+        || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
       return MaelstromVerdict.UNKNOWN;
     }
     return clients

@@ -55,6 +55,10 @@ class MaelstromRulesTest {
 
   record Gossip() {}
 
+  record Txn() {}
+
+  record TxnOk(List<String> txn) {}
+
   /**
    * Creates a single-node set whose reads contain every value twice. Only our checker reports that.
    */
@@ -121,6 +125,19 @@ class MaelstromRulesTest {
             };
     Run run = Simulation.of(G_SET, sendsToUnknownId).run(1);
     assertThat(run.anomalies()).extracting(Anomaly::kind).contains("not-a-message");
+    assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
+  }
+
+  @Test
+  void verdictIsUnknownIfOnlyOurClientRejectsTheReplies() {
+    OfficialTest test = OfficialTest.of("txn-rw-register").nodeCount(1).timeLimit(1).build();
+    Challenge skipsAllOperations =
+        (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(List.of()));
+    Run run = Simulation.of(test, collaborators -> skipsAllOperations).run(1);
+    assertThat(run.anomalies())
+        .filteredOn(anomaly -> anomaly.kind().equals("malformed-reply"))
+        .isNotEmpty()
+        .allMatch(Anomaly::beyondMaelstrom);
     assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 

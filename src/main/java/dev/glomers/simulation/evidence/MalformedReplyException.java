@@ -1,8 +1,9 @@
 package dev.glomers.simulation.evidence;
 
 import dev.glomers.protocol.JsonTypeException;
+import dev.glomers.simulation.workload.Schema;
 
-/** The failure of a client's request whose reply does not fit Maelstrom's schema for that reply. */
+/** The failure of a client's request whose reply does not fit the schema for that reply. */
 public final class MalformedReplyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -18,23 +19,33 @@ public final class MalformedReplyException extends RuntimeException {
   private final Defect defect;
   private final String reason;
   private final String reply;
+  private final boolean fitsMaelstromSchema;
 
-  private MalformedReplyException(Defect defect, String reason, String reply) {
+  private MalformedReplyException(
+      Defect defect, String reason, String reply, boolean fitsMaelstromSchema) {
     super(reason + "\n    " + reply);
     this.defect = defect;
     this.reason = reason;
     this.reply = reply;
+    this.fitsMaelstromSchema = fitsMaelstromSchema;
   }
 
   /** Creates the failure for a reply whose {@code type} is not the expected one. */
   public static MalformedReplyException wrongType(String expectedType, String reply) {
-    return new MalformedReplyException(Defect.WRONG_TYPE, "its type is not " + expectedType, reply);
+    return new MalformedReplyException(
+        Defect.WRONG_TYPE,
+        "its type is not " + expectedType,
+        reply,
+        /* fitsMaelstromSchema= */ false);
   }
 
   /** Creates the failure for a reply whose body could not be read. */
   public static MalformedReplyException unreadable(RuntimeException failure, String reply) {
     return new MalformedReplyException(
-        defectOf(failure), String.valueOf(failure.getMessage()), reply);
+        defectOf(failure),
+        String.valueOf(failure.getMessage()),
+        reply,
+        failure instanceof Schema.StricterRuleException);
   }
 
   private static Defect defectOf(Throwable failure) {
@@ -52,6 +63,11 @@ public final class MalformedReplyException extends RuntimeException {
 
   public Defect defect() {
     return defect;
+  }
+
+  /** Returns whether the reply breaks only a rule that Maelstrom's client does not check. */
+  public boolean fitsMaelstromSchema() {
+    return fitsMaelstromSchema;
   }
 
   /** Returns the broken rule for people, such as {@code messages: missing}. */

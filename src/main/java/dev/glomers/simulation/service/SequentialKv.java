@@ -33,7 +33,11 @@ public final class SequentialKv implements Service {
   /** The store version on which each sender's latest request ran. */
   private final Map<String, Integer> lastSeenVersions = new HashMap<>();
 
+  /** The newest version that the ring buffer has really yielded to each sender. */
+  private final Map<String, Integer> newestServedVersions = new HashMap<>();
+
   private int newestVersion;
+  private boolean hasGoneBackInTime;
 
   /**
    * Creates an empty store.
@@ -60,6 +64,7 @@ public final class SequentialKv implements Service {
     Json before = valueAt(versionInRing(version), history);
     Json after = request.applyTo(before);
     if (Objects.equals(after, before)) {
+      recordServed(sender, versionInRing(version), history);
       return request.reply(after);
     }
 
@@ -69,8 +74,23 @@ public final class SequentialKv implements Service {
     lastSeenVersions.put(sender, newestVersion);
     Json written = request.applyTo(valueAt(newestVersion - 1, history));
     history.put(newestVersion, written);
+    recordServed(sender, newestVersion, history);
     discardInvisibleValues(history);
     return request.reply(written);
+  }
+
+  private void recordServed(String sender, int version, NavigableMap<Integer, Json> history) {
+    int newestServed = newestServedVersions.merge(sender, version, Math::max);
+    Integer overwrittenIn = history.higherKey(version);
+    hasGoneBackInTime |= overwrittenIn != null && overwrittenIn <= newestServed;
+  }
+
+  /**
+   * Returns whether the wrap-around has violated sequential consistency: a sender has received a
+   * value that was already overwritten in a version that the same sender had seen before.
+   */
+  public boolean hasGoneBackInTime() {
+    return hasGoneBackInTime;
   }
 
   @Override

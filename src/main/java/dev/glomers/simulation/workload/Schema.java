@@ -45,6 +45,15 @@ import java.io.IOException;
 public final class Schema {
   private Schema() {}
 
+  /** Rejects a reply that fits Maelstrom's schema, but that our checkers cannot interpret. */
+  public static final class StricterRuleException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    public StricterRuleException(RuntimeException brokenRule) {
+      super(brokenRule.getMessage(), brokenRule);
+    }
+  }
+
   /**
    * Parses the payload field of a reply to a client, and rejects a reply with any unexpected field.
    *

@@ -34,7 +34,9 @@ public sealed interface SkippedCheck {
     NO_INVARIANTS("invariants during the run: the nodes state none"),
     VERSIONS_NOT_INSPECTABLE("the full order of each key's versions: the nodes do not expose it"),
     NO_ISOLATION_MODEL("isolation: none of the requested consistency models is transactional"),
-    POLLS_MAY_BE_SLOW("unreached: the network's latency may have held back the final polls");
+    POLLS_MAY_BE_SLOW("unreached: the network's latency may have held back the final polls"),
+    SEQ_KV_WENT_BACK(
+        "went-back: reads from seq-kv went back themselves, through a bug of Maelstrom that --no-wrap-around turns off");
 
     private final String description;
 

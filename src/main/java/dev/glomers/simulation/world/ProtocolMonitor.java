@@ -27,6 +27,7 @@ public final class ProtocolMonitor {
 
   private final Set<String> silencedNodes = new HashSet<>();
   private boolean workloadStarted;
+  private boolean hasRejectedReplyThatMaelstromAccepts;
 
   /** Ends a run in which all nodes are silenced, because every further operation would time out. */
   public static final class AllNodesSilencedException extends RuntimeException {
@@ -41,7 +42,16 @@ public final class ProtocolMonitor {
 
   /** Records a violation as an anomaly, without silencing the node or ending the run. */
   public void report(ProtocolViolation violation) {
-    findings.add(violation.kind(), violation);
+    boolean isAcceptedByMaelstrom =
+        violation instanceof ProtocolViolation.MalformedReply reply
+            && reply.failure().fitsMaelstromSchema();
+    hasRejectedReplyThatMaelstromAccepts |= isAcceptedByMaelstrom;
+    findings.add(violation.kind(), isAcceptedByMaelstrom, violation);
+  }
+
+  /** Returns whether Maelstrom's history would have a success where ours has an unknown outcome. */
+  public boolean hasRejectedReplyThatMaelstromAccepts() {
+    return hasRejectedReplyThatMaelstromAccepts;
   }
 
   public Findings findings() {

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 public final class Servers {
   private final Map<String, ServerNode> nodes = new LinkedHashMap<>();
 
+  private final SequentialKv seqKv;
+
   /**
    * Creates the nodes without starting them, and connects the services to the network.
    *
@@ -30,13 +32,19 @@ public final class Servers {
     }
     RandomStreams random = world.random();
     connect("lin-kv", Service.linearizableKv(), world);
-    connect("seq-kv", new SequentialKv(random.of("seq-kv's replies"), seqKvWrapsAround), world);
+    seqKv = new SequentialKv(random.of("seq-kv's replies"), seqKvWrapsAround);
+    connect("seq-kv", seqKv, world);
     connect("lww-kv", Service.lastWriteWinsKv(random.of("lww-kv's replies")), world);
     connect("lin-tso", Service.timestampOracle(), world);
   }
 
   private static void connect(String id, Service service, World world) {
     world.network().connect(id, new SimulatedService(id, service, world)::receive);
+  }
+
+  /** Returns whether {@code seq-kv} has served any node a read that went back in time. */
+  public boolean hasSeqKvGoneBackInTime() {
+    return seqKv.hasGoneBackInTime();
   }
 
   /** Returns all nodes, whether alive or not, in the order of {@link World#nodeIds}. */

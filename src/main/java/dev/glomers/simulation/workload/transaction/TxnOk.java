@@ -20,7 +20,40 @@ public record TxnOk(Txn completed) {
    * @throws IllegalArgumentException if the reply is malformed or does not match the request
    */
   static TxnOk parse(Txn request, Message reply) {
-    return Schema.readPayload(reply, "txn", in -> parseTxn(request, in));
+    try {
+      return Schema.readPayload(reply, "txn", in -> parseTxn(request, in));
+    } catch (RuntimeException malformed) {
+      throw fitsMaelstromSchema(request.datatype(), reply)
+          ? new Schema.StricterRuleException(malformed)
+          : malformed;
+    }
+  }
+
+  /** Maelstrom accepts any list of micro-operations, and never compares it with the request. */
+  private static boolean fitsMaelstromSchema(Datatype datatype, Message reply) {
+    try {
+      return Schema.readPayload(
+          reply,
+          "txn",
+          in -> {
+            Schema.readList(in, unused -> skipAnyAccess(datatype, in));
+            return true;
+          });
+    } catch (RuntimeException malformed) {
+      return false;
+    }
+  }
+
+  private static void skipAnyAccess(Datatype datatype, JsonReader in) throws IOException {
+    in.startArray();
+    require(in.nextElement(), "a micro-operation has no name");
+    String name = in.readString();
+    require(
+        name.equals("r") || name.equals(datatype.writeName()),
+        "a micro-operation has an unknown name");
+    require(
+        in.nextElement() && in.nextElement() && !in.nextElement(),
+        "a micro-operation is not a triple");
   }
 
   private static TxnOk parseTxn(Txn request, JsonReader in) throws IOException {

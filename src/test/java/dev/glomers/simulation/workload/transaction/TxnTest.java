@@ -8,6 +8,7 @@ import static us.bpsm.edn.Keyword.newKeyword;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
+import dev.glomers.simulation.workload.Schema;
 import dev.glomers.simulation.workload.Workload;
 import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
@@ -79,6 +80,25 @@ class TxnTest {
     assertThatThrownBy(() -> parseReply(TXN, txnField))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          [['r',7,5],['r',8,2],['w',8,1],['w',8,2]]      | true
+          [['r',7,'null'],['w',8,1],['w',8,2],['r',8,{}]] | true
+          null                                           | true
+          7                                              | false
+          [['append',7,5]]                               | false
+          [['r',7]]                                      | false
+          [['r',7,5,5]]                                  | false
+          """)
+  void rejectionSaysWhetherMaelstromAcceptsTheReply(String txnField, boolean isAccepted) {
+    assertThatThrownBy(() -> parseReply(TXN, txnField))
+        .matches(rejection -> (rejection instanceof Schema.StricterRuleException) == isAccepted);
   }
 
   @Test
