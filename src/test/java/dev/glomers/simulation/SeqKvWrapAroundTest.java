@@ -34,7 +34,7 @@ class SeqKvWrapAroundTest {
     NodeFactory nodes =
         collaborators ->
             (cluster, on) -> {
-              KvClient store = collaborators.seqKv();
+              KvClient store = collaborators.store("seq-kv");
               on.request(
                   Add.class,
                   add -> {

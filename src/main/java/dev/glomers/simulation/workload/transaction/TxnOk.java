@@ -51,9 +51,9 @@ public record TxnOk(Txn completed) {
     require(
         name.equals("r") || name.equals(datatype.writeName()),
         "a micro-operation has an unknown name");
-    require(
-        in.nextElement() && in.nextElement() && !in.nextElement(),
-        "a micro-operation is not a triple");
+    require(in.nextElement(), "a micro-operation has no key");
+    require(in.nextElement(), "a micro-operation has no value");
+    require(!in.nextElement(), "a micro-operation has more than three elements");
   }
 
   private static TxnOk parseTxn(Txn request, JsonReader in) throws IOException {
