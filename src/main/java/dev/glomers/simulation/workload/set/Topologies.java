@@ -1,18 +1,21 @@
 package dev.glomers.simulation.workload.set;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
-/** Builds the topologies that broadcast nodes receive, as Maelstrom's {@code --topology} does. */
+/**
+ * Builds the topologies that broadcast nodes receive, as Maelstrom's {@code --topology} does. The
+ * neighbors are also in Maelstrom's order, because a node may derive a spanning tree from it.
+ */
 final class Topologies {
   private Topologies() {}
 
-  /** Defines an undirected graph over the indexes of the nodes. */
+  /** Defines an undirected graph over the indexes of an unlimited number of nodes. */
   private interface Graph {
-    /** Returns whether two nodes are neighbors, given that {@code lower < higher}. */
-    boolean hasEdge(int lower, int higher);
+    /** Returns the neighbors of a node. The caller ignores indexes that are out of range. */
+    IntStream neighborsOf(int node);
   }
 
   /**
@@ -24,12 +27,12 @@ final class Topologies {
     Graph graph = graph(topology, nodes.size());
     Map<String, List<String>> neighborsByNode = new LinkedHashMap<>();
     for (int node = 0; node < nodes.size(); node++) {
-      List<String> neighbors = new ArrayList<>();
-      for (int other = 0; other < nodes.size(); other++) {
-        if (other != node && graph.hasEdge(Math.min(node, other), Math.max(node, other))) {
-          neighbors.add(nodes.get(other));
-        }
-      }
+      List<String> neighbors =
+          graph
+              .neighborsOf(node)
+              .filter(other -> 0 <= other && other < nodes.size())
+              .mapToObj(nodes::get)
+              .toList();
       neighborsByNode.put(nodes.get(node), neighbors);
     }
     return neighborsByNode;
@@ -39,7 +42,7 @@ final class Topologies {
     return switch (topology) {
       case "grid" -> grid((int) Math.ceil(Math.sqrt(nodeCount)));
       case "line" -> tree(1);
-      case "total" -> (lower, higher) -> true;
+      case "total" -> node -> IntStream.range(0, nodeCount).filter(other -> other != node);
       case "tree", "tree2" -> tree(2);
       case "tree3" -> tree(3);
       case "tree4" -> tree(4);
@@ -51,17 +54,23 @@ final class Topologies {
     };
   }
 
-  /** Returns a grid that is filled row by row. */
+  /** Returns a grid that is filled row by row. The order is below, above, right, left. */
   private static Graph grid(int width) {
-    return (lower, higher) -> {
-      boolean isBelow = higher == lower + width;
-      boolean isNextInRow = higher == lower + 1 && higher % width != 0;
-      return isBelow || isNextInRow;
+    return node -> {
+      IntStream inColumn = IntStream.of(node + width, node - width);
+      IntStream inRow =
+          IntStream.of(node + 1, node - 1).filter(other -> other / width == node / width);
+      return IntStream.concat(inColumn, inRow);
     };
   }
 
-  /** Returns a tree that is filled level by level, with node 0 as its root. */
+  /** Returns a tree that is filled level by level, with node 0 as its root. Parents come first. */
   private static Graph tree(int childrenPerNode) {
-    return (parent, child) -> (child - 1) / childrenPerNode == parent;
+    return node -> {
+      int parent = Math.floorDiv(node - 1, childrenPerNode);
+      int firstChild = node * childrenPerNode + 1;
+      return IntStream.concat(
+          IntStream.of(parent), IntStream.range(firstChild, firstChild + childrenPerNode));
+    };
   }
 }
