@@ -74,6 +74,7 @@ final class CommonChecks implements Checker {
               .orElseThrow();
       findings.add(
           "availability",
+          /* missedByMaelstrom= */ stats.availabilityInMaelstrom() >= test.share(),
           new FailedOperation.LowAvailability(stats.availability(), test.share(), firstFailure));
     }
   }

@@ -1,5 +1,6 @@
 package dev.glomers.simulation;
 
+import dev.glomers.simulation.evidence.MalformedReplyException;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.Operation;
@@ -86,6 +87,19 @@ final class OperationStats {
   /** Returns the fraction of the operations that succeeded, not counting probes; 1 if none ran. */
   double availability() {
     return operationCount == 0 ? 1 : (double) successCount / operationCount;
+  }
+
+  /** Returns the availability if the replies that only our clients reject count as successes. */
+  double availabilityInMaelstrom() {
+    long acceptedCount =
+        failures.stream()
+            .filter(Operation::isOfMaelstrom)
+            .filter(
+                operation ->
+                    operation.failure() instanceof MalformedReplyException malformed
+                        && malformed.fitsMaelstromSchema())
+            .count();
+    return operationCount == 0 ? 1 : (double) (successCount + acceptedCount) / operationCount;
   }
 
   /** Returns the latency quantiles of the successful operations, not counting probes. */

@@ -142,6 +142,23 @@ class MaelstromRulesTest {
   }
 
   @Test
+  void repliesThatOnlyOurClientRejectsDoNotLowerTheAvailabilityInMaelstrom() {
+    OfficialTest test =
+        OfficialTest.of("txn-rw-register")
+            .nodeCount(1)
+            .timeLimit(1)
+            .availability(Optional.of("total"))
+            .build();
+    Challenge skipsAllOperations =
+        (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(List.of()));
+    Run run = Simulation.of(test, collaborators -> skipsAllOperations).run(1);
+    assertThat(run.anomalies())
+        .filteredOn(anomaly -> anomaly.kind().equals("availability"))
+        .singleElement()
+        .matches(Anomaly::beyondMaelstrom);
+  }
+
+  @Test
   void maelstromRejectsAnOperationTypeThatNeverSucceedsEvenUnderPartitions() {
     OfficialTest test =
         OfficialTest.of("lin-kv")
