@@ -108,12 +108,13 @@ final class SimulateCommand implements Callable<Integer> {
   private ExitStatus replayModule(SavedFailure saved, ModuleSource source) throws Exception {
     try (UserModule module = new UserModule(source)) {
       // A sweep tries other seeds instead of other timings.
-      Optional<ModuleReplay> changed =
-          ModuleReplay.ifChanged(saved, module).filter(unused -> !options.sweep.isSweep());
+      Optional<ModuleReplay> inexact =
+          ModuleReplay.ifInexact(saved, module).filter(unused -> !options.sweep.isSweep());
       ToIntFunction<OfficialTest> variation =
-          test -> changed.map(replay -> replay.findFailingVariation(test)).orElse(0);
+          test -> inexact.map(replay -> replay.findFailingVariation(test)).orElse(0);
       SimulateSession session = newSession(new SimulatedNodes.OwnModule(module, variation));
       ExitStatus status = session.run();
+      Optional<ModuleReplay> changed = inexact.filter(ModuleReplay::hasModuleChanged);
       if (changed.isPresent() && status != ExitStatus.ERROR) {
         PrintWriter out = options.json ? spec.commandLine().getErr() : spec.commandLine().getOut();
         out.println();

@@ -128,7 +128,7 @@ final class WatchCommand implements Callable<Integer> {
     try (UserModule module = new UserModule(source.get())) {
       selectModule(address, module);
       saved
-          .flatMap(failure -> ModuleReplay.ifChanged(failure, module))
+          .flatMap(failure -> ModuleReplay.ifInexact(failure, module))
           .ifPresent(replay -> selectFailingVariation(address, module, replay));
       return serveUntilExit(address, module.toView());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.glomers.processes.GoNodes;
 import dev.glomers.processes.wasm.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
@@ -24,6 +25,9 @@ class ModuleReplayTest extends ModuleFixture {
   /** About half of these seeds have two adds that overlap. */
   private static final String SWEEP =
       "simulate 4 --nemesis none --time-limit 1 --rate 30 --latency 10 --seeds 16 --save";
+
+  private static final Path EARLIER_FAILURE =
+      Path.of("src/test/resources/released/d2d74d40/module-failure.json");
 
   @TempDir static Path directory;
 
@@ -94,6 +98,18 @@ class ModuleReplayTest extends ModuleFixture {
   void replayBuildsTheSavedPackageAndRepeatsTheAnomaly() throws IOException {
     assertThat(outputWithStatus(1, glomers("simulate --replay", savedFailure())))
         .contains(read(savedFailure()).path("anomaly").asText())
+        .doesNotContain("changed");
+  }
+
+  /** This failure does not recur with today's first timing, because nodes did not stall then. */
+  @Test
+  void failureOfAnEarlierVersionRecursWithAnotherTiming() throws IOException {
+    ObjectNode saved = (ObjectNode) read(EARLIER_FAILURE);
+    // The hash depends on the version of Go, and this test needs an unchanged module.
+    saved.set("module", read(savedFailure()).path("module"));
+    Path file = Files.writeString(directory.resolve("earlier.json"), saved.toString());
+    assertThat(outputWithStatus(1, glomers("simulate --replay", file)))
+        .contains("lost-add")
         .doesNotContain("changed");
   }
 

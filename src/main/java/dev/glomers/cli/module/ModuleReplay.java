@@ -2,6 +2,7 @@ package dev.glomers.cli.module;
 
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.SavedModule;
+import dev.glomers.part.BuildVersion;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
@@ -10,12 +11,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The replay of a saved failure with a module that differs from the saved one, usually because the
- * user has tried to fix the bug.
+ * The replay of a saved failure that cannot be exact. Either the module differs from the saved one,
+ * usually because the user has tried to fix the bug, or another version of Glomers saved the
+ * failure.
  *
- * <p>Any change of a module can change the timing of its runs, and so hide a bug without fixing it.
- * The replay therefore repeats the saved operations and faults with several variations of the
- * timing, and shows the first variation that still fails.
+ * <p>Both changes can shift the timing of a run, and so hide a bug without fixing it. The replay
+ * therefore repeats the saved operations and faults with several variations of the timing, and
+ * shows the first variation that still fails.
  */
 public final class ModuleReplay {
   private static final int MAX_VARIATIONS = 100;
@@ -27,23 +29,32 @@ public final class ModuleReplay {
 
   private final SavedFailure failure;
   private final UserModule module;
+  private final boolean hasModuleChanged;
   private int variationCount;
 
-  private ModuleReplay(SavedFailure failure, UserModule module) {
+  private ModuleReplay(SavedFailure failure, UserModule module, boolean hasModuleChanged) {
     this.failure = failure;
     this.module = module;
+    this.hasModuleChanged = hasModuleChanged;
   }
 
-  /**
-   * Returns empty if the module is unchanged. Otherwise prints a notice, and returns the replay.
-   */
-  public static Optional<ModuleReplay> ifChanged(SavedFailure failure, UserModule module) {
+  /** Returns empty if the saved run repeats exactly. Prints a notice if the module has changed. */
+  public static Optional<ModuleReplay> ifInexact(SavedFailure failure, UserModule module) {
     SavedModule saved = failure.module();
-    if (saved == null || saved.sha256().equals(module.sha256())) {
+    if (saved == null) {
       return Optional.empty();
     }
-    System.err.println("glomers: the module has changed since this failure was saved");
-    return Optional.of(new ModuleReplay(failure, module));
+    boolean hasModuleChanged = !saved.sha256().equals(module.sha256());
+    if (hasModuleChanged) {
+      System.err.println("glomers: the module has changed since this failure was saved");
+    }
+    return hasModuleChanged || !failure.version().equals(BuildVersion.text())
+        ? Optional.of(new ModuleReplay(failure, module, hasModuleChanged))
+        : Optional.empty();
+  }
+
+  public boolean hasModuleChanged() {
+    return hasModuleChanged;
   }
 
   /** Returns the first variation with which the saved test fails as it did, or else 0. */
@@ -64,7 +75,9 @@ public final class ModuleReplay {
     return module.simulation(test, variation).runWithoutHistory(failure.seed());
   }
 
-  /** Returns a sentence that says whether the anomalies of the replay include the saved bug. */
+  /**
+   * Returns a sentence that says whether the anomalies of a changed module include the saved bug.
+   */
   public String conclusion(List<Anomaly> found) {
     if (failure.recursIn(found)) {
       return "The bug is still there: the changed module fails the saved test in the same way.";
