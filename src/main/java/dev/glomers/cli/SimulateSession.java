@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.cli.sweep.SeedRange;
 import dev.glomers.cli.sweep.StopCondition;
 import dev.glomers.cli.sweep.Sweep;
@@ -205,7 +206,9 @@ final class SimulateSession {
     }
     long plannedSeeds = options.sweep.seedCount == null ? 0 : options.sweep.seedCount;
     List<String> testNames = plannedTests.stream().map(TestCase::name).toList();
-    SweepLine line = SweepLine.of(sweep, run, options.sweep.parseShard(), plannedSeeds, testNames);
+    String moduleSha256 = nodes.toSaved().map(SavedModule::sha256).orElse("");
+    SweepLine line =
+        SweepLine.of(sweep, run, options.sweep.parseShard(), plannedSeeds, testNames, moduleSha256);
     command.getOut().println(line.toJson());
     command.getOut().flush();
     if (System.out.checkError()) {

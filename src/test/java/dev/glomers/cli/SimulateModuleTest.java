@@ -71,6 +71,21 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  void shardsOfDifferentModulesAtOnePathAreNotMerged() throws IOException {
+    GoNodes.assumeNodeJs();
+    byte[] original = Files.readAllBytes(GoNodes.moduleFile());
+    byte[][] modules = {original, TinyModules.rebuilt(original)};
+    Path[] shards = {directory.resolve("before.jsonl"), directory.resolve("after.jsonl")};
+    for (int shard = 0; shard < shards.length; shard++) {
+      Path module = Files.write(directory.resolve("edited.wasm"), modules[shard]);
+      String command = "simulate %s --seeds 2 --json --shard %d/2 --bin".formatted(ECHO, shard);
+      Files.write(shards[shard], glomers(command, module, "--", "panic").getOutputStream());
+    }
+    assertThat(outputWithStatus(2, glomers("merge", shards[0], shards[1])))
+        .contains("after.jsonl:1", "different module");
+  }
+
+  @Test
   void panicIsAFailureThatNamesItsLine() throws IOException {
     assertThat(outputWithStatus(1, simulate("panic", ECHO)))
         .contains("nil map", "main.writeToNilMap at echo.go:");

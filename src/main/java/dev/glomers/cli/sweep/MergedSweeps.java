@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class MergedSweeps {
   private final Map<String, Sweep> sweepsByTest = new TreeMap<>();
   private final Map<String, MergedSeeds> seedsByTest = new TreeMap<>();
+  private final Map<String, String> moduleSha256ByTest = new TreeMap<>();
 
   /** The names of all tests that the shards were supposed to run, according to their lines. */
   private final Set<String> plannedTests = new TreeSet<>();
@@ -26,7 +27,7 @@ public final class MergedSweeps {
   /**
    * Adds the run of a line to its test's sweep, unless that seed was added before.
    *
-   * @throws UserError if the line's version, options or verdict contradict an earlier line
+   * @throws UserError if the line's version, options, module or verdict contradict an earlier line
    */
   public void add(SweepLine line) {
     if (version == null) {
@@ -45,11 +46,21 @@ public final class MergedSweeps {
         sweep.replayCommand(line.seed()).equals(line.replayCommand()),
         "this run has different options than earlier runs of the same test: "
             + line.replayCommand());
+    requireSameModule(line);
     Run run = line.toRun();
     MergedSeeds seeds = seedsByTest.computeIfAbsent(line.test(), unused -> new MergedSeeds());
     if (seeds.add(line, sweep.passes(run))) {
       sweep.add(run);
     }
+  }
+
+  /** Two shards may have used the same path before and after a change of the node's source. */
+  private void requireSameModule(SweepLine line) {
+    String earlier = moduleSha256ByTest.putIfAbsent(line.test(), line.moduleSha256());
+    UserError.throwUnless(
+        earlier == null || earlier.equals(line.moduleSha256()),
+        "this run used a different module than earlier runs of the same test; build the module"
+            + " once, and give it to all shards with --bin");
   }
 
   /** Returns a function that substitutes another seed into the line's replay command. */

@@ -1,5 +1,6 @@
 package dev.glomers.cli.sweep;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param plannedSeeds the number of seeds for each test in all shards together, or 0 if the sweep
  *     had no fixed number
  * @param plannedTests the names of all tests of the command that made this run
+ * @param moduleSha256 the hash of the WebAssembly module that the nodes ran, or else empty
  */
 @RegisterForReflection
 public record SweepLine(
@@ -73,7 +75,8 @@ public record SweepLine(
     String version,
     String shard,
     @JsonProperty("seeds") long plannedSeeds,
-    @JsonProperty("tests") List<String> plannedTests) {
+    @JsonProperty("tests") List<String> plannedTests,
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) String moduleSha256) {
   private static final int FORMAT = 1;
 
   /**
@@ -85,7 +88,7 @@ public record SweepLine(
 
   /** Describes a run that is not part of a sharded sweep. */
   public static SweepLine of(Sweep sweep, Run run) {
-    return of(sweep, run, Shard.WHOLE, 0, List.of());
+    return of(sweep, run, Shard.WHOLE, 0, List.of(), "");
   }
 
   /**
@@ -93,7 +96,12 @@ public record SweepLine(
    * that {@code merge} can detect missing results from any single line.
    */
   public static SweepLine of(
-      Sweep sweep, Run run, Shard shard, long plannedSeeds, List<String> plannedTests) {
+      Sweep sweep,
+      Run run,
+      Shard shard,
+      long plannedSeeds,
+      List<String> plannedTests,
+      String moduleSha256) {
     return new SweepLine(
         sweep.testCase().name(),
         run.seed(),
@@ -119,7 +127,8 @@ public record SweepLine(
         BuildVersion.text(),
         shard.toString(),
         plannedSeeds,
-        plannedTests);
+        plannedTests,
+        moduleSha256);
   }
 
   /**
