@@ -26,9 +26,9 @@ import picocli.CommandLine.Spec;
       "Combine the results of several sweeps.",
       "The command reads the output of glomers simulate --json, and produces one table and"
           + " one exit status. All lines must come from the same version of glomers, and all lines"
-          + " of one test must have the same options and module. A seed that ran twice counts once. Missing"
-          + " seeds and tests are reported. If a test has no results at all and no run failed, the"
-          + " exit status is 2."
+          + " of one test must have the same options and module. A seed that ran twice counts"
+          + " once. Missing seeds and tests are reported. If a test has no results at all and no"
+          + " run failed, the exit status is 2."
     },
     footer = {
       "glomers merge shard-*.jsonl",

@@ -128,12 +128,17 @@ class MaelstromRulesTest {
     assertThat(run.maelstrom()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
+  /** Runs a node whose replies omit all micro-operations. Only our client rejects such replies. */
+  private static Run runWithEmptyTxnReplies(OfficialTest test) {
+    Challenge skipsAllOperations =
+        (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(List.of()));
+    return Simulation.of(test, collaborators -> skipsAllOperations).run(1);
+  }
+
   @Test
   void verdictIsUnknownIfOnlyOurClientRejectsTheReplies() {
     OfficialTest test = OfficialTest.of("txn-rw-register").nodeCount(1).timeLimit(1).build();
-    Challenge skipsAllOperations =
-        (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(List.of()));
-    Run run = Simulation.of(test, collaborators -> skipsAllOperations).run(1);
+    Run run = runWithEmptyTxnReplies(test);
     assertThat(run.anomalies())
         .filteredOn(anomaly -> anomaly.kind().equals("malformed-reply"))
         .isNotEmpty()
@@ -149,9 +154,7 @@ class MaelstromRulesTest {
             .timeLimit(1)
             .availability(Optional.of("total"))
             .build();
-    Challenge skipsAllOperations =
-        (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(List.of()));
-    Run run = Simulation.of(test, collaborators -> skipsAllOperations).run(1);
+    Run run = runWithEmptyTxnReplies(test);
     assertThat(run.anomalies())
         .filteredOn(anomaly -> anomaly.kind().equals("availability"))
         .singleElement()

@@ -2,7 +2,6 @@ package dev.glomers.cli.module;
 
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.SavedModule;
-import dev.glomers.part.BuildVersion;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
@@ -48,7 +47,7 @@ public final class ModuleReplay {
     if (hasModuleChanged) {
       System.err.println("glomers: the module has changed since this failure was saved");
     }
-    return hasModuleChanged || !failure.version().equals(BuildVersion.text())
+    return hasModuleChanged || !failure.isFromThisVersion()
         ? Optional.of(new ModuleReplay(failure, module, hasModuleChanged))
         : Optional.empty();
   }

@@ -54,7 +54,7 @@ public final class MergedSweeps {
     }
   }
 
-  /** Two shards may have used the same path before and after a change of the node's source. */
+  /** Compares the hashes of the modules, because a module may be rebuilt at the same path. */
   private void requireSameModule(SweepLine line) {
     String earlier = moduleSha256ByTest.putIfAbsent(line.test(), line.moduleSha256());
     UserError.throwUnless(

@@ -1,5 +1,6 @@
 package dev.glomers.cli.sweep;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -112,6 +113,12 @@ public record SavedFailure(
     }
   }
 
+  /** Returns whether the running version of Glomers saved this failure. */
+  @JsonIgnore
+  public boolean isFromThisVersion() {
+    return version.equals(BuildVersion.text());
+  }
+
   /**
    * Returns a warning if another version saved this failure and the replay did not reproduce it.
    * The same seed may produce a different run in another version.
@@ -119,7 +126,7 @@ public record SavedFailure(
    * @param found the anomalies that the replay found
    */
   public Optional<String> versionWarning(List<Anomaly> found) {
-    if (version.equals(BuildVersion.text()) || recursIn(found)) {
+    if (isFromThisVersion() || recursIn(found)) {
       return Optional.empty();
     }
     return Optional.of(
