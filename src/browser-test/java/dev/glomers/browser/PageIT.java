@@ -4,10 +4,11 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** End-to-end tests that operate the visualizer in a real browser, with mouse and keyboard. */
+@Requires(Tool.CHROMIUM)
 class PageIT {
   /** Address options for a short run without faults. */
   private static final String NO_FAULTS = "&v=2&rate=10&latency=60&nemesis=none&time-limit=4";
@@ -72,9 +74,9 @@ class PageIT {
   }
 
   @Test
+  @Requires(Tool.FIREFOX)
   void linkCopiedInFirefoxOpensTheSameRunInChromium() {
-    try (Browser firefox =
-            Tab.launchFirefox(driver).orElseGet(() -> abort("no firefox-esr on the path"));
+    try (Browser firefox = Tab.launchFirefox(driver);
         Tab other = new Tab(firefox)) {
       Object run = takeTour(other);
       tab.open(other.clickAndReadClipboard("#link"));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.page.Recording;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
@@ -29,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the pictures of the data against short runs whose requests the tests choose. */
+@Requires(Tool.CHROMIUM)
 class PicturesIT {
   /** Address options for a run in which only the injected requests and faults happen. */
   private static final String NO_WORKLOAD = "&v=2&rate=0&latency=50&nemesis=none&time-limit=6";

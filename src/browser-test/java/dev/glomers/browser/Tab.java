@@ -9,14 +9,12 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import java.io.File;
-import java.nio.file.Files;
+import dev.glomers.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -44,29 +42,16 @@ final class Tab implements AutoCloseable {
         new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
   }
 
-  /** Launches Chromium from the PATH, or else Chrome from its standard location. */
   static Browser launchChromium(Playwright driver) {
-    LaunchOptions options = new LaunchOptions();
-    findOnPath("chromium")
-        .ifPresentOrElse(options::setExecutablePath, () -> options.setChannel("chrome"));
-    return driver.chromium().launch(options);
+    return driver.chromium().launch(optionsFor(Tool.CHROMIUM));
   }
 
-  static Optional<Browser> launchFirefox(Playwright driver) {
-    return findOnPath("firefox-esr")
-        .map(
-            program ->
-                driver
-                    .firefox()
-                    .launch(
-                        new LaunchOptions().setChannel("moz-firefox").setExecutablePath(program)));
+  static Browser launchFirefox(Playwright driver) {
+    return driver.firefox().launch(optionsFor(Tool.FIREFOX).setChannel("moz-firefox"));
   }
 
-  private static Optional<Path> findOnPath(String program) {
-    return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .map(directory -> Path.of(directory, program))
-        .filter(Files::isExecutable)
-        .findFirst();
+  private static LaunchOptions optionsFor(Tool browser) {
+    return new LaunchOptions().setExecutablePath(browser.executable().orElseThrow());
   }
 
   /**

@@ -1,8 +1,9 @@
 package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.cli.sweep.TestText;
 import java.nio.file.Path;
 import java.util.Map;
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks how the built application finds the width of its output. */
+@Requires(Tool.PYTHON)
 class TerminalWidthIT {
   /** A Python program that runs a shell command in a pseudo-terminal, and copies its output. */
   private static final String IN_TERMINAL =
@@ -27,7 +29,6 @@ class TerminalWidthIT {
 
   private int widestLineInTerminalOf120Columns(String command) throws Exception {
     Shell shell = new Shell(directory, Map.of());
-    assumeTrue(shell.run("", "sh", "-c", "python3 -V").status() == 0, "Python is installed");
     String output =
         shell.output("python3", "-c", IN_TERMINAL, "unset COLUMNS; stty cols 120; " + command);
     return output.lines().mapToInt(String::length).max().orElseThrow();
