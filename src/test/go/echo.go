@@ -6,8 +6,6 @@ import (
 	"net"
 	"os"
 	"os/signal"
-	"runtime"
-	"runtime/metrics"
 	"time"
 )
 
@@ -58,17 +56,6 @@ func reportHost(n *Node) {
 func reportRandom(n *Node) {
 	echo(n)
 	log.Print("random=", rand.Int63())
-}
-
-// reportStacks logs the size of a new goroutine's stack, before and after Go adapts that size.
-func reportStacks(n *Node) {
-	echo(n)
-	size := []metrics.Sample{{Name: "/gc/stack/starting-size:bytes"}}
-	metrics.Read(size)
-	before := size[0].Value.Uint64()
-	runtime.GC()
-	metrics.Read(size)
-	log.Printf("stacks=%d,%d", before, size[0].Value.Uint64())
 }
 
 // reportClock logs when the wall clock has moved away from the monotonic clock.

@@ -23,7 +23,6 @@ var behaviors = map[string]func(*Node){
 	"report-random": reportRandom,
 	"pid-ids":       idsFromProcessID,
 	"report-clock":  reportClock,
-	"report-stacks": reportStacks,
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,

@@ -152,12 +152,6 @@ class WasmPlatformTest {
   }
 
   @Test
-  void goroutinesStartWithLargerStacks() throws IOException {
-    assertThat(logOfSweep(ECHO, "report-stacks"))
-        .anyMatch(line -> line.contains("stacks=8192,8192"));
-  }
-
-  @Test
   void variationChangesTheTraceOfASeed() throws IOException {
     List<String> varied = new ArrayList<>();
     Simulation.of(ECHO, new WasmPlatform(shared("report-random"), 1))

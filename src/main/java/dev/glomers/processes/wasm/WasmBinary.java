@@ -39,7 +39,6 @@ final class WasmBinary {
   private static final int FUNCTION_NAMES_SUBSECTION = 1;
   private static final int MUTABLE = 1;
   private static final int HAS_MAXIMUM = 1;
-  private static final int ACTIVE_SEGMENT = 0;
 
   /** The contents of the standard sections by ID, in the order of the file. */
   private final Map<Integer, byte[]> sections = new LinkedHashMap<>();
@@ -176,13 +175,6 @@ final class WasmBinary {
     int typeIndex = append(TYPE_SECTION, type);
     bodies.add(body.toByteArray());
     return imports().size() + append(FUNCTION_SECTION, new ByteOutput().unsigned(typeIndex));
-  }
-
-  /** Overrides the initial contents of the memory at an address. */
-  void addData(int address, byte[] bytes) {
-    append(
-        DATA_SECTION,
-        new ByteOutput().bytes(ACTIVE_SEGMENT, I32_CONST).signed(address).bytes(END).sized(bytes));
   }
 
   /** Returns whether the initial contents of the memory contain an ASCII text. */

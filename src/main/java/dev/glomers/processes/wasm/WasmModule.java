@@ -9,8 +9,7 @@ import java.util.Optional;
 
 /**
  * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
- * module, and applies {@link GoSystemCalls}, {@link GoJumps}, {@link GoStacks} and {@link
- * GoPreemption} to a Go module.
+ * module, and applies {@link GoSystemCalls}, {@link GoJumps} and {@link GoPreemption} to a Go module.
  */
 public final class WasmModule {
   /** The most memory that one guest may use. */
@@ -39,9 +38,7 @@ public final class WasmModule {
       GoSystemCalls.replaceIn(binary);
       GoJumps.shorten(binary);
     }
-    boolean hasKnownGoRuntime = preemptionObstacle.isEmpty();
-    if (hasKnownGoRuntime) {
-      GoStacks.enlarge(binary);
+    if (preemptionObstacle.isEmpty()) {
       GoPreemption.addTo(binary);
     }
     code = binary.toByteArray();
