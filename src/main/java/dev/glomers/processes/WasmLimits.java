@@ -4,7 +4,9 @@ import dev.glomers.processes.wasm.Step;
 import dev.glomers.processes.wasm.WasmException;
 import dev.glomers.processes.wasm.WasmModule;
 import dev.glomers.simulation.evidence.StderrExcerpt;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /**
@@ -22,12 +24,14 @@ final class WasmLimits {
   private static final Pattern OUT_OF_MEMORY =
       Pattern.compile("out of memory|memory allocation of \\d+ bytes failed");
 
-  /** The errors of Go and Rust for a file, thread, process or connection that a guest lacks. */
+  /**
+   * The errors with which the standard libraries of Go and Rust refuse a request themselves. The
+   * engine cannot notice such a request if the library's function is inlined or has no name.
+   */
   private static final Pattern MISSING_FEATURE =
       Pattern.compile(
-          "No such file or directory|[Nn]ot implemented (on|for) wasip1|Connection refused"
-              + "|unknown time zone|executable file not found"
-              + "|failed to spawn thread|not supported on this platform");
+          "[Nn]ot implemented (on|for) wasip1|Connection refused|unknown time zone"
+              + "|executable file not found|failed to spawn thread|not supported on this platform");
 
   private WasmLimits() {}
 
@@ -82,10 +86,33 @@ final class WasmLimits {
     }
   }
 
-  /** Throws if IDs may have collided only because all nodes have the same process ID. */
-  static void checkAnomaly(String workload, String anomalyKind, WasmModule module) {
-    boolean isDuplicateId = workload.equals("unique-ids") && anomalyKind.equals("duplicate");
-    if (isDuplicateId && module.mayHaveFixedProcessId()) {
+  /**
+   * Throws if a node of a failed run was refused a request that a native process is granted.
+   *
+   * @param refusal the node's {@linkplain Step.Result#refusal refusal}
+   * @param anomaly the first anomaly of the run
+   */
+  static void checkRefusal(String node, String refusal, Anomaly anomaly) {
+    if (!refusal.isEmpty()) {
+      throw limit(
+          "%s tried to %s, which a simulated node cannot do. That may be why the run failed (%s: %s)"
+              .formatted(
+                  node,
+                  StdoutLine.abbreviate(refusal),
+                  anomaly.kind(),
+                  StdoutLine.abbreviate(anomaly.words().lines().findFirst().orElse(""))));
+    }
+  }
+
+  /**
+   * Throws if IDs may have collided only because all nodes have the same process ID. The engine
+   * cannot report that as a refusal, because a plain build replaces the call with a constant.
+   */
+  static void checkProcessIds(String workload, List<Anomaly> anomalies, WasmModule module) {
+    boolean hasDuplicateId =
+        workload.equals("unique-ids")
+            && anomalies.stream().anyMatch(anomaly -> anomaly.kind().equals("duplicate"));
+    if (hasDuplicateId && module.mayHaveFixedProcessId()) {
       throw new CannotSimulateException(
           "the nodes issued an ID twice, but that may be because os.Getpid returns 3 on every node"
               + " after a plain go build. To get a verdict, use --go instead of --bin, or build"

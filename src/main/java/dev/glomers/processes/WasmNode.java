@@ -5,6 +5,7 @@ import dev.glomers.processes.wasm.Step.Outcome;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.World;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -36,6 +37,9 @@ final class WasmNode extends ProgramNode {
   private final WasmTiming timing;
   private final Stalls stalls;
   private long wallClockOffsetNanos;
+
+  /** The {@linkplain Step.Result#refusal refusal} that the latest step has reported. */
+  private String refusal = "";
 
   /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
   private Guest guest = new Guest(0);
@@ -155,6 +159,7 @@ final class WasmNode extends ProgramNode {
     Step.Result result = cluster.step(request);
     // The watchdog may have ended the engine, so no other node may take a step before this check.
     WasmLimits.checkStep(id(), result, cluster.module());
+    refusal = result.refusal();
     guest.nextEvent =
         world.clock.after(WasmTiming.stepNanos(result.elapsedNanos()), () -> endStep(result));
   }
@@ -198,6 +203,12 @@ final class WasmNode extends ProgramNode {
 
   private void reportExit(int status) {
     abortRun(new ProtocolViolation.Exited(id(), status, guest.stderrBuffer.explainExit()));
+  }
+
+  @Override
+  public void requireFairRun(String workload, List<Anomaly> anomalies) {
+    WasmLimits.checkRefusal(id(), refusal, anomalies.get(0));
+    WasmLimits.checkProcessIds(workload, anomalies, cluster.module());
   }
 
   @Override

@@ -69,11 +69,6 @@ public record WasmPlatform(EnginePool engines, int variation) implements Platfor
   }
 
   @Override
-  public void requireNodesAtFault(String workload, String anomalyKind) {
-    WasmLimits.checkAnomaly(workload, anomalyKind, engines.module());
-  }
-
-  @Override
   public List<String> faults() {
     boolean canPreempt = engines.module().preemptionObstacle().isEmpty();
     return GO_FAULTS.stream()

@@ -62,7 +62,6 @@ final class Execution {
   private static final long WIND_DOWN_NANOS = NANOS_PER_SECOND / 2;
 
   private final OfficialTest test;
-  private final Platform platform;
   private final Clock clock;
   private final CoverageTracker coverage;
   private final World world;
@@ -95,7 +94,6 @@ final class Execution {
   Execution(
       OfficialTest test, Platform platform, CoverageTracker coverage, long seed, Trace trace) {
     this.test = test;
-    this.platform = platform;
     this.coverage = coverage;
     clock = platform.clock();
     LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
@@ -160,6 +158,7 @@ final class Execution {
     try {
       Run run = runAndCheck();
       if (!run.valid()) {
+        servers.nodes().forEach(node -> node.requireFairRun(test.workload(), run.anomalies()));
         servers.requestThreadDumps();
       }
       return run;
@@ -301,9 +300,6 @@ final class Execution {
     if (findings.anomalies().stream().map(Anomaly::kind).anyMatch(this::mayBeCausedBySeqKv)) {
       findings.removeKinds(this::mayBeCausedBySeqKv);
       findings.skip(SkippedCheck.Simple.SEQ_KV_WENT_BACK);
-    }
-    for (Anomaly anomaly : findings.anomalies()) {
-      platform.requireNodesAtFault(test.workload(), anomaly.kind());
     }
     return findings;
   }

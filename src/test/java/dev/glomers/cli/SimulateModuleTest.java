@@ -109,7 +109,6 @@ class SimulateModuleTest extends ModuleFixture {
     "large-nodes, Together they may use",
     "executable, Executable not implemented",
     "huge-file, main.growFile",
-    "missing-file, node.conf",
     "blocking-stdin, blocking mode",
     "storm, message storm"
   })

@@ -61,6 +61,16 @@ final class ByteInput {
     return bytes;
   }
 
+  /** Moves behind the next occurrence of the given bytes, and returns whether there is one. */
+  boolean skipPast(int... expected) {
+    for (; hasRemaining(); readByte()) {
+      if (skipIfNext(expected)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Skips the given bytes if they come next, and returns whether they did. */
   boolean skipIfNext(int... expected) {
     if (expected.length > buffer.remaining()) {

@@ -25,10 +25,12 @@ public final class Engine implements AutoCloseable {
       List.of(
           "engine.mjs",
           "byte-queue.mjs",
+          "environment.mjs",
           "errno.mjs",
           "files.mjs",
           "guest.mjs",
           "memory.mjs",
+          "refusals.mjs",
           "stack-trace.mjs",
           "suspension.mjs",
           "wasi.mjs",

@@ -67,6 +67,10 @@ public final class GoCompiler {
                 "build",
                 "-trimpath",
                 "-buildvcs=false",
+                // GoStubs finds only the functions of these packages that have not been inlined.
+                "-gcflags=net=-l",
+                "-gcflags=os/exec=-l",
+                // The module records only its last -gcflags, and GoSystemCalls looks for this one.
                 KEEP_SYSTEM_CALLS,
                 "-o",
                 output.toString(),

@@ -22,8 +22,6 @@ import static dev.glomers.processes.wasm.Opcodes.IF;
 import static dev.glomers.processes.wasm.Opcodes.LOCAL_GET;
 import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -117,7 +115,6 @@ final class GoPreemption {
     ByteOutput takesOneI32 = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 0);
     int maybePreempt = module.addFunction(takesOneI32, maybePreempt(threshold, random, count));
 
-    List<byte[]> bodies = module.bodies();
     module
         .functionNames()
         .forEach(
@@ -130,7 +127,8 @@ final class GoPreemption {
                         .bytes(I32_CONST, isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES, CALL)
                         .unsigned(maybePreempt)
                         .bytes(END);
-                bodies.set(position, insertBeforeStackCheck(bodies.get(position), call));
+                findStackCheck(module.bodies().get(position))
+                    .ifPresent(offset -> module.insertCode(position, offset, call));
               }
             });
   }
@@ -162,18 +160,6 @@ final class GoPreemption {
         // count++
         .bytes(GLOBAL_GET, count, I32_CONST, 1, I32_ADD, GLOBAL_SET, count)
         .bytes(END);
-  }
-
-  private static byte[] insertBeforeStackCheck(byte[] body, ByteOutput code) {
-    OptionalInt position = findStackCheck(body);
-    if (position.isEmpty()) {
-      return body;
-    }
-    return new ByteOutput()
-        .bytes(Arrays.copyOfRange(body, 0, position.getAsInt()))
-        .bytes(code.toByteArray())
-        .bytes(Arrays.copyOfRange(body, position.getAsInt(), body.length))
-        .toByteArray();
   }
 
   /** Returns the position of a function's stack check, or empty if it has none that can preempt. */

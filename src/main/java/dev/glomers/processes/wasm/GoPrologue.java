@@ -39,10 +39,7 @@ import java.util.List;
 record GoPrologue(int openBlocks, int loopLevel, List<Integer> targetLevels) {
   /** Reads the local variables and the prologue, and leaves the input at the next instruction. */
   static GoPrologue read(ByteInput in) {
-    for (int groups = in.readUnsigned(); groups > 0; groups--) {
-      in.readUnsigned(); // The number of local variables in the group
-      in.readByte(); // Their type
-    }
+    skipLocalVariables(in);
     in.skipIfNext(GLOBAL_GET, 0, LOCAL_SET, 1); // A local variable caches the stack pointer.
     int openBlocks = skipBlocks(in);
     int loopLevel = in.skipIfNext(LOOP, NO_RESULT) ? openBlocks++ : -1;
@@ -54,6 +51,14 @@ record GoPrologue(int openBlocks, int loopLevel, List<Integer> targetLevels) {
       }
     }
     return new GoPrologue(openBlocks, loopLevel, targetLevels);
+  }
+
+  /** Skips the declarations with which the code of every function begins. */
+  static void skipLocalVariables(ByteInput in) {
+    for (int groups = in.readUnsigned(); groups > 0; groups--) {
+      in.readUnsigned(); // The number of local variables in the group
+      in.readByte(); // Their type
+    }
   }
 
   private static int skipBlocks(ByteInput in) {

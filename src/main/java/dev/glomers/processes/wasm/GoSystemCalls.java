@@ -5,8 +5,10 @@ import static dev.glomers.processes.wasm.Opcodes.GLOBAL_GET;
 import static dev.glomers.processes.wasm.Opcodes.GLOBAL_SET;
 import static dev.glomers.processes.wasm.Opcodes.I32_ADD;
 import static dev.glomers.processes.wasm.Opcodes.I32_CONST;
+import static dev.glomers.processes.wasm.Opcodes.I64_CONST;
 import static dev.glomers.processes.wasm.Opcodes.I64_EXTEND_I32_U;
 import static dev.glomers.processes.wasm.Opcodes.I64_STORE;
+import static dev.glomers.processes.wasm.Opcodes.I64_STORE32;
 
 import java.util.Set;
 
@@ -20,6 +22,9 @@ import java.util.Set;
  *   <li>{@code os.Getpid} returns 3 on every node. The replacement returns a number that the engine
  *       draws for each guest. A plain {@code go build} inlines the 3, so this replacement needs the
  *       flag of {@link GoCompiler}.
+ *   <li>{@code runtime.NumCPU} returns 1, so a pool with half as many workers would be empty. The
+ *       replacement returns 4. Go still uses one processor, because the engine sets {@code
+ *       GOMAXPROCS}.
  * </ul>
  */
 final class GoSystemCalls {
@@ -28,6 +33,11 @@ final class GoSystemCalls {
       Set.of("os_signal.loop", "os_signal.signalWaitUntilIdle");
 
   private static final String GETPID = "syscall.Getpid";
+
+  /** The function that stores the number of processors in the variable that NumCPU reads. */
+  private static final String INITIALIZE_RUNTIME = "runtime.osinit";
+
+  private static final byte PROCESSOR_COUNT = 4;
 
   /** The index of the global variable that holds the top of the goroutine's stack. */
   private static final int STACK_POINTER = 0;
@@ -65,8 +75,22 @@ final class GoSystemCalls {
                         .bytes(GLOBAL_GET, STACK_POINTER, GLOBAL_GET, processId, I64_EXTEND_I32_U)
                         .bytes(I64_STORE, 3, RETURN_ADDRESS_BYTES);
                 module.bodies().set(position, function(storeResult));
+              } else if (name.equals(INITIALIZE_RUNTIME)) {
+                raiseProcessorCount(module.bodies().get(position));
               }
             });
+  }
+
+  /** Changes the constant of a function's only assignment of 1 to a 32-bit variable. */
+  private static void raiseProcessorCount(byte[] body) {
+    int[] storeOne = {I64_CONST, 1, I64_STORE32};
+    ByteInput in = new ByteInput(body);
+    if (in.skipPast(storeOne)) {
+      int constantOffset = in.position() - storeOne.length + 1;
+      if (!in.skipPast(storeOne)) {
+        body[constantOffset] = PROCESSOR_COUNT;
+      }
+    }
   }
 
   /**

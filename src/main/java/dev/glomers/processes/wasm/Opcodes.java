@@ -13,11 +13,14 @@ final class Opcodes {
   static final int BR_TABLE = 0x0e;
   static final int CALL = 0x10;
   static final int CALL_INDIRECT = 0x11;
+  static final int DROP = 0x1a;
   static final int LOCAL_GET = 0x20;
   static final int LOCAL_SET = 0x21;
+  static final int LOCAL_TEE = 0x22;
   static final int GLOBAL_GET = 0x23;
   static final int GLOBAL_SET = 0x24;
   static final int I32_LOAD = 0x28;
+  static final int I64_LOAD = 0x29;
   static final int I64_STORE = 0x37;
   static final int I64_STORE32 = 0x3e;
   static final int MEMORY_SIZE = 0x3f;
@@ -25,6 +28,7 @@ final class Opcodes {
   static final int I64_CONST = 0x42;
   static final int F32_CONST = 0x43;
   static final int F64_CONST = 0x44;
+  static final int I32_EQZ = 0x45;
   static final int I32_EQ = 0x46;
   static final int I32_LE_U = 0x4d;
   static final int I32_GE_U = 0x4f;
@@ -48,7 +52,7 @@ final class Opcodes {
 
   /** The other instructions without operands: unreachable, nop, else, end, return, drop, select. */
   private static final Set<Integer> PLAIN_INSTRUCTIONS =
-      Set.of(0x00, 0x01, 0x05, END, 0x0f, 0x1a, 0x1b);
+      Set.of(0x00, 0x01, 0x05, END, 0x0f, DROP, 0x1b);
 
   private Opcodes() {}
 

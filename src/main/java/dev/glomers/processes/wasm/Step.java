@@ -79,6 +79,8 @@ public final class Step {
    * @param elapsedNanos how far the guest's clocks have advanced during the step
    * @param memoryMib the size of the guest's memory
    * @param detail the text of a trap, or the name of the responsible function; may be empty
+   * @param refusal the first request that the engine has refused the node during this run, and that
+   *     a native process would be granted, such as "start a program"; empty if there is none
    */
   @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
   public record Result(
@@ -89,7 +91,8 @@ public final class Step {
       int memoryMib,
       byte[] stdout,
       byte[] stderr,
-      String detail) {
+      String detail,
+      String refusal) {
     private static final Outcome[] OUTCOMES = Outcome.values();
 
     static Result decode(byte[] frame) {
@@ -102,15 +105,23 @@ public final class Step {
       byte[] stdout = new byte[in.getInt()];
       byte[] stderr = new byte[in.getInt()];
       byte[] detail = new byte[in.getInt()];
-      in.get(stdout).get(stderr).get(detail);
-      String text = new String(detail, StandardCharsets.UTF_8);
+      byte[] refusal = new byte[in.getInt()];
+      in.get(stdout).get(stderr).get(detail).get(refusal);
       return new Result(
-          outcome, value, elapsedNanos, preemptionCount, memoryMib, stdout, stderr, text);
+          outcome,
+          value,
+          elapsedNanos,
+          preemptionCount,
+          memoryMib,
+          stdout,
+          stderr,
+          new String(detail, StandardCharsets.UTF_8),
+          new String(refusal, StandardCharsets.UTF_8));
     }
 
     /** Stands for a step that the engine's watchdog has ended. */
     static Result spinningIn(String function) {
-      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function);
+      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "");
     }
   }
 }

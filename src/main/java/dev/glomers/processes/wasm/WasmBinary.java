@@ -147,6 +147,17 @@ final class WasmBinary {
     return bodies;
   }
 
+  /** Inserts instructions into the function at a position in {@link #bodies}. */
+  void insertCode(int position, int offset, ByteOutput instructions) {
+    byte[] body = bodies.get(position);
+    ByteOutput edited =
+        new ByteOutput()
+            .bytes(Arrays.copyOfRange(body, 0, offset))
+            .bytes(instructions.toByteArray())
+            .bytes(Arrays.copyOfRange(body, offset, body.length));
+    bodies.set(position, edited.toByteArray());
+  }
+
   /** Lowers the maximum size of the memory, in pages of 64 KiB, but not below its initial size. */
   void limitMemory(int maxPages) {
     ByteInput in = read(MEMORY_SECTION);

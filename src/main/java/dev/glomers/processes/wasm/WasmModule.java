@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
- * module, and applies {@link GoSystemCalls}, {@link GoJumps} and {@link GoPreemption} to a Go module.
+ * module, and applies {@link GoSystemCalls}, {@link GoJumps}, {@link GoPreemption} and {@link
+ * GoStubs} to a Go module.
  */
 public final class WasmModule {
   /** The most memory that one guest may use. */
@@ -40,6 +41,9 @@ public final class WasmModule {
     }
     if (preemptionObstacle.isEmpty()) {
       GoPreemption.addTo(binary);
+    }
+    if (isGo) {
+      GoStubs.reportCalls(binary);
     }
     code = binary.toByteArray();
   }

@@ -23,11 +23,4 @@ public interface Platform {
 
   /** Returns the names of the faults that can be injected into this platform's nodes. */
   List<String> faults();
-
-  /**
-   * Is called for each anomaly that the checker of a workload has found.
-   *
-   * @throws CannotSimulateException if this platform may have caused the anomaly in correct nodes
-   */
-  default void requireNodesAtFault(String workload, String anomalyKind) {}
 }

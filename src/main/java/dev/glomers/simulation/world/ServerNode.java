@@ -5,6 +5,7 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Network;
 import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.workload.Anomaly;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,6 +75,14 @@ public abstract class ServerNode {
 
   /** Called when a set-up request of the workload, such as {@code topology}, has failed. */
   public void onSetUpFailed(String requestType, Throwable failure) {}
+
+  /**
+   * Called at the end of a run that has anomalies.
+   *
+   * @throws CannotSimulateException if a limit of this node's platform may have caused the
+   *     anomalies
+   */
+  public void requireFairRun(String workload, List<Anomaly> anomalies) {}
 
   /** Returns false while the simulation has to wait for this node's reply to {@code init}. */
   protected boolean isReady() {

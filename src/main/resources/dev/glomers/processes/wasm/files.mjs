@@ -2,9 +2,15 @@
 
 import { Errno, failUnless } from "./errno.mjs";
 
+/** @import { Guest } from "./guest.mjs" */
+/** @import { Refusals } from "./refusals.mjs" */
+
 /** A regular file or a directory. */
 export class Inode {
   size = 0;
+
+  /** The time of the last modification, on the wall clock. */
+  modifiedNanos = 0n;
 
   /** The contents, followed by zeros. */
   #bytes = new Uint8Array(0);
@@ -21,8 +27,7 @@ export class Inode {
   /**
    * Fills a buffer as far as the file reaches, and returns the number of bytes read.
    *
-   * @param {Uint8Array} buffer
-   * @param {number} position
+   * @type {(buffer: Uint8Array, position: number, reader: Guest) => number}
    */
   read(buffer, position) {
     const available = this.#bytes.subarray(position, Math.min(this.size, position + buffer.length));
@@ -45,6 +50,9 @@ export class Inode {
       const larger = new Uint8Array(Math.max(size, 2 * this.#bytes.length));
       larger.set(this.#bytes);
       this.#bytes = larger;
+    } else if (size < this.#bytes.length / 4) {
+      // The limit on files counts their sizes, so a truncated file must give its memory back.
+      this.#bytes = this.#bytes.slice(0, size);
     }
     this.#bytes.fill(0, size, this.size);
     this.size = size;
@@ -56,6 +64,15 @@ class NullDevice extends Inode {
   write() {}
 }
 
+/** The file /dev/urandom, which yields the seeded random numbers of the guest that reads it. */
+class RandomDevice extends NullDevice {
+  /** @type {Inode["read"]} */
+  read(buffer, _position, reader) {
+    buffer.set(reader.randomBytes(buffer.length));
+    return buffer.length;
+  }
+}
+
 /**
  * A tree of files, addressed by normalized absolute paths. Creating a file also creates its missing
  * parent directories, because a node may log to a directory that only its author's machine has.
@@ -64,11 +81,16 @@ export class FileSystem {
   /** @type {Map<string, Inode>} */
   #inodes = new Map();
   #createdCount = 0;
+  #refusals;
 
-  constructor() {
+  /** @param {Refusals} refusals learns of each file that the node looks for in vain */
+  constructor(refusals) {
+    this.#refusals = refusals;
     this.create("/tmp", true);
     this.create("/dev", true);
     this.#inodes.set("/dev/null", new NullDevice(++this.#createdCount, false));
+    this.#inodes.set("/dev/random", new RandomDevice(++this.#createdCount, false));
+    this.#inodes.set("/dev/urandom", new RandomDevice(++this.#createdCount, false));
   }
 
   /** @param {string} path */
@@ -79,6 +101,9 @@ export class FileSystem {
   /** @param {string} path */
   get(path) {
     const inode = this.#inodes.get(path);
+    if (inode === undefined) {
+      this.#refusals.addMissingFile(path);
+    }
     failUnless(inode !== undefined, Errno.NOENT);
     return inode;
   }
@@ -92,7 +117,7 @@ export class FileSystem {
     failUnless(!this.has(path), Errno.EXIST);
     this.#createParentOf(path);
     const inode = new Inode(++this.#createdCount, isDirectory);
-    this.#inodes.set(path, inode);
+    this.#link(path, inode);
     return inode;
   }
 
@@ -132,9 +157,15 @@ export class FileSystem {
     for (const [path, inode] of [...this.#inodes]) {
       if (path === from || path.startsWith(from + "/")) {
         this.#inodes.delete(path);
-        this.#inodes.set(to + path.slice(from.length), inode);
+        this.#link(to + path.slice(from.length), inode);
       }
     }
+  }
+
+  /** @type {(path: string, inode: Inode) => void} */
+  #link(path, inode) {
+    this.#inodes.set(path, inode);
+    this.#refusals.withdrawFile(path);
   }
 
   /** @param {string} path */
@@ -145,9 +176,9 @@ export class FileSystem {
     }
   }
 
-  /** Returns the size of all files together. */
-  totalSize() {
-    return [...this.#inodes.values()].reduce((sum, inode) => sum + inode.size, 0);
+  /** Returns the files and directories that have a path. */
+  inodes() {
+    return this.#inodes.values();
   }
 }
 

@@ -4,6 +4,7 @@
 import { createCipheriv } from "node:crypto";
 import { ByteQueue } from "./byte-queue.mjs";
 import { FileSystem } from "./files.mjs";
+import { Refusals } from "./refusals.mjs";
 import { ownFunctionIn } from "./stack-trace.mjs";
 import { wasiImports } from "./wasi.mjs";
 import { Outcome } from "./wire.mjs";
@@ -63,8 +64,8 @@ class Replaced extends Error {
 }
 
 /**
- * Runs one guest after another for a node, and never returns. The node's files survive a kill, but
- * not the end of a run.
+ * Runs one guest after another for a node, and never returns. The node's files and refusals survive
+ * a kill, but not the end of a run.
  *
  * @param {Program} program
  * @param {StepRequest | Promise<StepRequest>} firstRequest
@@ -74,9 +75,10 @@ export async function runNode(program, firstRequest, suspension) {
   let request = await firstRequest;
   for (;;) {
     const { run } = request;
-    const files = new FileSystem();
+    const refusals = new Refusals();
+    const files = new FileSystem(refusals);
     while (request.run === run) {
-      request = await new Guest(request, suspension).run(program, files);
+      request = await new Guest(request, suspension, refusals).run(program, files);
     }
   }
 }
@@ -98,8 +100,10 @@ export class Guest {
   /**
    * @param {StepRequest} request the request for the first step
    * @param {Suspension} suspension
+   * @param {Refusals} refusals
    */
-  constructor(request, suspension) {
+  constructor(request, suspension, refusals) {
+    this.refusals = refusals;
     this.#request = request;
     this.#suspension = suspension;
     // A cipher in counter mode turns a key into an endless and repeatable stream of random bytes.
@@ -228,6 +232,7 @@ export class Guest {
       memoryMib: this.#exports.memory === undefined ? 0 : this.memory.byteLength >>> 20,
       stdout: this.stdout.take(this.stdout.length),
       stderr: this.stderr.take(this.stderr.length),
+      refusal: this.refusals.first,
     });
   }
 

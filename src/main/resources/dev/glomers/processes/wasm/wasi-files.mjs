@@ -27,7 +27,7 @@ const ALL_RIGHTS = (1 << 30) - 1;
 const FILESTAT_BYTES = 64;
 const DIRENT_BYTES = 24;
 
-/** Each public method is the WASI call of the same name. Results go to "Out" addresses. */
+/** Each method in snake case is the WASI call of the same name. Results go to "Out" addresses. */
 export class FileCalls {
   #guest;
   #memory;
@@ -60,6 +60,16 @@ export class FileCalls {
   }
 
   /**
+   * Returns whether a descriptor refers to stdin, which a guest can open again as /dev/stdin.
+   *
+   * @param {number} fd
+   */
+  isStdin(fd) {
+    const open = this.#descriptors[fd];
+    return open !== undefined && "stream" in open && open.stream === this.#guest.stdin;
+  }
+
+  /**
    * @type {(fd: number, iovecs: number, count: number, sizeOut: number) =>
    *     number | Promise<number>}
    */
@@ -88,6 +98,11 @@ export class FileCalls {
 
   /** @type {(fd: number, iovecs: number, count: number, sizeOut: number) => void} */
   fd_write(fd, iovecs, count, sizeOut) {
+    if (fd < 0 && count === 0) {
+      // This is no write, but a report from the code that GoStubs.java has inserted.
+      this.#guest.refusals.addGoCall(fd, iovecs, this.#memory);
+      return;
+    }
     const open = this.#descriptor(fd);
     if ("inode" in open) {
       const start = open.flags & DescriptorFlag.APPEND ? open.inode.size : open.position;
@@ -164,6 +179,7 @@ export class FileCalls {
     failUnless(size >= 0n, Errno.INVAL);
     this.#requireSpace(inode, Number(size));
     inode.resize(Number(size));
+    this.#touch(inode);
   }
 
   /** @type {(fd: number, statOut: number) => number} */
@@ -218,7 +234,13 @@ export class FileCalls {
 
   /** @type {(fd: number, name: number, length: number) => void} */
   path_create_directory(fd, name, length) {
-    this.#files.create(this.#resolve(fd, name, length), true);
+    this.#touch(this.#files.create(this.#resolve(fd, name, length), true));
+  }
+
+  /** @type {(fd: number, name: number, length: number) => number} */
+  path_readlink(fd, name, length) {
+    this.#files.get(this.#resolve(fd, name, length));
+    return Errno.INVAL; // The file exists, and no file is a symbolic link.
   }
 
   /** @type {(fd: number, name: number, length: number) => void} */
@@ -264,8 +286,9 @@ export class FileCalls {
     const creates = isNew && (openFlags & OpenFlag.CREATE) !== 0;
     const inode = creates ? this.#files.create(path, false) : this.#files.get(path);
     failUnless(inode.isDirectory || (openFlags & OpenFlag.DIRECTORY) === 0, Errno.NOTDIR);
-    if (openFlags & OpenFlag.TRUNCATE) {
+    if (creates || openFlags & OpenFlag.TRUNCATE) {
       inode.resize(0);
+      this.#touch(inode);
     }
     return inode;
   }
@@ -275,7 +298,7 @@ export class FileCalls {
     failUnless(!inode.isDirectory, Errno.ISDIR);
     let size = 0;
     for (const buffer of this.#memory.buffers(iovecs, count)) {
-      size += inode.read(buffer, start + size);
+      size += inode.read(buffer, start + size, this.#guest);
     }
     this.#memory.setU32(sizeOut, size);
     return size;
@@ -287,8 +310,14 @@ export class FileCalls {
     const bytes = Buffer.concat(this.#memory.buffers(iovecs, count));
     this.#requireSpace(inode, start + bytes.length);
     inode.write(bytes, start);
+    this.#touch(inode);
     this.#memory.setU32(sizeOut, bytes.length);
     return bytes.length;
+  }
+
+  /** @param {Inode} inode */
+  #touch(inode) {
+    inode.modifiedNanos = this.#guest.wallClockNanos;
   }
 
   /**
@@ -299,9 +328,16 @@ export class FileCalls {
    */
   #requireSpace(inode, size) {
     const growth = size - inode.size;
-    if (growth > 0 && Math.max(size, this.#files.totalSize() + growth) > MAX_TOTAL_FILE_BYTES) {
+    if (growth > 0 && this.#totalSize() + growth > MAX_TOTAL_FILE_BYTES) {
       this.#guest.end({ outcome: Outcome.TOO_MUCH_DATA, detail: ownFunctionIn(new Error()) });
     }
+  }
+
+  /** Returns the size of all files together. An unlinked file exists for as long as it is open. */
+  #totalSize() {
+    const opened = this.#descriptors.flatMap((open) => (open && "inode" in open ? open.inode : []));
+    const inodes = new Set([...this.#files.inodes(), ...opened]);
+    return [...inodes].reduce((sum, inode) => sum + inode.size, 0);
   }
 
   /** @type {(inode: Inode | undefined, statOut: number) => void} */
@@ -311,6 +347,10 @@ export class FileCalls {
     this.#memory.view.setUint8(statOut + 16, fileTypeOf(inode));
     this.#memory.setU64(statOut + 24, 1);
     this.#memory.setU64(statOut + 32, inode?.size ?? 0);
+    // The times of the last access, modification and change of status
+    for (const offset of [40, 48, 56]) {
+      this.#memory.setU64(statOut + offset, inode?.modifiedNanos ?? 0);
+    }
   }
 }
 

@@ -1,8 +1,9 @@
 // The WASI calls (preview 1) through which a guest sees the simulation: time, random numbers, the
 // command line and waiting. The calls for streams and files are in wasi-files.mjs. Any other call,
-// such as one for sockets, fails with ENOSYS. The specification defines the layout of each
-// structure: https://github.com/WebAssembly/WASI/blob/wasi-0.1/preview1/docs.md
+// such as one for sockets, fails with ENOSYS and counts as a refusal. The specification defines the
+// layout of each structure: https://github.com/WebAssembly/WASI/blob/wasi-0.1/preview1/docs.md
 
+import { GUEST_ENVIRONMENT } from "./environment.mjs";
 import { Errno, WasiError } from "./errno.mjs";
 import { GuestMemory } from "./memory.mjs";
 import { FileCalls } from "./wasi-files.mjs";
@@ -26,8 +27,7 @@ const ABSOLUTE_TIME_FLAG = 1;
 const SUBSCRIPTION_BYTES = 48;
 const EVENT_BYTES = 32;
 
-/** A guest sees none of the user's variables, because they would make its runs unrepeatable. */
-const ENVIRONMENT = ["HOME=/tmp", "PWD=/tmp"];
+const ENVIRONMENT = [...GUEST_ENVIRONMENT].map(([name, value]) => `${name}=${value}`);
 
 /** The calls that may end a step. */
 const BLOCKING_CALLS = ["fd_read", "poll_oneoff"];
@@ -43,13 +43,15 @@ const BLOCKING_CALLS = ["fd_read", "poll_oneoff"];
  */
 export function wasiImports(guest, program, files, suspendable) {
   const memory = new GuestMemory(() => guest.memory);
-  const providers = [
-    new ProcessCalls(guest, memory, ["node", ...program.args]),
-    new FileCalls(guest, memory, files),
-  ];
+  const fileCalls = new FileCalls(guest, memory, files);
+  const processCalls = new ProcessCalls(guest, memory, fileCalls, ["node", ...program.args]);
   const imports = WebAssembly.Module.imports(program.module).map(({ name }) => {
-    const provider = providers.find((each) => name in each);
-    const call = provider === undefined ? () => Errno.NOSYS : returningErrno(provider, name);
+    const refuse = () => {
+      guest.refusals.addMissingCall(name);
+      return Errno.NOSYS;
+    };
+    const provider = [processCalls, fileCalls].find((each) => name in each);
+    const call = provider === undefined ? refuse : returningErrno(provider, name);
     return [name, BLOCKING_CALLS.includes(name) ? suspendable(call) : call];
   });
   return { wasi_snapshot_preview1: Object.fromEntries(imports) };
@@ -81,16 +83,19 @@ function returningErrno(provider, name) {
 class ProcessCalls {
   #guest;
   #memory;
+  #fileCalls;
   #args;
 
   /**
    * @param {Guest} guest
    * @param {GuestMemory} memory
+   * @param {FileCalls} fileCalls
    * @param {string[]} args
    */
-  constructor(guest, memory, args) {
+  constructor(guest, memory, fileCalls, args) {
     this.#guest = guest;
     this.#memory = memory;
+    this.#fileCalls = fileCalls;
     this.#args = args;
   }
 
@@ -198,7 +203,7 @@ class ProcessCalls {
     const type = view.getUint8(address + 8);
     const clockOrFd = view.getUint32(address + 16, true);
     if (type !== CLOCK_EVENT) {
-      return { userData, type, isStdin: type === READ_EVENT && clockOrFd === 0 };
+      return { userData, type, isStdin: type === READ_EVENT && this.#fileCalls.isStdin(clockOrFd) };
     }
     const time = view.getBigUint64(address + 24, true);
     const isAbsolute = (view.getUint16(address + 40, true) & ABSOLUTE_TIME_FLAG) !== 0;

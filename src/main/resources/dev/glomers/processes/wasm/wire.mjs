@@ -25,6 +25,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {number} memoryMib
  * @property {Uint8Array} stdout
  * @property {Uint8Array} stderr
+ * @property {string} refusal
  *
  * @typedef {StepEnd & StepEffects} StepResult
  */
@@ -46,7 +47,7 @@ export const NO_TIMEOUT = -1n;
 const STDIN = 0;
 const STDOUT = 1;
 const LENGTH_BYTES = 4;
-const RESULT_HEADER_BYTES = 41;
+const RESULT_HEADER_BYTES = 45;
 
 /** Holds any ordinary frame, so that one system call reads it. Only one frame is ever in flight. */
 const inbox = Buffer.alloc(1 << 16);
@@ -105,8 +106,9 @@ export function acknowledgeModule() {
 /** @param {StepResult} result */
 export function writeResult(result) {
   const detail = Buffer.from(result.detail ?? "");
+  const refusal = Buffer.from(result.refusal);
   const header = Buffer.allocUnsafe(RESULT_HEADER_BYTES);
-  const frame = Buffer.concat([header, result.stdout, result.stderr, detail]);
+  const frame = Buffer.concat([header, result.stdout, result.stderr, detail, refusal]);
   frame.writeInt32BE(frame.length - LENGTH_BYTES, 0);
   frame.writeUInt8(result.outcome, 4);
   frame.writeBigInt64BE(result.value ?? 0n, 5);
@@ -116,6 +118,7 @@ export function writeResult(result) {
   frame.writeInt32BE(result.stdout.length, 29);
   frame.writeInt32BE(result.stderr.length, 33);
   frame.writeInt32BE(detail.length, 37);
+  frame.writeInt32BE(refusal.length, 41);
   for (let written = 0; written < frame.length; ) {
     written += writeSync(STDOUT, frame, written);
   }

@@ -1,0 +1,78 @@
+package dev.glomers.processes.wasm;
+
+import static dev.glomers.processes.wasm.Opcodes.CALL;
+import static dev.glomers.processes.wasm.Opcodes.DROP;
+import static dev.glomers.processes.wasm.Opcodes.END;
+import static dev.glomers.processes.wasm.Opcodes.GLOBAL_GET;
+import static dev.glomers.processes.wasm.Opcodes.I32_CONST;
+import static dev.glomers.processes.wasm.Opcodes.I32_EQZ;
+import static dev.glomers.processes.wasm.Opcodes.IF;
+import static dev.glomers.processes.wasm.Opcodes.LOCAL_GET;
+import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
+
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Makes a Go module report the requests that Go's standard library answers without a call to the
+ * host. WASI has no way to start a program, for example, so {@code os/exec} fails by itself. The
+ * engine has to know of such a request, because a failure that follows it proves no bug.
+ *
+ * <p>Each such function first calls {@code fd_write} with a negative descriptor, which identifies
+ * the request, and with the address of its arguments. A new import would be clearer, but it would
+ * change the index of every function. {@code refusals.mjs} receives these calls.
+ */
+final class GoStubs {
+  /** The index of the global variable that holds the top of the goroutine's stack. */
+  private static final int STACK_POINTER = 0;
+
+  /** The kinds of request, with their functions. {@code refusals.mjs} has the same order. */
+  private enum Request {
+    ENVIRONMENT_VARIABLE("syscall\\.Getenv"),
+    PROGRAM("os_exec\\.(LookPath|__Cmd_\\.Start)|syscall\\.StartProcess"),
+    CONNECTION("net\\.(Dial\\w*|__Dialer_\\.Dial\\w*|__Resolver_\\.[lL]ookup\\w*)"),
+    NETWORK_INTERFACES("net\\.Interface(s|Addrs|ByIndex|ByName)"),
+    TIME_ZONE("time\\.loadLocation"),
+    SYSTEM_CALL("syscall\\.((Raw)?Syscall6?|Socket|Pipe|Dup2?|(C|Fc|Lc)hown|Getrlimit)");
+
+    private final Pattern functions;
+
+    Request(String functions) {
+      this.functions = Pattern.compile(functions);
+    }
+  }
+
+  private GoStubs() {}
+
+  /** Must be the last edit of a module, because the other edits expect an intact prologue. */
+  static void reportCalls(WasmBinary module) {
+    int fdWrite =
+        module.imports().stream().map(WasmBinary.Import::name).toList().indexOf("fd_write");
+    if (fdWrite < 0) {
+      return;
+    }
+    Map<Integer, String> names = module.functionNames();
+    int descriptor = 0;
+    for (Request request : Request.values()) {
+      ByteOutput report = report(fdWrite, --descriptor);
+      names.forEach(
+          (position, name) -> {
+            if (request.functions.matcher(name).matches()) {
+              ByteInput body = new ByteInput(module.bodies().get(position));
+              GoPrologue.skipLocalVariables(body);
+              module.insertCode(position, body.position(), report);
+            }
+          });
+    }
+  }
+
+  /** Local variable 0 is 0 if the function is being called, rather than resumed in the middle. */
+  private static ByteOutput report(int fdWrite, int descriptor) {
+    return new ByteOutput()
+        .bytes(LOCAL_GET, 0, I32_EQZ, IF, NO_RESULT, I32_CONST)
+        .signed(descriptor)
+        .bytes(GLOBAL_GET, STACK_POINTER, I32_CONST, 0, I32_CONST, 0, CALL)
+        .unsigned(fdWrite)
+        .bytes(DROP, END);
+  }
+}

@@ -1,0 +1,18 @@
+/** A guest's working directory, which is also its home directory. */
+export const GUEST_DIRECTORY = "/tmp";
+
+/**
+ * A guest sees none of the user's variables, because they would make its runs unrepeatable. It gets
+ * fixed values for the variables that nearly every process has.
+ */
+export const GUEST_ENVIRONMENT = new Map([
+  ["HOME", GUEST_DIRECTORY],
+  ["PWD", GUEST_DIRECTORY],
+  ["TMPDIR", GUEST_DIRECTORY],
+  ["PATH", "/usr/bin:/bin"],
+  ["USER", "node"],
+  ["LANG", "C.UTF-8"],
+  ["TERM", "dumb"],
+  // GoSystemCalls.java makes Go count several processors, but a guest has only one thread.
+  ["GOMAXPROCS", "1"],
+]);
