@@ -165,7 +165,7 @@ record SimulatedTest(
     layout
         .paragraph("  to   ", TestText.describeSize(shrunk.test(), shrunk.run()))
         .forEach(out::println);
-    AnomalyPrinter.print(shrunk.run().anomalies().get(0), out);
+    AnomalyPrinter.print(shrunk.anomaly(), out);
     printTimeline(simulation.testing(shrunk.test()), seed, out);
     SavedFailure saved = SavedFailure.of(sweep.testCase().part(), shrunk);
     save(module.map(saved::withModule).orElse(saved), saveFile, out);

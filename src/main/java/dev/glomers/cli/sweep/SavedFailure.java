@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *     An option without a value maps to an empty string.
  * @param properties the configuration properties that were overridden from outside, for example by
  *     environment variables
- * @param anomaly the description of the run's first anomaly, which begins with the anomaly's kind
+ * @param anomaly the description of the anomaly that the run was shrunk for, which begins with the
+ *     anomaly's kind
  * @param version the version of the program that saved the failure
  * @param format the version of the file format. Only a failure with a module needs format 3, so
  *     earlier versions can still read all other failures.
@@ -93,7 +94,7 @@ public record SavedFailure(
         failure.run().seed(),
         failure.test().options(),
         properties,
-        failure.run().anomalies().get(0).toString(),
+        failure.anomaly().toString(),
         BuildVersion.text(),
         FORMAT);
   }

@@ -4,6 +4,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +29,6 @@ public final class Shrinker {
   private final Simulation simulation;
   private final long seed;
 
-  /** The kind of the original run's first anomaly, which every smaller run must also have. */
-  private final String anomalyKind;
-
   private final BooleanSupplier shouldContinue;
   private Failure smallest;
 
@@ -38,10 +36,12 @@ public final class Shrinker {
    * A failing run, together with the test that reproduces it.
    *
    * @param test lists explicitly the faults and operations that took place in the run
+   * @param anomaly the run's first anomaly of the kind that the shrinker preserves. A smaller run
+   *     may have anomalies of other kinds before it.
    */
-  public record Failure(OfficialTest test, Run run) {
-    static Failure of(OfficialTest test, Run run) {
-      return new Failure(run.plan().orElseThrow().applyTo(test), run);
+  public record Failure(OfficialTest test, Run run, Anomaly anomaly) {
+    static Failure of(OfficialTest test, Run run, Anomaly anomaly) {
+      return new Failure(run.plan().orElseThrow().applyTo(test), run, anomaly);
     }
   }
 
@@ -49,12 +49,12 @@ public final class Shrinker {
     this.simulation = simulation;
     this.shouldContinue = shouldContinue;
     seed = failed.seed();
-    anomalyKind = failed.anomalies().get(0).kind();
-    smallest = Failure.of(simulation.test(), failed);
+    smallest = Failure.of(simulation.test(), failed, failed.anomalies().get(0));
   }
 
   /**
-   * Finds a small run of the same seed that has the same kind of anomaly as a failed run.
+   * Finds a small run of the same seed that has an anomaly of the same kind as a failed run's first
+   * anomaly.
    *
    * @param failed an invalid run of the simulation, which must have its {@link Run#plan}
    * @param shouldContinue is polled from several threads. Once it returns false, the smallest
@@ -170,9 +170,10 @@ public final class Shrinker {
   private Optional<Failure> reproduce(OfficialTest candidate) {
     try {
       Run run = simulation.testing(candidate).run(seed);
-      boolean sameKind =
-          run.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals(anomalyKind));
-      return sameKind ? Optional.of(Failure.of(candidate, run)) : Optional.empty();
+      return run.anomalies().stream()
+          .filter(anomaly -> anomaly.kind().equals(smallest.anomaly().kind()))
+          .findFirst()
+          .map(anomaly -> Failure.of(candidate, run, anomaly));
     } catch (IllegalArgumentException | CannotSimulateException e) {
       // The workload rejects the candidate's settings, such as its number of clients, or the
       // candidate's run has no verdict.

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.part.BuildVersion;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Parts;
+import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Handlers;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -66,6 +73,38 @@ class SavedFailureTest {
     assertThat(read(text).versionWarning(List.of(new Anomaly("lost-write", "9"))).orElseThrow())
         .contains("version 0.9", BuildVersion.text(), "lost: 9");
     assertThat(read(text.replace("0.9", BuildVersion.text())).versionWarning(List.of())).isEmpty();
+  }
+
+  @Test
+  void shrunkRunWithSeveralAnomaliesIsSavedWithTheOneThatWasShrunk() {
+    Simulation simulation =
+        Simulation.of(
+            OfficialTest.of("echo").nodeCount(2).timeLimit(1).build(), node -> new BrokenEcho());
+    Shrinker.Failure shrunk = Shrinker.shrink(simulation, simulation.run(1), () -> true);
+    Anomaly sideEffect = shrunk.run().anomalies().get(0);
+
+    SavedFailure saved = SavedFailure.of(Parts.find().get("1-echo"), shrunk);
+
+    assertThat(sideEffect.kind()).isNotEqualTo("wrong-echo");
+    assertThat(saved.recursIn(List.of(new Anomaly("wrong-echo", "again")))).isTrue();
+    assertThat(saved.recursIn(List.of(sideEffect))).isFalse();
+  }
+
+  /** Always echoes wrongly. Without peers, it also gives its first reply the wrong type. */
+  private static final class BrokenEcho implements Challenge {
+    record Echo(String echo) {}
+
+    record EchoOk(String echo) {}
+
+    private int requestCount;
+
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      on.request(
+          Echo.class,
+          request ->
+              cluster.peers().isEmpty() && requestCount++ == 0 ? request : new EchoOk("wrong"));
+    }
   }
 
   private SavedFailure read(String text) throws IOException {
