@@ -52,7 +52,8 @@ record OptionGroup(String heading, String note, List<String> names) {
                   "--seed --seeds --budget --fail-fast --swarm --until-marked --reconcile --shard"),
               group("Output options", "--report --trace --history --json --log-stderr")
                   .withNote(
-                      "The output files and the log show the first invalid seed, or else the first seed."
+                      "The output files and the log show the first invalid seed, or else the first"
+                          + " seed over a limit, or else the first seed."
                           + ONE_FILE_PER_TEST),
               group("Failure options", "--replay --save --shrink"),
               GENERAL);

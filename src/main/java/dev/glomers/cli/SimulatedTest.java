@@ -66,8 +66,8 @@ record SimulatedTest(
   }
 
   /**
-   * Tries the seeds from 1 upward, and returns the first run that is invalid or whose faults had an
-   * effect. Returns the run of seed 1 if no such run is found.
+   * Tries the seeds from 1 upward, and returns the first run that does not pass or whose faults had
+   * an effect. Returns the run of seed 1 if no such run is found.
    */
   Run runUntilFaultsHaveEffect() {
     Run first = run(1);
@@ -76,7 +76,7 @@ record SimulatedTest(
       return first; // The nodes never communicate, so no seed's partitions could drop a message.
     }
     Run run = first;
-    while (run.valid() && new FaultEffects().add(run.effects()).provesNothing()) {
+    while (sweep.passes(run) && new FaultEffects().add(run.effects()).provesNothing()) {
       if (run.seed() == MAX_SEED_TO_TRY) {
         return first;
       }

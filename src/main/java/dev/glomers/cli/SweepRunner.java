@@ -61,7 +61,7 @@ final class SweepRunner {
           () -> shouldStop(sweep),
           run -> {
             addResult(sweep, run);
-            progress.update(sweep.runCount(), sweep.invalidCount() + " failed");
+            progress.update(sweep.runCount(), sweep.failedCount() + " failed");
           });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -101,6 +101,6 @@ final class SweepRunner {
         reason.map(Reason::description).orElse("every coverage point was reached"),
         sweep.runCount(),
         options.isUnbounded() ? "" : " of " + seeds.count(),
-        sweep.invalidCount());
+        sweep.failedCount());
   }
 }

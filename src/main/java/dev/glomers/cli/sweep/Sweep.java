@@ -40,6 +40,12 @@ public final class Sweep {
   private long runCount;
   private long invalidCount;
 
+  /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
+  private long failedCount;
+
+  /** The lowest seed whose run did not pass; null while every run has passed. */
+  private @Nullable Long firstFailedSeed;
+
   /** The run with the lowest seed; null until a run is added. */
   private @Nullable Run firstRun;
 
@@ -79,6 +85,12 @@ public final class Sweep {
     runCount++;
     if (firstRun == null || run.seed() < firstRun.seed()) {
       firstRun = run;
+    }
+    if (!passes(run)) {
+      failedCount++;
+      if (firstFailedSeed == null || run.seed() < firstFailedSeed) {
+        firstFailedSeed = run.seed();
+      }
     }
     if (!run.valid()) {
       invalidCount++;
@@ -142,9 +154,14 @@ public final class Sweep {
     return invalidCount;
   }
 
+  /** Returns the number of runs that had an anomaly or exceeded a performance limit. */
+  public long failedCount() {
+    return failedCount;
+  }
+
   /** Returns whether every run so far was valid and stayed within the performance limits. */
   public boolean passed() {
-    return invalidCount == 0 && exceededLimits(worstFigures).isEmpty();
+    return failedCount == 0;
   }
 
   /** Returns whether one run is valid and stays within this sweep's performance limits. */
@@ -160,9 +177,15 @@ public final class Sweep {
         .toList();
   }
 
-  /** Returns the seed that reports show: the lowest invalid seed, or else the lowest seed. */
+  /**
+   * Returns the seed that reports explain and that output files show: the lowest invalid seed, or
+   * else the lowest seed that exceeded a limit, or else the lowest seed.
+   */
   public long representativeSeed() {
-    return keptInvalidRuns.isEmpty() ? firstRun().seed() : keptInvalidRuns.firstKey();
+    if (!keptInvalidRuns.isEmpty()) {
+      return keptInvalidRuns.firstKey();
+    }
+    return firstFailedSeed == null ? firstRun().seed() : firstFailedSeed;
   }
 
   /** Returns the shell command that reproduces the run of a seed. */
@@ -220,13 +243,12 @@ public final class Sweep {
   }
 
   private String verdict() {
-    if (invalidCount > 0) {
-      return runCount == 1
-          ? "invalid"
-          : "invalid (%d of %d seeds)".formatted(invalidCount, runCount);
+    if (passed()) {
+      return runCount == 1 ? "valid" : "valid (%d seeds)".formatted(runCount);
     }
-    String verdict = passed() ? "valid" : "over the limit";
-    return runCount == 1 ? verdict : "%s (%d seeds)".formatted(verdict, runCount);
+    String verdict = invalidCount > 0 ? "invalid" : "over the limit";
+    long count = invalidCount > 0 ? invalidCount : failedCount;
+    return runCount == 1 ? verdict : "%s (%d of %d seeds)".formatted(verdict, count, runCount);
   }
 
   private String describeFaults() {

@@ -10,7 +10,7 @@ import picocli.CommandLine;
 
 /**
  * Prints the results of a command's sweeps for people: the diagnosed causes of failures, the table
- * of results, the notes on each test, and then the invalid runs.
+ * of results, the notes on each test, and then the runs that did not pass.
  */
 public final class SweepReport {
   private static final int MAX_LOG_LINES_PER_RUN = 5;
@@ -53,6 +53,9 @@ public final class SweepReport {
     printNotes();
     for (Sweep sweep : sweeps) {
       sweep.keptInvalidRuns().forEach(run -> printInvalidRun(sweep, run));
+      if (!sweep.passed() && sweep.invalidCount() == 0) {
+        printFirstSeedOverLimit(sweep);
+      }
     }
     out.flush();
   }
@@ -64,8 +67,7 @@ public final class SweepReport {
   private void printCauses(Sweep sweep) {
     boolean severalRuns = sweeps.size() > 1 || sweep.runCount() > 1;
     if (severalRuns && !sweep.causes().isEmpty()) {
-      String seed = sweep.invalidCount() > 0 ? ", seed " + sweep.representativeSeed() : "";
-      printItem(sweep.testCase().name() + seed);
+      printItem(sweep.testCase().name() + ", seed " + sweep.representativeSeed());
     }
     sweep.causes().forEach(cause -> CausePrinter.print(cause, command));
   }
@@ -129,8 +131,18 @@ public final class SweepReport {
     if (run.log().size() > MAX_LOG_LINES_PER_RUN) {
       out.println("  the nodes logged more lines, which --log-stderr prints");
     }
-    CommandLayout.labeled("to reproduce:", sweep.replayCommand(run.seed()), layout)
-        .forEach(out::println);
+    printReplayCommand(sweep, run.seed());
+  }
+
+  private void printFirstSeedOverLimit(Sweep sweep) {
+    long seed = sweep.representativeSeed();
+    out.println();
+    printItem("%s, seed %d, over the limit".formatted(sweep.testCase().name(), seed));
+    printReplayCommand(sweep, seed);
+  }
+
+  private void printReplayCommand(Sweep sweep, long seed) {
+    CommandLayout.labeled("to reproduce:", sweep.replayCommand(seed), layout).forEach(out::println);
   }
 
   /** Prints an entry of a log, which has several lines if it includes a stack trace. */

@@ -1,0 +1,56 @@
+package dev.glomers.cli.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.simulation.Run;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Tests sweeps of part 3d, whose official limit is 30 messages per operation. */
+class SweepTest {
+  private static final TestCase TEST = TestCase.named("3d-broadcast");
+
+  private final Sweep sweep =
+      new Sweep(TEST, seed -> "glomers simulate 3d --seed " + seed, /* official= */ true);
+
+  @Test
+  void reportShowsTheLowestSeedThatExceedsALimit() {
+    List.of(run(4, 40, ""), run(1, 2, ""), run(3, 31, ""), run(2, 2, "")).forEach(sweep::add);
+
+    assertThat(sweep.representativeSeed()).isEqualTo(3);
+    assertThat(report())
+        .contains("over the limit (2 of 4 seeds)", "to reproduce: glomers simulate 3d --seed 3");
+  }
+
+  @Test
+  void invalidSeedTakesPrecedenceOverALowerSeedThatOnlyExceedsALimit() {
+    sweep.add(run(1, 40, ""));
+    sweep.add(run(2, 2, "{\"kind\":\"lost\",\"words\":\"7\"}"));
+
+    assertThat(sweep.representativeSeed()).isEqualTo(2);
+    assertThat(sweep.failedCount()).isEqualTo(2);
+    assertThat(report()).contains("invalid (1 of 2 seeds)");
+  }
+
+  private static Run run(long seed, int messagesPerOperation, String anomalies) {
+    String line =
+        """
+        {"test":"3d-broadcast","seed":%d,"official":true,"operations":1,"server_messages":%d,
+         "anomalies":[%s],"replay":""}
+        """;
+    return SweepLine.parse(line.formatted(seed, messagesPerOperation, anomalies)).toRun();
+  }
+
+  private String report() {
+    StringWriter text = new StringWriter();
+    CommandLine command = new CommandLine(CommandSpec.create());
+    command.setOut(new PrintWriter(text)).setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
+    SweepReport.print(List.of(sweep), command);
+    return text.toString();
+  }
+}
