@@ -49,7 +49,7 @@ public final class Progress implements AutoCloseable {
 
   private static ProgressBarBuilder builder(String task, long length) {
     return new ProgressBarBuilder()
-        .setTaskName(Terminal.escape(task))
+        .setTaskName(ControlCharacters.escape(task))
         .setInitialMax(length)
         .setStyle(ProgressBarStyle.COLORFUL_UNICODE_BLOCK)
         .hideEta()

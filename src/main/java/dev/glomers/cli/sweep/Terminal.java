@@ -5,15 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.simulation.logging.NodeLog;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 
 /**
- * Keeps control characters away from the terminal. Our output quotes text from nodes and files, and
- * an escape sequence in that text could recolor or overwrite the verdict.
+ * Keeps control characters away from the terminal. Our output quotes text from nodes and files. An
+ * escape sequence in that text could overwrite the verdict, a bidirectional override could reverse
+ * a line, and an invisible character would make two different values look equal.
  *
- * <p>While an instance is open, {@code System.out} and {@code System.err} write each control
- * character, except tabs and line ends, as a JSON escape: a backslash, {@code u} and four digits.
- * Lines of JSON therefore keep their meaning. Our own colors and the progress bar must bypass the
- * filter through {@link #unfiltered}.
+ * <p>While an instance is open, {@code System.out} and {@code System.err} write each of these
+ * {@link ControlCharacters} as a JSON escape. Lines of JSON therefore keep their meaning. Our own
+ * colors and the progress bar must bypass the filter through {@link #unfiltered}.
  *
  * <p>Text that a simulated node prints goes to that node's log instead of the terminal. Errors and
  * warnings on stderr pass through a {@link MessageWrapper}.
@@ -40,24 +44,24 @@ public final class Terminal implements AutoCloseable {
   }
 
   /**
-   * Returns the stream that a filtered stream wraps. Callers must {@link #escape} any text from
-   * nodes or files before they write it there.
+   * Returns the stream that a filtered stream wraps. Callers must {@linkplain
+   * ControlCharacters#escape escape} any text from nodes or files before they write it there.
    */
   public static PrintStream unfiltered(PrintStream stream) {
     return stream instanceof FilteredStream filtered ? filtered.target : stream;
   }
 
-  /** Replaces the control characters in a text, except tabs and line ends, with JSON escapes. */
-  static String escape(String text) {
-    return ControlCharacters.escape(text);
-  }
-
   /**
-   * A stream that escapes control characters. Overriding the two {@code write} methods is enough:
-   * all printing methods call them, and the encoder never splits one character across two calls.
+   * A stream that escapes control characters. Overriding the two {@code write} methods is enough,
+   * because all printing methods call them.
    */
-  private static final class FilteredStream extends PrintStream {
+  static final class FilteredStream extends PrintStream {
     private final PrintStream target;
+    private final CharsetDecoder decoder =
+        UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+
+    /** The first bytes of a character whose remaining bytes have not been written yet. */
+    private ByteBuffer incomplete = ByteBuffer.allocate(0);
 
     /** Creates a stream whose text reaches the target through {@code next}. */
     FilteredStream(PrintStream target, OutputStream next) {
@@ -77,8 +81,20 @@ public final class Terminal implements AutoCloseable {
         nodeLog.print(bytes, offset, length);
         return;
       }
-      byte[] escaped = ControlCharacters.escape(bytes, offset, length);
-      super.write(escaped, 0, escaped.length);
+      synchronized (this) {
+        byte[] escaped = ControlCharacters.escape(decode(bytes, offset, length)).getBytes(UTF_8);
+        super.write(escaped, 0, escaped.length);
+      }
+    }
+
+    /** Returns the characters that these bytes complete. Malformed bytes become U+FFFD. */
+    private String decode(byte[] bytes, int offset, int length) {
+      ByteBuffer input = ByteBuffer.allocate(incomplete.remaining() + length);
+      input.put(incomplete).put(bytes, offset, length).flip();
+      CharBuffer text = CharBuffer.allocate(input.remaining());
+      decoder.decode(input, text, /* endOfInput= */ false);
+      incomplete = input;
+      return text.flip().toString();
     }
   }
 }
