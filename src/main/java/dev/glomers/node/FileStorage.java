@@ -97,11 +97,11 @@ final class FileStorage implements Storage {
       String node, Consumer<Json> replay, CompletableFuture<Void> opened) {
     try {
       TemporaryDirectories temporaryDirectories = TemporaryDirectories.ofSystem();
-      Path directory =
+      NodeFiles files =
           dataDirectory.isPresent()
-              ? createDirectories(Path.of(dataDirectory.get()).toAbsolutePath())
-              : temporaryDirectories.getOrCreate(TemporaryDirectories.parentPid());
-      NodeFiles files = new NodeFiles(directory, node);
+              ? new NodeFiles(
+                  createDirectories(Path.of(dataDirectory.get()).toAbsolutePath()), node)
+              : temporaryDirectories.locate(TemporaryDirectories.parentPid(), node);
       try (FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE)) {
         acquireLock(lockFile, files.lockFile());
         JournalFile journal = new JournalFile(disk, files.journal(), challenge, replay);

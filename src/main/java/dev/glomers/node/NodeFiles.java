@@ -6,8 +6,10 @@ import java.nio.file.Path;
 
 /** The paths of one node's journal and lock file within a data directory. */
 record NodeFiles(Path directory, String node) {
+  static final String JOURNAL_EXTENSION = ".journal";
+
   Path journal() {
-    return file(".journal");
+    return file(JOURNAL_EXTENSION);
   }
 
   Path lockFile() {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +25,9 @@ import java.util.regex.Pattern;
  * a restarted node find its journal again. When the same Maelstrom process begins another test,
  * each node deletes its own journal (see {@link NodeStart}). After a Maelstrom process has exited,
  * a node of a later run deletes its directory.
+ *
+ * <p>A harness or a wrapper script that behaves differently defeats these rules, and a restarted
+ * node then has lost its state. The node therefore logs where it looks and what it deletes.
  */
 final class TemporaryDirectories {
   private static final String OWNER_ONLY = "rwx------";
@@ -43,13 +47,17 @@ final class TemporaryDirectories {
   /** The directory in which the journal directories are created, such as {@code /tmp}. */
   private final Path root;
 
-  TemporaryDirectories(Path root) {
+  private final Consumer<String> log;
+
+  TemporaryDirectories(Path root, Consumer<String> log) {
     this.root = root;
+    this.log = log;
   }
 
   /** Returns an instance that works in the system's temporary directory. */
   static TemporaryDirectories ofSystem() {
-    return new TemporaryDirectories(Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath());
+    Path root = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+    return new TemporaryDirectories(root, System.err::println);
   }
 
   /** Returns the pid of this process's parent, or -1 if no parent is visible. */
@@ -60,6 +68,21 @@ final class TemporaryDirectories {
   /** Returns the directory's path for a parent process, or empty if there is no such process. */
   private Optional<Path> pathFor(long parentPid) {
     return startTime(parentPid).map(start -> root.resolve("glomers-" + parentPid + "-" + start));
+  }
+
+  /** Returns the paths of a node's files, and logs whether its journal exists there. */
+  NodeFiles locate(long parentPid, String node) throws IOException {
+    NodeFiles files = new NodeFiles(getOrCreate(parentPid), node);
+    if (Files.exists(files.journal())) {
+      log.accept("recovering from the journal " + files.journal());
+    } else {
+      log.accept(
+          ("found no journal at %s, so this node starts empty. The directory is named after the"
+                  + " node's parent process. If this is a restart, start the node with exec in any"
+                  + " wrapper script, or set glomers.data-dir.")
+              .formatted(files.journal()));
+    }
+    return files;
   }
 
   /**
@@ -94,10 +117,21 @@ final class TemporaryDirectories {
     Path directory = pathFor(parentPid).orElse(null);
     try {
       if (directory != null && Files.exists(directory) && isPrivateDirectory(directory)) {
-        Files.deleteIfExists(new NodeFiles(directory, node).journal());
+        deleteAndLog(
+            new NodeFiles(directory, node).journal(),
+            "the id and the sender of the init message are those of a new Maelstrom test");
       }
     } catch (IOException e) {
       throw new StorageException("cannot delete the journal of an earlier test: " + e);
+    }
+  }
+
+  /** Deletes a file if it exists, and logs the deletion if the file is a journal. */
+  private void deleteAndLog(Path file, String reason) throws IOException {
+    if (Files.deleteIfExists(file) && file.toString().endsWith(NodeFiles.JOURNAL_EXTENSION)) {
+      log.accept(
+          "deleted the journal %s, because %s. Set glomers.data-dir to keep journals."
+              .formatted(file, reason));
     }
   }
 
@@ -128,7 +162,7 @@ final class TemporaryDirectories {
       if (isPrivateDirectory(directory)) {
         for (Path file : files) {
           if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
-            Files.deleteIfExists(file);
+            deleteAndLog(file, "the parent process of its node has exited");
           }
         }
         Files.deleteIfExists(directory);

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,11 +18,12 @@ class TemporaryDirectoriesTest {
   @TempDir Path root;
 
   private final long ownPid = ProcessHandle.current().pid();
+  private final List<String> log = new ArrayList<>();
   private TemporaryDirectories directories;
 
   @BeforeEach
   void setUp() {
-    directories = new TemporaryDirectories(root);
+    directories = new TemporaryDirectories(root, log::add);
   }
 
   /** Creates an owner-only directory, like one that the nodes of an earlier run left behind. */
@@ -74,6 +77,22 @@ class TemporaryDirectoriesTest {
     directories.deleteJournal(ownPid, "n0");
     assertThat(directory.resolve("n0.journal")).doesNotExist();
     assertThat(directory.resolve("n1.journal")).exists();
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .contains("deleted the journal " + directory.resolve("n0.journal"), "init", "data-dir");
+  }
+
+  @Test
+  void nodeLogsWhereItLookedForItsJournalAndWhetherItFoundOne() throws Exception {
+    Path journal = directories.locate(ownPid, "n0").journal();
+    Files.createFile(journal);
+    directories.locate(ownPid, "n0");
+
+    assertThat(log)
+        .satisfiesExactly(
+            line -> assertThat(line).contains("no journal at " + journal, "exec", "data-dir"),
+            line -> assertThat(line).contains("recovering from the journal " + journal));
   }
 
   @Test
@@ -96,6 +115,10 @@ class TemporaryDirectoriesTest {
     directories.deleteAbandoned();
     assertThat(ofExitedProcess).doesNotExist();
     assertThat(ofReusedPid).doesNotExist();
+    assertThat(log)
+        .satisfiesExactlyInAnyOrder(
+            line -> assertThat(line).contains("deleted", ofExitedProcess + "/n1.journal,"),
+            line -> assertThat(line).contains("deleted", ofReusedPid + "/n1.journal,"));
     assertThat(directory.resolve("n1.journal")).exists();
   }
 
