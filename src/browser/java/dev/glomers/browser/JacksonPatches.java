@@ -15,8 +15,8 @@ public final class JacksonPatches {
   private JacksonPatches() {}
 
   /**
-   * Skips the conversion of a value for a Jepsen history, which needs Jackson's data binding. The
-   * browser never writes a history.
+   * Skips the conversion of a value for a Jepsen history, because the browser never writes a
+   * history.
    */
   @Patch(JepsenForm.class)
   public static Object toPlainValue(Json json) {

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 
 /**
- * Holds the shared Jackson mapper, which the tools use for JSON such as saved failures and the
- * output of other people's nodes. Our nodes and the browser build must not use this mapper: it
- * slows a node's start, and TeaVM cannot compile it.
+ * Holds the shared Jackson mapper, which the tools use for the output of other people's nodes. Our
+ * nodes and the browser build must not use this mapper: it slows a node's start, and TeaVM cannot
+ * compile it.
  */
 public final class DataBinding {
   /** Maps records to objects with snake-case names, and rejects missing or null components. */

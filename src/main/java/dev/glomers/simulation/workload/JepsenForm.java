@@ -1,8 +1,7 @@
 package dev.glomers.simulation.workload;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import dev.glomers.protocol.DataBinding;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.PlainJson;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -35,10 +34,6 @@ public interface JepsenForm {
 
   /** Converts JSON to plain Java values: numbers, strings, booleans, null, lists and maps. */
   static @Nullable Object toPlainValue(Json json) {
-    try {
-      return DataBinding.MAPPER.readValue(json.toString(), Object.class);
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(e);
-    }
+    return PlainJson.of(json);
   }
 }
