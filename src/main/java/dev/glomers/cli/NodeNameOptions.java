@@ -1,11 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
 import dev.glomers.part.TestOption;
-import dev.glomers.part.TextFiles;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,21 +23,14 @@ final class NodeNameOptions {
 
   /** Adds the names to the option {@code --nodes}, in the same order as Maelstrom. */
   void addTo(TestOptions testOptions) {
-    List<String> names = new ArrayList<>(file == null ? List.of() : read(file));
+    if (testOptions.isGiven(TestOption.NODE_COUNT)) {
+      return; // As in Maelstrom, that option overrides all names.
+    }
+    List<String> names = new ArrayList<>(file == null ? List.of() : NodesFile.read(file));
     testOptions.givenValue(TestOption.NODES).ifPresent(names::add);
     names.addAll(singleNames);
     if (!names.isEmpty()) {
       testOptions.replace(TestOption.NODES, String.join(",", names));
-    }
-  }
-
-  private static List<String> read(Path file) {
-    try (BufferedReader reader = new BufferedReader(TextFiles.open(file))) {
-      List<String> names = reader.lines().map(String::strip).filter(n -> !n.isEmpty()).toList();
-      UserError.throwUnless(!names.isEmpty(), "--nodes-file: " + file + " contains no names");
-      return names;
-    } catch (IOException | UncheckedIOException e) {
-      throw new UserError("--nodes-file: cannot read " + e.getMessage());
     }
   }
 }

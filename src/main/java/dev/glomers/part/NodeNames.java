@@ -29,7 +29,7 @@ public final class NodeNames {
    *
    * @throws IllegalArgumentException if a name is not allowed; the message says why
    */
-  static List<String> parse(String text) {
+  public static List<String> parse(String text) {
     List<String> names = Stream.of(text.split(",", -1)).map(String::strip).toList();
     Set<String> seen = new HashSet<>();
     for (String name : names) {

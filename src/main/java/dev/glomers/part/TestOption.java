@@ -396,10 +396,7 @@ public record TestOption<T>(
   IllegalArgumentException invalidValue(String problem, String value) {
     String allowed =
         validator instanceof AllowedRange<T> range ? " (allowed: " + range.description + ")" : "";
-    // The names of nodes usually come from one of three options, and the problem quotes the name.
     return new IllegalArgumentException(
-        name.equals("nodes")
-            ? "node names: " + problem
-            : "glomers.part." + name + ": " + problem + ": " + value + allowed);
+        "glomers.part." + name + ": " + problem + ": " + value + allowed);
   }
 }
