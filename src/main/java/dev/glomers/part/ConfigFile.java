@@ -5,6 +5,8 @@ import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.io.IOException;
 import java.io.Reader;
+import java.io.StringReader;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.nio.file.Path;
@@ -28,14 +30,13 @@ final class ConfigFile {
 
   /** Reads a properties file from the file system. */
   static ConfigSource read(Path file, int ordinal) {
-    return new MapBackedConfigSource(file.toString(), readValues(file), ordinal) {};
+    return propertiesSource(readText(file), file.toString(), ordinal);
   }
 
   /** Reads a properties file from the class path, where it has the given name. */
   static ConfigSource read(URL resource, String name, int ordinal) {
-    String description = name + " on the class path";
     try (Reader text = TextFiles.open(resource.openStream())) {
-      return new MapBackedConfigSource(description, parse(text, description), ordinal) {};
+      return propertiesSource(readAll(text), name + " on the class path", ordinal);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -43,7 +44,9 @@ final class ConfigFile {
 
   /** Reads a {@code .env} file, whose keys are the names of environment variables. */
   static ConfigSource readEnv(Path file, int ordinal) {
-    return new EnvConfigSource(readValues(file), ordinal) {
+    String text = ShellAssignments.toProperties(readText(file));
+    IgnoredLines.inEnvFile(text, file.toString()).forEach(Notices::printOnce);
+    return new EnvConfigSource(parse(text, file.toString()), ordinal) {
       @Override
       public String getName() {
         return file.toString();
@@ -51,18 +54,31 @@ final class ConfigFile {
     };
   }
 
-  private static Map<String, String> readValues(Path file) {
+  private static ConfigSource propertiesSource(String text, String fileName, int ordinal) {
+    IgnoredLines.inPropertiesFile(text, fileName).forEach(Notices::printOnce);
+    return new MapBackedConfigSource(fileName, parse(text, fileName), ordinal) {};
+  }
+
+  private static String readText(Path file) {
     try (Reader text = TextFiles.open(file)) {
-      return parse(text, file.toString());
+      return readAll(text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static Map<String, String> parse(Reader text, String fileName) throws IOException {
+  private static String readAll(Reader reader) throws IOException {
+    StringWriter text = new StringWriter();
+    reader.transferTo(text);
+    return text.toString();
+  }
+
+  private static Map<String, String> parse(String text, String fileName) {
     Properties properties = new Properties();
     try {
-      properties.load(text);
+      properties.load(new StringReader(text));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(
           fileName

@@ -59,7 +59,7 @@ final class EnvironmentVariables {
   }
 
   /** Converts a name such as {@code glomers.data-dir} to the form {@code GLOMERS_DATA_DIR}. */
-  private static String toVariableName(String name) {
+  static String toVariableName(String name) {
     return StringUtil.replaceNonAlphanumericByUnderscores(name).toUpperCase(Locale.ROOT);
   }
 }
