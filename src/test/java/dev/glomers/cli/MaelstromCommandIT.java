@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MaelstromCommandIT {
   /**
    * A fake Maelstrom that appends its arguments to the file {@code calls}. It then stores the
-   * {@code results.edn} that the test has prepared, or fails if there is none.
+   * {@code results.edn} that the test has prepared, or fails if there is none. Finally it moves
+   * {@code store/latest} to another run, as a second tester in the same directory would.
    */
   private static final String FAKE_MAELSTROM =
       """
@@ -32,7 +33,10 @@ class MaelstromCommandIT {
       test=store/test/$(grep -c '' calls)
       mkdir -p "$test"
       cp results.edn "$test"
-      ln -sfn "../$test" store/latest
+      echo "INFO [jepsen results] jepsen.store: Wrote $PWD/$test/results.edn"
+      mkdir -p store/other/1
+      echo '{:valid? :unknown}' > store/other/1/results.edn
+      ln -sfn other/1 store/latest
       """;
 
   @TempDir Path directory;
