@@ -43,6 +43,9 @@ public final class Main {
     // Until Quarkus has read its configuration, it would queue the debug records of all libraries.
     // The first record is expensive, because it looks up the name of the host.
     Logger.getLogger("").setLevel(Level.INFO);
+    if (Installation.isPackaged()) {
+      FatalErrors.install();
+    }
     Terminal terminal = Terminal.installFilter();
     TerminalWidth.readVariable();
     try {
@@ -130,6 +133,11 @@ public final class Main {
    * process, except in a test, where it only records the status.
    */
   private static void exit(int status, @Nullable Throwable failure) {
+    if (failure instanceof OutOfMemoryError) {
+      // Other threads may still fill the heap, so only FatalErrors can end the process reliably.
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, failure);
+    }
     int exitCode = status;
     if (failure != null) {
       ErrorReport.print(RequiredProperties.explain(failure));
