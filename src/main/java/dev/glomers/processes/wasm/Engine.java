@@ -16,7 +16,7 @@ import java.util.Optional;
  * A Node.js process that runs the guests of one module. It serves one run at a time, and is reused
  * for later runs because V8 optimizes the module's code while it runs.
  *
- * <p>The process exits when its stdin closes, so it ends even if this JVM is killed. One thread at
+ * <p>The process ends by itself if this JVM is killed, even in the middle of a step. One thread at
  * a time may take steps, but any thread may close the engine.
  */
 public final class Engine implements AutoCloseable {
@@ -81,18 +81,23 @@ public final class Engine implements AutoCloseable {
    */
   public Step.Result step(Step.Request request) {
     try {
-      if (unsentModule.isPresent()) {
-        sendFrame(unsentModule.get().code());
-        unsentModule = Optional.empty();
-        results.readInt(); // The engine acknowledges the module with an empty frame.
-      }
-      sendFrame(request.encode(runNumber));
+      beginStep(request);
       byte[] frame = new byte[results.readInt()];
       results.readFully(frame);
       return Step.Result.decode(frame);
     } catch (IOException processEnded) {
       return explainEnd();
     }
+  }
+
+  /** Sends the request for a step, without waiting for its result. */
+  void beginStep(Step.Request request) throws IOException {
+    if (unsentModule.isPresent()) {
+      sendFrame(unsentModule.get().code());
+      unsentModule = Optional.empty();
+      results.readInt(); // The engine acknowledges the module with an empty frame.
+    }
+    sendFrame(request.encode(runNumber));
   }
 
   private void sendFrame(byte[] frame) throws IOException {

@@ -1,6 +1,7 @@
 // The main program of the engine: a Node.js process that runs one WebAssembly module as any number
 // of nodes. Engine.java starts it, sends it the module, and then asks for one step at a time. The
-// engine exits when its stdin closes, so it cannot outlive the simulator.
+// engine cannot outlive the simulator: between steps it exits when its stdin closes, and during a
+// step watchdog.mjs ends it.
 
 import { once } from "node:events";
 import { rmSync } from "node:fs";

@@ -1,5 +1,6 @@
 // A thread that ends the engine if a step does not end. It first finds the guest's busy function
 // with V8's profiler, which can interrupt even an empty loop, and writes its name to stderr.
+// It also ends the engine if the simulator dies, because a running step cannot notice that.
 
 import { rmSync, writeSync } from "node:fs";
 import { Session } from "node:inspector";
@@ -25,19 +26,39 @@ const MAX_STEP_MILLIS = 5000;
 /** @type {Int32Array} */
 const progress = workerData;
 
-parentPort?.postMessage("started");
-await waitForEndlessStep();
-const name = await Promise.race([
-  findBusyFunction(Atomics.load(progress, 1)).catch(() => ""),
-  sleep(PROFILER_TIMEOUT_MILLIS, ""),
-]);
-rmSync(new URL(".", import.meta.url), { recursive: true, force: true });
-writeSync(STDERR, `\n${REPORT_PREFIX}${name}\n`);
-process.kill(process.pid, "SIGKILL");
+/** The operating system gives an orphaned process a new parent. */
+const parentId = process.ppid;
 
+parentPort?.postMessage("started");
+try {
+  if (await waitForEndlessStep()) {
+    const name = await Promise.race([
+      findBusyFunction(Atomics.load(progress, 1)).catch(() => ""),
+      sleep(PROFILER_TIMEOUT_MILLIS, ""),
+    ]);
+    writeSync(STDERR, `\n${REPORT_PREFIX}${name}\n`);
+  }
+} finally {
+  // The report fails if the simulator has gone meanwhile, and the engine must end all the same.
+  endEngine();
+}
+
+/** Only a signal can end a process whose main thread is busy. */
+function endEngine() {
+  try {
+    rmSync(new URL(".", import.meta.url), { recursive: true, force: true });
+  } finally {
+    process.kill(process.pid, "SIGKILL");
+  }
+}
+
+/** Returns true once a step has taken too long, or false once the engine has lost its parent. */
 async function waitForEndlessStep() {
   let busyMillis = 0;
   while (busyMillis < MAX_STEP_MILLIS) {
+    if (process.ppid !== parentId) {
+      return false;
+    }
     const step = Atomics.load(progress, 0);
     const usageBefore = process.cpuUsage();
     await sleep(CHECK_INTERVAL_MILLIS);
@@ -47,6 +68,7 @@ async function waitForEndlessStep() {
     const usedMillis = Math.min(CHECK_INTERVAL_MILLIS, (user + system) / 1000);
     busyMillis = isSameStep ? busyMillis + usedMillis : 0;
   }
+  return true;
 }
 
 /**
