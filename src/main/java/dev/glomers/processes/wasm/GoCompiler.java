@@ -1,6 +1,7 @@
 package dev.glomers.processes.wasm;
 
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +22,21 @@ public final class GoCompiler {
    */
   static final String KEEP_SYSTEM_CALLS = "-gcflags=syscall=-l";
 
+  /**
+   * The conventional build tag with which a library avoids system calls. Libraries that are older
+   * than Go's support for WASI, such as logrus 1.9.3, compile for WASI only with this tag.
+   */
+  private static final String PORTABLE_TAG = "appengine";
+
+  /** What a {@code go} command has printed, and whether it has succeeded. */
+  private record Result(boolean succeeded, String printed) {}
+
   private GoCompiler() {}
 
   /**
    * Builds a main package, and returns the module. The same source gives the same bytes in any
-   * directory and at any commit, so the hash of a module changes only with its code.
+   * directory and at any commit, so the hash of a module changes only with its code. A build that
+   * fails is tried once more with the {@link #PORTABLE_TAG}.
    *
    * @param source the package's directory, or its only file
    * @param messages receives the lines that the compiler prints
@@ -34,13 +45,17 @@ public final class GoCompiler {
   public static byte[] build(Path source, Consumer<String> messages) throws IOException {
     Path output = Files.createTempFile("glomers-node", ".wasm");
     try {
-      Process go = start(command(source.toAbsolutePath(), output));
-      String printed = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      if (printed.contains(UNKNOWN_TARGET)) {
+      ProcessBuilder command = command(source.toAbsolutePath(), output);
+      Result build = run(command);
+      if (build.printed().contains(UNKNOWN_TARGET)) {
         throw new WasmException(INSTALL_GO);
       }
-      printed.lines().forEach(messages);
-      if (go.onExit().join().exitValue() != 0) {
+      if (!build.succeeded()) {
+        Result portable = run(withPortableTag(command));
+        build = portable.succeeded() ? portable : build;
+      }
+      build.printed().lines().forEach(messages);
+      if (!build.succeeded()) {
         throw new WasmException(
             "go build failed for %s; if the program builds only natively, use glomers test instead"
                 .formatted(source));
@@ -81,11 +96,29 @@ public final class GoCompiler {
     return builder;
   }
 
-  private static Process start(ProcessBuilder command) {
+  /** Adds the {@link #PORTABLE_TAG} to the user's own flags, which may already name some tags. */
+  private static ProcessBuilder withPortableTag(ProcessBuilder command) throws IOException {
+    String flags =
+        run(new ProcessBuilder("go", "env", "GOFLAGS").redirectError(Redirect.DISCARD))
+            .printed()
+            .strip();
+    String tag = "-tags=" + PORTABLE_TAG;
+    command
+        .environment()
+        .put(
+            "GOFLAGS",
+            flags.contains("-tags=") ? flags.replace("-tags=", tag + ",") : flags + " " + tag);
+    return command;
+  }
+
+  private static Result run(ProcessBuilder command) throws IOException {
+    Process go;
     try {
-      return command.start();
+      go = command.start();
     } catch (IOException notInstalled) {
       throw new WasmException(INSTALL_GO);
     }
+    String printed = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(go.onExit().join().exitValue() == 0, printed);
   }
 }
