@@ -27,7 +27,8 @@ jobs:
           cache: maven
       - uses: actions/setup-go@v6
         with:
-          go-version: "1.26"
+          # The oldest supported Go runs with the oldest JDK. A new release must not go unnoticed.
+          go-version: ${{ matrix.java == 17 && '1.21' || 'stable' }}
           cache: false
       - uses: actions/setup-node@v6
         with:

@@ -17,15 +17,17 @@ import static dev.glomers.processes.wasm.Opcodes.I32_MUL;
 import static dev.glomers.processes.wasm.Opcodes.I32_SHR_U;
 import static dev.glomers.processes.wasm.Opcodes.I32_WRAP_I64;
 import static dev.glomers.processes.wasm.Opcodes.I64_CONST;
+import static dev.glomers.processes.wasm.Opcodes.I64_LOAD;
 import static dev.glomers.processes.wasm.Opcodes.I64_STORE;
 import static dev.glomers.processes.wasm.Opcodes.IF;
 import static dev.glomers.processes.wasm.Opcodes.LOCAL_GET;
+import static dev.glomers.processes.wasm.Opcodes.LOCAL_TEE;
 import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
 
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Adds seeded preemption of goroutines to a Go module. In WebAssembly, Go switches goroutines only
@@ -48,15 +50,11 @@ import java.util.regex.Pattern;
  * <p>Go's runtime still decides whether a switch is safe, so every resulting schedule is one that a
  * native program could have. The engine sets {@code threshold} and {@code random} before each step.
  * The threshold is 0 without the fault, and the inserted code then touches nothing of Go's.
+ *
+ * <p>The inserted code depends on the layout of the runtime's structures. {@link #findObstacle}
+ * therefore confirms that the runtime's own code uses the same layout, whatever its version is.
  */
 final class GoPreemption {
-  /** The versions of Go whose runtime is known to have the layout below. */
-  private static final int OLDEST_MINOR_VERSION = 21;
-
-  private static final int NEWEST_MINOR_VERSION = 26;
-
-  private static final Pattern VERSION = Pattern.compile("go1\\.(\\d{1,4})");
-
   /** The index of the global variable that points to the running goroutine, Go's {@code g}. */
   private static final int G = 2;
 
@@ -90,21 +88,48 @@ final class GoPreemption {
 
   /** Returns why preemption cannot be added to a module, or empty if it can. */
   static Optional<String> findObstacle(WasmBinary module) {
-    String version = module.producerVersion("Go").orElse("");
-    Matcher minor = VERSION.matcher(version);
-    if (!minor.lookingAt()) {
+    Optional<String> version = module.producerVersion("Go");
+    if (version.isEmpty()) {
       return Optional.of("the Go compiler did not build this module");
-    }
-    int minorVersion = Integer.parseInt(minor.group(1));
-    if (minorVersion < OLDEST_MINOR_VERSION || minorVersion > NEWEST_MINOR_VERSION) {
-      return Optional.of(
-          "it supports Go 1.%d to 1.%d, but %s built this module"
-              .formatted(OLDEST_MINOR_VERSION, NEWEST_MINOR_VERSION, version));
     }
     if (module.functionNames().isEmpty()) {
       return Optional.of("this module has no function names; build it without -ldflags=-s");
     }
+    if (!hasKnownLayout(module)) {
+      return Optional.of(
+          "the runtime of %s differs from the ones that Glomers knows; build with Go 1.21 to 1.26"
+              .formatted(version.get()));
+    }
     return Optional.empty();
+  }
+
+  /** Looks for each offset and constant of the inserted code in a function that must use it. */
+  private static boolean hasKnownLayout(WasmBinary module) {
+    return module.body("runtime.morestack").filter(GoPreemption::beginsByLoadingG0).isPresent()
+        && module.body("runtime.newstack").filter(GoPreemption::usesStackPreempt).isPresent()
+        && module.body("runtime.main").filter(body -> findStackCheck(body).isPresent()).isPresent();
+  }
+
+  /** Returns whether a function's first instructions load {@code g.m}, and then {@code m.g0}. */
+  private static boolean beginsByLoadingG0(byte[] body) {
+    ByteInput in = firstInstructionOf(body);
+    return in.skipIfNext(GLOBAL_GET, G, I32_WRAP_I64, I64_LOAD, 3, M_OFFSET_IN_G)
+        && in.skipIfNext(LOCAL_TEE, 2, I32_WRAP_I64, I64_LOAD, 3, G0_OFFSET_IN_M);
+  }
+
+  private static boolean usesStackPreempt(byte[] body) {
+    byte[] constant = new ByteOutput().bytes(I64_CONST).signed(STACK_PREEMPT).toByteArray();
+    return new ByteInput(body)
+        .skipPast(IntStream.range(0, constant.length).map(i -> constant[i] & 0xff).toArray());
+  }
+
+  /** Returns the code of a function, positioned behind its prologue. */
+  private static ByteInput firstInstructionOf(byte[] body) {
+    ByteInput in = new ByteInput(body);
+    if (!GoPrologue.read(in).targetLevels().isEmpty()) {
+      in.skipIfNext(END);
+    }
+    return in;
   }
 
   /** Adds preemption to a module for which {@link #findObstacle} has found no obstacle. */
@@ -164,10 +189,7 @@ final class GoPreemption {
 
   /** Returns the position of a function's stack check, or empty if it has none that can preempt. */
   private static OptionalInt findStackCheck(byte[] body) {
-    ByteInput in = new ByteInput(body);
-    if (!GoPrologue.read(in).targetLevels().isEmpty()) {
-      in.skipIfNext(END);
-    }
+    ByteInput in = firstInstructionOf(body);
     int position = in.position();
     if (!in.skipIfNext(
         LOCAL_GET, 1, GLOBAL_GET, G, I32_WRAP_I64, I32_LOAD, 2, STACKGUARD_OFFSET_IN_G)) {

@@ -48,6 +48,8 @@ final class WasmBinary {
   /** The code of each function that the module defines, beginning with its local variables. */
   private final List<byte[]> bodies = new ArrayList<>();
 
+  private final Map<Integer, String> functionNames;
+
   /** Something that a module needs from its host. */
   record Import(String module, String name, boolean isFunction) {}
 
@@ -68,6 +70,7 @@ final class WasmBinary {
     for (int count = code.readUnsigned(); count > 0; count--) {
       bodies.add(code.readSized());
     }
+    functionNames = readFunctionNames();
   }
 
   static boolean hasHeader(byte[] bytes) {
@@ -110,6 +113,10 @@ final class WasmBinary {
    * names have been stripped.
    */
   Map<Integer, String> functionNames() {
+    return functionNames;
+  }
+
+  private Map<Integer, String> readFunctionNames() {
     Map<Integer, String> names = new HashMap<>();
     int importCount = imports().size();
     ByteInput in = new ByteInput(customSections.getOrDefault("name", new byte[0]));
@@ -145,6 +152,14 @@ final class WasmBinary {
   /** Returns the code of the module's functions. Replacing an element edits the module. */
   List<byte[]> bodies() {
     return bodies;
+  }
+
+  /** Returns the code of the function that has a name. */
+  Optional<byte[]> body(String functionName) {
+    return functionNames.entrySet().stream()
+        .filter(function -> function.getValue().equals(functionName))
+        .findAny()
+        .map(function -> bodies.get(function.getKey()));
   }
 
   /** Inserts instructions into the function at a position in {@link #bodies}. */

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how modules are checked and prepared. These tests need neither Go nor Node.js. */
 class WasmModuleTest {
@@ -72,11 +70,10 @@ class WasmModuleTest {
     assertPreparedMemory(memory(MAX_PAGES + 1), memory(MAX_PAGES + 1, MAX_PAGES + 1));
   }
 
-  @ParameterizedTest
-  @CsvSource({"go1.20.14, go1.20.14", "go1.999.0, go1.999.0", "go1.24.1, -ldflags=-s"})
-  void unknownGoVersionOrMissingNamesRuleOutPreemption(String version, String reason) {
-    byte[] stripped = TinyModules.builtByGo(version, TinyModules.program());
+  @Test
+  void missingNamesRuleOutPreemption() {
+    byte[] stripped = TinyModules.builtByGo("go1.24.1", TinyModules.program());
     assertThat(WasmModule.of("node.wasm", stripped).preemptionObstacle().orElseThrow())
-        .contains(reason);
+        .contains("-ldflags=-s");
   }
 }
