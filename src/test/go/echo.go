@@ -3,9 +3,6 @@ package main
 import (
 	"log"
 	"math/rand"
-	"net"
-	"os"
-	"os/signal"
 	"time"
 )
 
@@ -28,34 +25,15 @@ func writeToNilMap() {
 	requests["echo"]++
 }
 
-// awaitSignals subscribes to a signal, and unsubscribes from it, as a graceful shutdown does.
-func awaitSignals(n *Node) {
-	signals := make(chan os.Signal, 1)
-	signal.Notify(signals, os.Interrupt)
-	beforeEcho(func() { signal.Stop(signals) })(n)
-}
-
-// slowInit replies to init late, but within Maelstrom's timeout.
-func slowInit(n *Node) {
-	echo(n)
+// reportingEcho logs a random number and any jump of its wall clock. It replies to init late, but
+// within Maelstrom's timeout.
+func reportingEcho(n *Node) {
+	log.Print("random=", rand.Int63())
+	reportClock(n)
 	n.Handlers["init"] = func(Body) Body {
 		time.Sleep(3 * time.Second)
 		return Body{}
 	}
-}
-
-// reportHost logs its environment, and whether it can reach the file and the TCP address that the
-// second and third arguments name.
-func reportHost(n *Node) {
-	echo(n)
-	_, fileErr := os.ReadFile(os.Args[2])
-	_, dialErr := net.Dial("tcp", os.Args[3])
-	log.Printf("file=%t network=%t environment=%v", fileErr == nil, dialErr == nil, os.Environ())
-}
-
-func reportRandom(n *Node) {
-	echo(n)
-	log.Print("random=", rand.Int63())
 }
 
 // reportClock logs when the wall clock has moved away from the monotonic clock.

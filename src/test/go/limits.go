@@ -62,9 +62,16 @@ func growFile() {
 	check(file.Truncate(1 << 30))
 }
 
-func readConfiguration() {
-	_, err := os.ReadFile("node.conf")
-	check(err)
+// keepUnlinkedFiles needs more space than the limit allows, although no file has a name.
+func keepUnlinkedFiles() {
+	runtime.KeepAlive([]*os.File{createUnlinkedFile(), createUnlinkedFile(), createUnlinkedFile()})
+}
+
+func createUnlinkedFile() *os.File {
+	file := must(os.CreateTemp("", "scratch"))
+	check(os.Remove(file.Name()))
+	check(file.Truncate(100 << 20))
+	return file
 }
 
 func blockOnStdin(n *Node) {

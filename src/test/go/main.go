@@ -3,35 +3,39 @@
 // tests build only once. The first argument selects the behavior:
 //
 //	glomers simulate 4 --go src/test/go --seeds 20 -- lossy-counter
+//
+// The package avoids large imports, which would slow down every build. The directory "network" has
+// the node that needs them.
 package main
 
 import (
+	"bufio"
 	"log"
 	"os"
+	"strings"
 )
 
 // behaviors maps each name to the function that registers the node's handlers.
 var behaviors = map[string]func(*Node){
 	// Correct nodes
-	"echo":          echo,
-	"broadcast":     guardedBroadcast,
-	"counter":       atomicCounter,
-	"durable":       durableBroadcast,
-	"signals":       awaitSignals,
-	"slow-init":     slowInit,
-	"report-host":   reportHost,
-	"report-random": reportRandom,
-	"pid-ids":       idsFromProcessID,
-	"report-clock":  reportClock,
+	"echo":           echo,
+	"reporting-echo": reportingEcho,
+	"broadcast":      guardedBroadcast,
+	"counter":        atomicCounter,
+	"durable":        durableBroadcast,
+	"pid-ids":        idsFromProcessID,
+	"optional-tool":  beforeEcho(startProgram),
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,
 	"constant-id":   constantID,
 	"unguarded-map": unguardedBroadcast,
 	"panic":         beforeEcho(writeToNilMap),
+	"missing-state": beforeEcho(func() { must(os.ReadFile("never-written.state")) }),
 	"deadlock":      deadlockedBroadcast,
 
 	// Nodes on which the simulator must not give a verdict
+	"ids-from-tool":  idsFromProgram,
 	"spin-select":    beforeEcho(spinOnSelect),
 	"spin-gosched":   beforeEcho(spinOnGosched),
 	"spin-loop":      beforeEcho(spinInEmptyLoop),
@@ -40,10 +44,41 @@ var behaviors = map[string]func(*Node){
 	"recursion":      beforeEcho(func() { recurse(0) }),
 	"memory":         beforeEcho(hoardMemory),
 	"huge-file":      beforeEcho(growFile),
-	"missing-file":   beforeEcho(readConfiguration),
 	"blocking-stdin": blockOnStdin,
 	"storm":          storm,
+
+	// No node, but a program for tests of the engine
+	"action": performAction,
 }
+
+// actions maps each name to a function that performAction can call.
+var actions = map[string]func(){
+	// Features that work
+	"random-device":     readRandomDevice,
+	"worker-pool":       useWorkerPool,
+	"usual-variables":   readUsualVariables,
+	"modification-time": readModificationTime,
+	"temporary-files":   useTemporaryFiles,
+	"signals":           awaitSignals,
+	"stdin-device":      readStdinDevice,
+
+	// Requests that cannot be granted
+	"program":     startProgram,
+	"time-zone":   loadTimeZone,
+	"link":        createLink,
+	"variable":    missVariable,
+	"file":        missFile,
+	"create-file": createMissingFile,
+
+	// Limits
+	"spin-gosched":   spinOnGosched,
+	"recursion":      func() { recurse(0) },
+	"huge-file":      growFile,
+	"unlinked-files": keepUnlinkedFiles,
+}
+
+// operand is the file or the variable on which an action works.
+var operand string
 
 func main() {
 	if len(os.Args) < 2 || behaviors[os.Args[1]] == nil {
@@ -54,9 +89,31 @@ func main() {
 	node.Run()
 }
 
+// performAction reads a line with the name and the operand of an action, calls it, and exits. The
+// name is no argument, so that one engine can serve all actions.
+func performAction(*Node) {
+	line := must(bufio.NewReader(os.Stdin).ReadString('\n'))
+	var name string
+	name, operand, _ = strings.Cut(strings.TrimSpace(line), " ")
+	actions[name]()
+	os.Exit(0)
+}
+
 // check ends the program if an operation has failed.
 func check(err error) {
 	if err != nil {
 		log.Fatal(err)
+	}
+}
+
+// must returns the result of an operation, and ends the program if that operation has failed.
+func must[T any](result T, err error) T {
+	check(err)
+	return result
+}
+
+func require(condition bool, problem string) {
+	if !condition {
+		log.Fatal(problem)
 	}
 }

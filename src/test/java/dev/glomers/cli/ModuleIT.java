@@ -3,6 +3,8 @@ package dev.glomers.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.cli.Shell.Result;
 import dev.glomers.processes.GoNodes;
 import dev.glomers.processes.wasm.TinyModules;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the built program finds the tools for a module, and how it ends its engines. */
@@ -26,12 +29,15 @@ class ModuleIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
+  @Requires(Tool.NODE)
   void missingGoIsExplainedInOneLine() throws Exception {
-    GoNodes.assumeNodeJs();
     assertAsksToInstall("Go 1.21", runWithout("go", "simulate", "1", "--go", "."));
   }
 
   @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
   void crashedEngineEndsTheSweepWithoutAVerdict() throws Exception {
     Result result = interruptSweep(ModuleIT::killEnginesAfterEachSeed);
     assertThat(result.err()).contains("Node.js", "glomers test");
@@ -39,6 +45,8 @@ class ModuleIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
   void terminatedWatchLeavesNoEngineBehind() throws Exception {
     interrupt(
         "watch 1",
@@ -47,6 +55,8 @@ class ModuleIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
   void killedSweepLeavesNoEngineBehind() throws Exception {
     interruptSweep(glomers -> glomers.toHandle().destroyForcibly());
   }

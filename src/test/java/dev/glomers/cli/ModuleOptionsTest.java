@@ -2,7 +2,8 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.processes.GoNodes;
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.processes.wasm.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;
@@ -35,17 +36,17 @@ class ModuleOptionsTest extends ModuleFixture {
   }
 
   @Test
-  void preemptionIsRefusedForAnUnknownVersionOfGo() throws IOException {
-    GoNodes.assumeNodeJs();
-    byte[] module = TinyModules.builtByGo("go1.999.0", TinyModules.program());
+  @Requires(Tool.NODE)
+  void preemptionIsRefusedForAModuleWithoutNames() throws IOException {
+    byte[] module = TinyModules.builtByGo("go1.24.1", TinyModules.program());
     Path file = Files.write(directory.resolve("node.wasm"), module);
-    assertRefused(glomers("simulate 1 --nemesis preemption --bin", file), "preemption.*go1.999");
+    assertRefused(
+        glomers("simulate 1 --nemesis preemption --bin", file), "preemption.*-ldflags=-s");
   }
 
   @Test
+  @Requires({Tool.GO, Tool.NODE})
   void compileErrorIsShown() throws IOException {
-    GoNodes.assumeGo();
-    GoNodes.assumeNodeJs();
     Path file = Files.writeString(directory.resolve("main.go"), "package main\nfunc main() { x }");
     assertThat(outputWithStatus(2, glomers("simulate 1 --go", file)))
         .contains("main.go:2", "build failed");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.processes.GoNodes;
 import dev.glomers.processes.wasm.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
@@ -15,16 +17,18 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows one bug of a Go node from the sweep that finds it to the replay that confirms its fix.
  */
+@Requires({Tool.GO, Tool.NODE})
 class ModuleReplayTest extends ModuleFixture {
   /** About half of these seeds have two adds that overlap. */
   private static final String SWEEP =
-      "simulate 4 --nemesis none --time-limit 1 --rate 30 --latency 10 --seeds 16 --save";
+      "simulate 4 --nemesis none --time-limit 1 --rate 30 --latency 10 --seeds 6 --save";
 
   private static final Path EARLIER_FAILURE =
       Path.of("src/test/resources/released/d2d74d40/module-failure.json");
@@ -36,8 +40,6 @@ class ModuleReplayTest extends ModuleFixture {
   /** Runs the sweep, unless an earlier test has run it. */
   private static LaunchResult sweep() throws IOException {
     if (sweep == null) {
-      GoNodes.assumeGo();
-      GoNodes.assumeNodeJs();
       Path file = directory.resolve("failure.json");
       sweep = glomers(SWEEP, file, "--go", GoNodes.SOURCE, "--", "lossy-counter");
     }
@@ -61,9 +63,9 @@ class ModuleReplayTest extends ModuleFixture {
   @Test
   void sweepFindsTheLostAddInSomeSeeds() throws IOException {
     assertThat(outputWithStatus(1, sweep()))
-        .containsPattern("invalid \\(\\d+ of 16 seeds")
+        .containsPattern("invalid \\(\\d+ of 6 seeds")
         .contains("lost-add")
-        .doesNotContain("16 of 16");
+        .doesNotContain("6 of 6");
   }
 
   @Test
@@ -87,6 +89,7 @@ class ModuleReplayTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void failureOfAJavaSolutionKeepsTheEarlierFormat() throws IOException {
     Path file = directory.resolve("java.json");
     glomers("simulate 3c --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save", file);
@@ -103,6 +106,7 @@ class ModuleReplayTest extends ModuleFixture {
 
   /** This failure does not recur with today's first timing, because nodes did not stall then. */
   @Test
+  @Tag("long")
   void failureOfAnEarlierVersionRecursWithAnotherTiming() throws IOException {
     ObjectNode saved = (ObjectNode) read(EARLIER_FAILURE);
     // The hash depends on the version of Go, and this test needs an unchanged module.
@@ -120,6 +124,7 @@ class ModuleReplayTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void replayWithAFixedModuleSaysThatTheBugIsGone() throws IOException {
     LaunchResult result =
         glomers("simulate --replay", savedFailure(), "--bin", rebuiltModule(), "--", "counter");

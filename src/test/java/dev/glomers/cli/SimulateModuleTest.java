@@ -3,6 +3,8 @@ package dev.glomers.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.processes.GoNodes;
 import dev.glomers.processes.wasm.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
@@ -15,12 +17,14 @@ import java.util.Base64;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the features and the limits of {@code glomers simulate} with a user's module. */
+@Requires({Tool.GO, Tool.NODE})
 class SimulateModuleTest extends ModuleFixture {
   private static final String ECHO = "1 --time-limit 1 --shrink 0s";
   private static final String IDS = "2 --time-limit 2 --rate 20 --shrink 0s";
@@ -30,14 +34,12 @@ class SimulateModuleTest extends ModuleFixture {
   @TempDir Path directory;
 
   @Test
-  void logStderrPrintsTheLogOfTheNode() throws IOException {
-    assertThat(simulate("echo", ECHO + " --log-stderr").getErrorOutput()).contains("n0", LOG_LINE);
-  }
-
-  @Test
-  void reportContainsTheLogOfTheNode() throws IOException {
+  void correctNodeIsValidAndItsLogIsPrintedAndReported() throws IOException {
     Path report = directory.resolve("report.html");
-    outputWithStatus(0, simulate("echo", ECHO + " --report", report));
+    LaunchResult result = simulate("echo", ECHO + " --log-stderr --report", report);
+    assertThat(outputWithStatus(0, result)).contains("1-echo valid");
+    assertThat(result.getErrorOutput()).contains("n0", LOG_LINE);
+
     Matcher packed = Pattern.compile("\"packed\":\"([^\"]+)").matcher(Files.readString(report));
     assertThat(packed.find()).isTrue();
     byte[] gzip = Base64.getDecoder().decode(packed.group(1));
@@ -47,6 +49,7 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void allRunsOnlyThePartsThatTheModuleImplements() throws IOException {
     assertThat(outputWithStatus(0, simulate("echo", "all --time-limit 1")))
         .contains("1-echo valid")
@@ -54,12 +57,14 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void correctNodePassesSwarmTesting() throws IOException {
     assertThat(outputWithStatus(0, simulate("counter", COUNTER + " --swarm --seeds 2")))
         .contains("valid (2 seeds)");
   }
 
   @Test
+  @Tag("long")
   void shardsMergeIntoOneSweep() throws IOException {
     Path[] shards = {directory.resolve("0.jsonl"), directory.resolve("1.jsonl")};
     for (int shard = 0; shard < shards.length; shard++) {
@@ -71,8 +76,8 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void shardsOfDifferentModulesAtOnePathAreNotMerged() throws IOException {
-    GoNodes.assumeNodeJs();
     byte[] original = Files.readAllBytes(GoNodes.moduleFile());
     byte[][] modules = {original, TinyModules.rebuilt(original)};
     Path[] shards = {directory.resolve("before.jsonl"), directory.resolve("after.jsonl")};
@@ -92,8 +97,33 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  void failureAfterARefusedRequestGetsNoVerdict() throws IOException {
+    assertThat(outputWithStatus(2, simulate("ids-from-tool", IDS + " --node-count 1")))
+        .contains("n0 tried to start a program", "duplicate", "glomers test")
+        .doesNotContain("invalid");
+  }
+
+  @Test
+  @Tag("long")
+  void nodeThatCopesWithARefusedRequestIsValid() throws IOException {
+    assertThat(outputWithStatus(0, simulate("optional-tool", ECHO))).contains("1-echo valid");
+  }
+
+  @Test
+  @Tag("long")
+  void fileThatIsMissingNativelyTooExcusesNoCrash() throws IOException {
+    assertThat(outputWithStatus(1, simulate("missing-state", ECHO))).contains("never-written");
+  }
+
+  @Test
+  void nodeThatRunsOutOfMemoryGetsNoVerdict() throws IOException {
+    assertThat(outputWithStatus(2, simulate("memory", ECHO)))
+        .contains("main.hoardMemory", "glomers test")
+        .doesNotContain("invalid");
+  }
+
+  @Test
   void moduleThatGoDidNotBuildMayBlockOnStdin() throws IOException {
-    GoNodes.assumeNodeJs();
     Path module = Files.write(directory.resolve("copy.wasm"), TinyModules.program());
     assertThat(outputWithStatus(1, glomers("simulate " + ECHO + " --bin", module)))
         .contains("exit status 0", "\"dest\":\"n0\"");
@@ -105,13 +135,13 @@ class SimulateModuleTest extends ModuleFixture {
     "spin-select, main.spinOnSelect",
     "spin-gosched, main.spinOnGosched",
     "recursion, stack in main.recurse",
-    "memory, main.hoardMemory",
     "large-nodes, Together they may use",
     "executable, Executable not implemented",
     "huge-file, main.growFile",
     "blocking-stdin, blocking mode",
     "storm, message storm"
   })
+  @Tag("long")
   void limitOfTheSimulatorEndsTheRunWithoutAVerdict(String behavior, String cause)
       throws IOException {
     assertThat(outputWithStatus(2, simulate(behavior, ECHO + " --node-count 6")))
@@ -120,6 +150,7 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void eachIncarnationHasItsOwnProcessId() throws IOException {
     String output =
         outputWithStatus(
@@ -129,11 +160,13 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void duplicateIdsAreTheFaultOfANodeThatHasItsOwnProcessId() throws IOException {
     assertThat(outputWithStatus(1, simulate("constant-id", IDS))).doesNotContain("os.Getpid");
   }
 
   @Test
+  @Tag("long")
   void duplicateIdsOfAModuleWithAFixedProcessIdGetNoVerdict() throws IOException {
     LaunchResult result =
         glomers("simulate " + IDS + " --bin", GoNodes.plainModuleFile(), "--", "pid-ids");
@@ -141,6 +174,7 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void moduleWithAFixedProcessIdPassesIfItsIdsAreUnique() throws IOException {
     LaunchResult result =
         glomers(

@@ -3,6 +3,8 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.cli.module.ModuleSource;
 import dev.glomers.cli.module.UserModule;
 import dev.glomers.processes.GoNodes;
@@ -16,6 +18,7 @@ class WatchModuleTest extends WatchServerFixture {
   private static final String ADDRESS = "part=3a&module=abc&time-limit=2&rate=10&recovery=1";
 
   @Test
+  @Requires({Tool.GO, Tool.NODE})
   void injectedKillRestartsTheModuleAndLeavesThePastUnchanged() throws IOException {
     ModuleSource source = new ModuleSource(GoNodes.moduleFile(), false, List.of("durable"));
     try (UserModule module = new UserModule(source)) {

@@ -2,6 +2,8 @@ package dev.glomers.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Requires;
+import dev.glomers.Tool;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.processes.wasm.EnginePool;
 import dev.glomers.processes.wasm.NodeJs;
@@ -12,8 +14,6 @@ import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,19 +24,21 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the {@link GoNodes} in the simulator, without the command line. */
+@Requires({Tool.GO, Tool.NODE})
 class WasmPlatformTest {
   private static final int SEEDS = 5;
 
   private static final OfficialTest ECHO = Tests.of("echo", 1, 10, 1, 0);
 
-  private static final OfficialTest ALL_FAULTS =
-      broadcast("partition,loss,duplication,reordering,kill,pause,clock,preemption");
+  private static final OfficialTest MANY_FAULTS =
+      broadcast("partition,loss,duplication,reordering,kill,pause,clock");
 
   /** One node whose many clients keep several of its handlers running at once. */
   private static final OfficialTest CONCURRENT_BROADCASTS =
@@ -71,8 +73,9 @@ class WasmPlatformTest {
     return Simulation.of(test, new WasmPlatform(engines)).recovering(Duration.ofSeconds(5));
   }
 
-  private static List<Run> sweep(OfficialTest test, String behavior) throws IOException {
-    return LongStream.range(0, SEEDS).mapToObj(simulation(test, shared(behavior))::run).toList();
+  /** Returns a lazy stream, so that a search for one run stops at the first match. */
+  private static Stream<Run> sweep(OfficialTest test, String behavior) throws IOException {
+    return LongStream.range(0, SEEDS).mapToObj(simulation(test, shared(behavior))::run);
   }
 
   /** Returns the lines that the nodes write to stderr in the runs of {@link #sweep}. */
@@ -100,39 +103,43 @@ class WasmPlatformTest {
     return lines;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"none", "partition,loss", "kill", "pause", "clock", "preemption"})
-  void sameSeedGivesTheSameTrace(String faults) throws IOException {
-    assertThat(trace(broadcast(faults), shared("broadcast"), 1))
+  @Test
+  void reusedEngineRepeatsTheTraceOfASeed() throws IOException {
+    assertThat(trace(MANY_FAULTS, shared("broadcast"), 1))
         .anyMatch(line -> line.contains("read_ok"))
-        .isEqualTo(trace(broadcast(faults), shared("broadcast"), 1));
+        .isEqualTo(trace(MANY_FAULTS, shared("broadcast"), 1));
   }
 
-  @Test
-  void reusedEngineGivesTheSameTraceAsANewOne() throws IOException {
-    trace(ALL_FAULTS, shared("broadcast"), 2);
+  @ParameterizedTest
+  @ValueSource(strings = {"none", "partition,loss", "kill", "pause", "clock", "preemption"})
+  @Tag("long")
+  void reusedEngineGivesTheSameTraceAsANewOne(String faults) throws IOException {
+    GoNodes.assumePreemption();
+    trace(broadcast(faults), shared("broadcast"), 2);
     try (EnginePool unused = GoNodes.engines("broadcast")) {
-      assertThat(trace(ALL_FAULTS, shared("broadcast"), 1)).isEqualTo(trace(ALL_FAULTS, unused, 1));
+      assertThat(trace(broadcast(faults), shared("broadcast"), 1))
+          .isEqualTo(trace(broadcast(faults), unused, 1));
     }
   }
 
   /** Node.js 22 and earlier cannot switch stacks. Hiding that feature imitates those versions. */
   @Test
+  @Tag("long")
   void engineWithAThreadForEachNodeGivesTheSameTrace(@TempDir Path directory) throws IOException {
-    List<String> expected = trace(ALL_FAULTS, shared("broadcast"), 1);
+    List<String> expected = trace(MANY_FAULTS, shared("broadcast"), 1);
     Files.writeString(directory.resolve("old.cjs"), "delete WebAssembly.Suspending;");
     String script = "#!/bin/sh\nexec node --require \"${0%/*}/old.cjs\" \"$@\"\n";
     Path wrapper = Files.writeString(directory.resolve("old-node"), script);
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     NodeJs old = new NodeJs(wrapper.toString(), 22);
     try (EnginePool engines = new EnginePool(old, GoNodes.module(), List.of("broadcast"))) {
-      assertThat(trace(ALL_FAULTS, engines, 1)).isEqualTo(expected);
+      assertThat(trace(MANY_FAULTS, engines, 1)).isEqualTo(expected);
     }
   }
 
   @Test
   void eachSeedAndNodeHasItsOwnRandomNumbers() throws IOException {
-    assertThat(logOfSweep(ECHO.but().nodeCount(2).build(), "report-random"))
+    assertThat(logOfSweep(ECHO.but().nodeCount(2).build(), "reporting-echo"))
         .filteredOn(line -> line.contains("random="))
         .map(line -> line.substring(line.indexOf("random=")))
         .hasSize(2 * SEEDS)
@@ -140,8 +147,9 @@ class WasmPlatformTest {
   }
 
   @Test
+  @Tag("long")
   void nodeUsuallyRepliesAtOnceButSometimesStalls() throws IOException {
-    Run run = simulation(ECHO.but().rate(500).build(), shared("echo")).run(1);
+    Run run = simulation(ECHO.but().rate(500).build(), shared("reporting-echo")).run(1);
     List<Long> latencyNanos =
         run.history().orElseThrow().operations().stream()
             .map(op -> op.completedAtNanos() - op.invokedAtNanos())
@@ -154,15 +162,24 @@ class WasmPlatformTest {
   @Test
   void variationChangesTheTraceOfASeed() throws IOException {
     List<String> varied = new ArrayList<>();
-    Simulation.of(ECHO, new WasmPlatform(shared("report-random"), 1))
+    Simulation.of(ECHO, new WasmPlatform(shared("reporting-echo"), 1))
         .run(1, new JsonLinesTrace(varied::add));
     List<String> plain = new ArrayList<>();
-    Simulation.of(ECHO, new WasmPlatform(shared("report-random")))
+    Simulation.of(ECHO, new WasmPlatform(shared("reporting-echo")))
         .run(1, new JsonLinesTrace(plain::add));
     assertThat(varied).isNotEqualTo(plain);
   }
 
   @Test
+  void correctNodeWithstandsPartitionsAndPreemption() throws IOException {
+    GoNodes.assumePreemption();
+    Run run = simulation(broadcast("partition,preemption"), shared("broadcast")).run(1);
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(run.effects()).containsKeys("partition: dropped", "preemption: preempted");
+  }
+
+  @Test
+  @Tag("long")
   void retryingBroadcastToleratesPartitionsAndPauses() throws IOException {
     assertThat(sweep(broadcast("partition,duplication,pause,clock"), "broadcast"))
         .allSatisfy(run -> assertThat(run.anomalies()).isEmpty())
@@ -171,11 +188,12 @@ class WasmPlatformTest {
 
   @Test
   void killErasesTheMemoryOfANode() throws IOException {
-    assertThat(sweep(broadcast("kill"), "broadcast"))
-        .anyMatch(run -> Tests.anomalyKinds(run).contains("lost"));
+    Stream<Run> runs = sweep(broadcast("kill"), "broadcast");
+    assertThat(runs.anyMatch(run -> Tests.anomalyKinds(run).contains("lost"))).isTrue();
   }
 
   @Test
+  @Tag("long")
   void filesSurviveAKill() throws IOException {
     List<Intervention> restarts =
         Stream.of("4 kill n0", "4.1 start n0", "14 kill n0", "14.1 start n0")
@@ -188,6 +206,7 @@ class WasmPlatformTest {
   }
 
   @Test
+  @Tag("long")
   void filesDoNotSurviveTheEndOfARun() throws IOException {
     assertThat(logOfSweep(broadcast("none").but().nodeCount(1).build(), "durable"))
         .hasSize(SEEDS)
@@ -195,50 +214,48 @@ class WasmPlatformTest {
   }
 
   @Test
-  void nodeSeesNoFileNetworkOrVariableOfTheHost(@TempDir Path directory) throws IOException {
-    Path file = Files.writeString(directory.resolve("host.txt"), "outside the simulation");
-    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      String address = "127.0.0.1:" + server.getLocalPort();
-      assertThat(logOfSweep(ECHO, "report-host", file.toString(), address).get(0))
-          .contains("file=false", "network=false")
-          .doesNotContain("PATH=");
-    }
-  }
-
-  @Test
   void wallClockJumpsOnlyUnderTheClockFault() throws IOException {
-    assertThat(logOfSweep(ECHO, "report-clock")).isEmpty();
-    assertThat(logOfSweep(ECHO.but().nemesis(List.of("clock")).build(), "report-clock"))
+    assertThat(logOfSweep(ECHO, "reporting-echo")).noneMatch(line -> line.contains("has jumped"));
+    assertThat(logOfSweep(ECHO.but().nemesis(List.of("clock")).build(), "reporting-echo"))
         .anyMatch(line -> line.contains("has jumped"));
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"signals", "slow-init"})
-  void unusualButCorrectNodeIsValid(String behavior) throws IOException {
-    Run run = simulation(Tests.totallyAvailable(ECHO), shared(behavior)).run(1);
+  @Test
+  void nodeThatRepliesToInitLateIsValid() throws IOException {
+    Run run = simulation(Tests.totallyAvailable(ECHO), shared("reporting-echo")).run(1);
     assertThat(run.anomalies()).isEmpty();
   }
 
   @Test
+  @Tag("long")
   void deadlockIsAFailureOfTheNodeAndNoLimitOfTheSimulator() throws IOException {
     Run run = simulation(broadcast("none"), shared("deadlock")).run(1);
     assertThat(Tests.anomalyKinds(run)).contains("lost");
   }
 
   @Test
-  void preemptionExposesAnUnguardedMap() throws IOException {
-    assertThat(sweep(PREEMPTED_BROADCASTS, "unguarded-map"))
-        .flatMap(Run::anomalies)
-        .anyMatch(anomaly -> anomaly.toString().contains("concurrent map"));
+  void preemptionExposesAnUnguardedMapRepeatably() throws IOException {
+    GoNodes.assumePreemption();
+    Simulation simulation = simulation(PREEMPTED_BROADCASTS, shared("unguarded-map"));
+    Run failed =
+        sweep(PREEMPTED_BROADCASTS, "unguarded-map")
+            .filter(run -> !run.valid())
+            .findFirst()
+            .orElseThrow();
+    assertThat(failed.anomalies().toString()).contains("concurrent map");
+    assertThat(simulation.run(failed.seed()).anomalies()).isEqualTo(failed.anomalies());
   }
 
   @Test
+  @Tag("long")
   void unguardedMapStaysHiddenWithoutPreemption() throws IOException {
     assertThat(sweep(CONCURRENT_BROADCASTS, "unguarded-map")).flatMap(Run::anomalies).isEmpty();
   }
 
   @Test
+  @Tag("long")
   void guardedMapWithstandsPreemption() throws IOException {
+    GoNodes.assumePreemption();
     assertThat(sweep(PREEMPTED_BROADCASTS, "broadcast"))
         .allMatch(run -> run.effects().containsKey("preemption: preempted"))
         .flatMap(Run::anomalies)
