@@ -38,8 +38,9 @@ import java.util.Optional;
  *
  * <h2>Cost</h2>
  *
- * <p>Commands are batched. With n nodes, each batching interval costs 2(n - 1) messages, and an
- * operation usually takes at most two intervals.
+ * <p>With three nodes, an operation costs two messages, or fewer if it shares a batch. With n
+ * nodes, a batching interval costs at most 2(n - 1) messages, and an operation usually takes at
+ * most two intervals.
  */
 @Singleton
 @Named("lin-kv")

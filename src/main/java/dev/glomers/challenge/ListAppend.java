@@ -35,10 +35,11 @@ import java.util.Map;
  *
  * <h2>Cost</h2>
  *
- * <p>With n nodes, each batching interval costs 2(n - 1) messages. A client that waits for each
- * reply completes at most one transaction in an interval at a follower, and n - 1 transactions at
- * the leader. With four clients on each of three nodes, a transaction therefore costs at least 0.25
- * messages.
+ * <p>With three nodes, a transaction costs two messages, or fewer if it shares a batch. With n
+ * nodes, a batching interval costs at most 2(n - 1) messages. A client that waits for each reply
+ * completes at most one transaction in an interval at a follower, and n - 1 transactions at the
+ * leader. With four clients on each of three nodes, a transaction therefore costs at least 0.25
+ * messages, however long the interval is.
  */
 @Singleton
 @Named("list-append")

@@ -123,6 +123,11 @@ public final class Agreement<R> {
     return submit(command).whenComplete((result, failure) -> endRequest.run());
   }
 
+  /** Returns whether a command that was submitted at this node is missing from its log. */
+  boolean hasCommandsToPropose() {
+    return lastSubmittedSerialNumber() > state.lastSerialNumber(session);
+  }
+
   /** Returns whether every active client of this node is waiting for a reply. */
   boolean allClientsWaiting() {
     return clients.allWaiting();

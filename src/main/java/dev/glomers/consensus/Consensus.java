@@ -52,11 +52,18 @@ import java.util.function.BiFunction;
  *
  * <h2>Batching</h2>
  *
- * <p>Once in each interval, the leader sends each follower the new entries and the commit index.
- * The messages to different followers are spread over the interval. A follower replies shortly
- * before the leader's next message is due. The reply acknowledges the entries and forwards the
- * commands of the follower's clients. With n nodes, an interval costs 2(n - 1) messages, and the
- * leader advances its commit index n - 1 times.
+ * <p>At most once in each interval, the leader sends a follower the new entries and the commit
+ * index. The follower replies shortly before the leader's next message may be due. The reply
+ * acknowledges the entries and forwards the commands of the follower's clients. With n nodes, an
+ * interval therefore costs at most 2(n - 1) messages.
+ *
+ * <p>Apart from heartbeats, a message is sent only if a client is waiting for its effect (see
+ * {@link Leader}). With three nodes, even a command that shares no batch costs only two messages:
+ *
+ * <pre>{@code
+ * a command at the leader:  leader --- entry ---> one follower --- acknowledgement ---> leader
+ * a command at a follower:  follower --- command ---> leader --- entry and commit ---> follower
+ * }</pre>
  *
  * <p>Nodes send earlier in two cases. Under load, a node sends as soon as all of its clients are
  * waiting for replies ({@link Agreement#submitFor}), so the interval does not limit the throughput.

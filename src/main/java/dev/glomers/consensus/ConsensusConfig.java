@@ -10,9 +10,9 @@ import java.time.Duration;
 public interface ConsensusConfig {
   /**
    * The batching interval: how long the leader collects entries for a follower before it sends
-   * them, unless all clients are already waiting for replies. With n nodes, an interval costs 2(n -
-   * 1) messages. Most operations take less than one interval, and few take more than two. Zero
-   * turns batching off.
+   * them, unless all clients are already waiting for replies. With n nodes, an interval costs at
+   * most 2(n - 1) messages. Most operations take less than one interval, and few take more than
+   * two. Zero turns batching off.
    */
   @WithDefault("200ms")
   Duration interval();

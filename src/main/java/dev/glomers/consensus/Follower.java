@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A follower forwards its clients' commands in its replies to the leader. It delays each reply
  * until just before the leader's next message is due, so that the reply carries as many commands as
  * possible. It replies earlier once all of its clients are waiting, because then no further command
- * can arrive.
+ * can arrive. If the leader expects no reply, the follower replies only if it has commands.
  */
 final class Follower {
   private final Raft raft;
@@ -39,6 +39,9 @@ final class Follower {
 
   /** The timer of a delayed reply to the leader, or null if no reply is scheduled. */
   private Scheduler.@Nullable Timer replyTimer;
+
+  /** Whether this follower has withheld the regular reply to the leader's latest message. */
+  private boolean hasWithheldReply;
 
   /**
    * Whether this follower has scheduled or sent an extra reply to the leader's latest message, in
@@ -72,8 +75,11 @@ final class Follower {
     Duration interval = timing.expectedBatchInterval();
     if (interval.isZero() || agreement.allClientsWaiting()) {
       replyNow();
+    } else if (hasWithheldReply) {
+      hasWithheldReply = false;
+      replyWithin(lastMessageReceivedAt.plus(timing.replyDelay()).minus(scheduler.now()));
     } else if (replyTimer == null && !hasExtraReply) {
-      // A busy leader sends again within one and a half intervals, which cancels the extra reply.
+      // If the leader sends again within one and a half intervals, no extra reply is needed.
       Duration deadline = lastMessageReceivedAt.plus(interval.multipliedBy(3).dividedBy(2));
       hasExtraReply = true;
       replyWithin(deadline.minus(scheduler.now()));
@@ -98,7 +104,10 @@ final class Follower {
 
     // A follower that is behind replies at once, so that the leader can repair its log quickly.
     boolean isCaughtUp = lastMessageMatched && message.snapshot().isEmpty();
-    replyWithin(isCaughtUp ? timing.replyDelay() : Duration.ZERO);
+    hasWithheldReply = isCaughtUp && !message.expectsReply() && !agreement.hasCommandsToPropose();
+    if (!hasWithheldReply) {
+      replyWithin(isCaughtUp ? timing.replyDelay() : Duration.ZERO);
+    }
     // This check runs after the entries are committed, because a commit may free a waiting client.
     raft.whenDurableInSameRole(this::replyEarlyIfAllClientsWait);
   }

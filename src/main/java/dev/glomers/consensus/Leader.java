@@ -10,12 +10,14 @@ import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.function.ToLongFunction;
 
 /**
@@ -24,6 +26,19 @@ import java.util.function.ToLongFunction;
  *
  * <p>One message carries all entries since the previous message (batching), and the leader does not
  * wait for the previous message to be acknowledged (pipelining; dissertation, 10.2).
+ *
+ * <p>The leader is <i>thrifty</i>: it sends a follower a batch only if a client is waiting for the
+ * effect of that message. There are two such cases:
+ *
+ * <ul>
+ *   <li>The message lets the follower commit a command that the follower has forwarded.
+ *   <li>The leader needs the follower's acknowledgement. It asks only as many followers as complete
+ *       a quorum, and chooses those whose logs are the most up to date.
+ * </ul>
+ *
+ * <p>All other entries and commit indices travel with the next heartbeat. If a chosen follower
+ * fails, the heartbeats bring another follower ahead of it, which the leader then chooses instead.
+ * Safety does not depend on any of this, because Raft tolerates arbitrary delays.
  */
 final class Leader {
   /**
@@ -43,6 +58,12 @@ final class Leader {
   /** The index up to which the leader's own log is durable. It is the leader's own matchIndex. */
   private long durableIndex;
 
+  /**
+   * The index of the last entry whose client gets no reply until followers have acknowledged the
+   * entry to the leader.
+   */
+  private long awaitedIndex;
+
   /** The leader's record of how far one follower has replicated the log, and when it is served. */
   private static final class Progress {
     final String followerId;
@@ -53,8 +74,11 @@ final class Leader {
     /** The index of the highest entry that the follower is known to have persisted (figure 2). */
     long matchIndex;
 
-    /** The leaderCommit of the last message that was sent to the follower. */
-    long sentCommitIndex;
+    /**
+     * The log indices for whose commit the follower's clients are waiting, in ascending order. An
+     * index is removed when the leader sends the follower a leaderCommit that covers it.
+     */
+    final Queue<Long> awaitedCommits = new ArrayDeque<>();
 
     /** When the leader last sent the follower a regular batch or heartbeat. */
     Duration lastSentAt;
@@ -77,6 +101,8 @@ final class Leader {
       this.followerId = followerId;
       this.nextIndex = nextIndex;
       this.lastSentAt = lastSentAt;
+      // The term's no-op entry commits the commands that were forwarded to earlier leaders.
+      awaitedCommits.add(nextIndex);
       lastReplyAt = now;
       lastRepairAt = now;
     }
@@ -106,14 +132,35 @@ final class Leader {
    */
   void start() {
     append(new Proposal(NO_OP_SESSION, state.lastSerialNumber(NO_OP_SESSION), List.of(Json.NULL)));
+    appendOwnCommands();
+  }
+
+  /** Appends and replicates the commands that this node's own clients have submitted. */
+  void appendOwnCommands() {
     append(agreement.prepareProposal());
+    awaitedIndex = state.lastLogIndex();
+    persistAndReplicate();
+  }
+
+  /** Appends the commands that a follower has forwarded, and records who waits for them. */
+  private void appendForwardedCommands(Progress follower, Proposal proposal) {
+    long previousLastIndex = state.lastLogIndex();
+    append(proposal);
+    if (state.lastLogIndex() > previousLastIndex) {
+      follower.awaitedCommits.add(state.lastLogIndex());
+      // If the leader and this follower form a quorum, the follower commits the entries on receipt.
+      // In a larger cluster, the leader must first collect the acknowledgements of other followers.
+      if (raft.quorumSize() > 2) {
+        awaitedIndex = state.lastLogIndex();
+      }
+    }
   }
 
   /**
    * Appends the proposed commands that continue their session's sequence in the log, and ignores
    * the others. Each command thus enters the log once and in order (dissertation, 6.3).
    */
-  void append(Proposal proposal) {
+  private void append(Proposal proposal) {
     String session = proposal.session();
     long serialNumber = proposal.prevSerialNumber();
     for (Json command : proposal.commands()) {
@@ -123,6 +170,9 @@ final class Leader {
         state.appendAt(state.lastLogIndex() + 1, entry);
       }
     }
+  }
+
+  private void persistAndReplicate() {
     // The leader replicates entries while it is still writing them, but counts itself toward a
     // quorum only once they are durable (dissertation, 10.2.1).
     long lastLogIndex = state.lastLogIndex();
@@ -152,7 +202,8 @@ final class Leader {
       follower.lastRepairAt = now;
       sendAppendEntries(follower, "the follower's log does not match");
     }
-    append(reply.proposal());
+    appendForwardedCommands(follower, reply.proposal());
+    persistAndReplicate();
   }
 
   private void commitAndScheduleSend() {
@@ -196,7 +247,7 @@ final class Leader {
 
   /** Returns the time at which a follower's next batch or heartbeat is due. It may be past. */
   private Duration nextSendTime(Progress follower) {
-    if (!hasUpdatesFor(follower)) {
+    if (!needsBatch(follower)) {
       return follower.lastSentAt.plus(timing.heartbeatInterval());
     }
     // A batch is complete if neither node's clients can add a command, and the leader's share of
@@ -208,10 +259,33 @@ final class Leader {
     return isBatchComplete ? follower.lastSentAt : follower.lastSentAt.plus(timing.batchInterval());
   }
 
-  /** Returns whether there are entries or a commit index that the follower has not been sent. */
-  private boolean hasUpdatesFor(Progress follower) {
-    return follower.nextIndex <= state.lastLogIndex()
-        || follower.sentCommitIndex < agreement.commitIndex();
+  /** Returns whether a client is waiting for the effect of the next message to a follower. */
+  private boolean needsBatch(Progress follower) {
+    return canCommitForwardedCommands(follower) || isAcknowledgementNeededFrom(follower);
+  }
+
+  /** Returns whether the next message would let a follower commit more of its clients' commands. */
+  private boolean canCommitForwardedCommands(Progress follower) {
+    Long oldest = follower.awaitedCommits.peek();
+    return oldest != null && oldest <= commitIndexOnceReplicatedTo(follower);
+  }
+
+  /** Returns whether a follower lacks an awaited entry and is chosen to complete its quorum. */
+  private boolean isAcknowledgementNeededFrom(Progress follower) {
+    return awaitsAcknowledgements()
+        && follower.nextIndex <= awaitedIndex
+        && chosenFollowers().contains(follower);
+  }
+
+  private boolean awaitsAcknowledgements() {
+    return agreement.commitIndex() < awaitedIndex;
+  }
+
+  /** Returns the most up-to-date followers, just enough to form a quorum with the leader. */
+  private List<Progress> chosenFollowers() {
+    List<Progress> ranked = new ArrayList<>(followers.values());
+    ranked.sort((first, second) -> Long.compare(second.matchIndex, first.matchIndex));
+    return ranked.subList(0, raft.quorumSize() - 1);
   }
 
   private void sendDueMessages() {
@@ -225,8 +299,7 @@ final class Leader {
       if (nextSendTime(follower).compareTo(now) <= 0) {
         follower.lastSentAt = now;
         follower.allClientsWaiting = false;
-        sendAppendEntries(
-            follower, hasUpdatesFor(follower) ? "a batch is due" : "a heartbeat is due");
+        sendAppendEntries(follower, needsBatch(follower) ? "a batch is due" : "a heartbeat is due");
       }
     }
     scheduleNextSend();
@@ -240,6 +313,17 @@ final class Leader {
             .filter(follower -> follower.lastReplyAt.compareTo(cutoff) >= 0)
             .count();
     return 1 + activeFollowers >= raft.quorumSize();
+  }
+
+  /**
+   * Returns whether the follower must acknowledge the message that is about to be sent. It need not
+   * if the message only commits the commands that the follower has just forwarded.
+   */
+  private boolean expectsReplyFrom(Progress follower) {
+    Duration silence = scheduler.now().minus(follower.lastReplyAt);
+    return awaitsAcknowledgements()
+        || !canCommitForwardedCommands(follower)
+        || !timing.canSkipReplyAfter(silence);
   }
 
   /** Sends a follower the entries that it lacks, preceded by the snapshot if it needs that too. */
@@ -263,10 +347,11 @@ final class Leader {
             state.termAt(prevLogIndex),
             state.entriesFrom(prevLogIndex + 1),
             commitIndexOnceReplicatedTo(follower),
-            timing.roundTripEstimate().toNanos());
+            timing.roundTripEstimate().toNanos(),
+            expectsReplyFrom(follower));
     // Pipelining: the leader assumes that the message will arrive (dissertation, 10.2.2).
     follower.nextIndex = state.lastLogIndex() + 1;
-    follower.sentCommitIndex = message.leaderCommit();
+    follower.awaitedCommits.removeIf(index -> index <= message.leaderCommit());
     raft.send(follower.followerId, message, reason);
   }
 }

@@ -54,6 +54,8 @@ final class Messages {
    *     these entries. It may exceed the leader's own commit index, if the follower completes a
    *     quorum
    * @param roundTripNanos the leader's estimate of how long a round trip may take
+   * @param expectsReply whether the leader needs an acknowledgement of this message. If it does
+   *     not, the follower acknowledges the entries in whichever reply it sends next
    */
   record AppendEntries(
       long term,
@@ -63,7 +65,8 @@ final class Messages {
       @JsonProperty("prev_term") long prevLogTerm,
       List<LogEntry> entries,
       @JsonProperty("commit") long leaderCommit,
-      @JsonProperty("trip_nanos") long roundTripNanos) {}
+      @JsonProperty("trip_nanos") long roundTripNanos,
+      @JsonProperty("expects_reply") boolean expectsReply) {}
 
   /**
    * A follower's reply to the latest {@link AppendEntries} that it has received (figure 2). The

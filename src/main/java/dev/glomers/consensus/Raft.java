@@ -108,7 +108,7 @@ final class Raft {
     } else if (seemsIsolated()) {
       scheduleRejection();
     } else if (leader != null) {
-      leader.append(agreement.prepareProposal());
+      leader.appendOwnCommands();
     } else if (follower != null) {
       follower.onCommandSubmitted();
     }

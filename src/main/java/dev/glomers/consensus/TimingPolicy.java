@@ -15,16 +15,14 @@ import java.util.List;
  * <ol>
  *   <li>When a round trip takes more than a third of the regular interval, the short interval
  *       applies.
- *   <li>When a round trip takes more than the whole regular interval, nothing is batched. The
- *       leader also sends heartbeats more often. Each heartbeat repeats the unacknowledged entries,
- *       so it can overtake a delayed message.
+ *   <li>When a round trip takes more than the whole regular interval, nothing is batched.
  * </ol>
  */
 final class TimingPolicy {
   /** The time between heartbeats if the batching interval is shorter than this, or zero. */
   private static final Duration BASE_HEARTBEAT_INTERVAL = Duration.ofMillis(250);
 
-  /** On a network that is too slow for batching, heartbeats are this many times as frequent. */
+  /** On a slow network, heartbeats are up to this many times as frequent. */
   private static final int SLOW_NETWORK_HEARTBEAT_FACTOR = 4;
 
   /**
@@ -60,7 +58,9 @@ final class TimingPolicy {
 
   /** Returns how long the leader collects entries for a follower before it sends them. */
   Duration batchInterval() {
-    return wasLatestRoundTripFast() ? fastNetworkInterval : expectedBatchInterval();
+    return wasLatestRoundTripFarBelow(fastNetworkInterval)
+        ? fastNetworkInterval
+        : expectedBatchInterval();
   }
 
   /**
@@ -75,12 +75,29 @@ final class TimingPolicy {
     return isSlow ? shortInterval : fastNetworkInterval;
   }
 
-  /** Returns the time between the leader's messages to a follower while there are no updates. */
+  /**
+   * Returns the time between the leader's messages to a follower while no batch is due.
+   *
+   * <p>Each heartbeat repeats the unacknowledged entries, so it can overtake a delayed message.
+   * Heartbeats therefore become more frequent while a round trip may take longer than their usual
+   * interval, but never more frequent than batches.
+   */
   Duration heartbeatInterval() {
-    boolean isSlow = !wasLatestRoundTripFast() && isTooSlowToBatch();
-    return isSlow
-        ? Duration.ofNanos(maxHeartbeatInterval.toNanos() / SLOW_NETWORK_HEARTBEAT_FACTOR)
-        : maxHeartbeatInterval;
+    if (wasLatestRoundTripFarBelow(maxHeartbeatInterval)
+        || roundTripEstimate.compareTo(maxHeartbeatInterval) <= 0) {
+      return maxHeartbeatInterval;
+    }
+    long shortenedNanos = maxHeartbeatInterval.toNanos() / SLOW_NETWORK_HEARTBEAT_FACTOR;
+    return Duration.ofNanos(Math.max(shortenedNanos, batchInterval().toNanos()));
+  }
+
+  /**
+   * Returns whether the leader can do without the reply to a message, if the follower has been
+   * silent for the given time. The follower will reply to the next heartbeat, up to one batching
+   * interval late, and that reply must arrive before the {@link #quorumTimeout}.
+   */
+  boolean canSkipReplyAfter(Duration silence) {
+    return silence.plus(batchInterval()).compareTo(maxHeartbeatInterval) < 0;
   }
 
   /** Returns the longest time that may pass between two messages from the leader to a follower. */
@@ -89,12 +106,12 @@ final class TimingPolicy {
   }
 
   /**
-   * Returns whether the latest round trip took less than a tenth of the batching interval. Such a
-   * sample overrides the estimate, because a single late reply, for example from a node that is
-   * starting, inflates the estimate for seconds.
+   * Returns whether the latest round trip took less than a tenth of an interval. Such a sample
+   * overrides the estimate, because a single late reply, for example from a node that is starting,
+   * inflates the estimate for seconds.
    */
-  private boolean wasLatestRoundTripFast() {
-    return 10 * latestRoundTrip.toNanos() < fastNetworkInterval.toNanos();
+  private boolean wasLatestRoundTripFarBelow(Duration interval) {
+    return 10 * latestRoundTrip.toNanos() < interval.toNanos();
   }
 
   private boolean isTooSlowToBatch() {

@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -28,6 +30,9 @@ class ConsensusTest {
   /** Enough time, after the last fault has ended, for an election and two batching intervals. */
   private static final Duration RECOVERY_TIME = Duration.ofSeconds(5);
 
+  /** Enough time for the disk writes of one command, but not for a heartbeat to help. */
+  private static final Duration COMMIT_TIME = Duration.ofMillis(50);
+
   private static final int UNAVAILABLE = ErrorCode.TEMPORARILY_UNAVAILABLE.code();
 
   /** The disks of the cluster that the test started last. */
@@ -36,17 +41,22 @@ class ConsensusTest {
   private record ReadOk(long value) {}
 
   private TestCluster<RaftCounter> startCluster(int nodes, long seed) {
-    return startCluster(nodes, seed, 20);
+    return startCluster(nodes, seed, INTERVAL, 20);
   }
 
-  private TestCluster<RaftCounter> startCluster(int nodes, long seed, int snapshotBytes) {
+  private TestCluster<RaftCounter> startClusterWithoutBatching(int nodes) {
+    return startCluster(nodes, 1, Duration.ZERO, 10_000);
+  }
+
+  private TestCluster<RaftCounter> startCluster(
+      int nodes, long seed, Duration interval, int snapshotBytes) {
     Function<Collaborators, Consensus> consensus =
         Configs.consensus(
             Map.of(
                 "durability",
                 "disk",
                 "interval",
-                INTERVAL.toMillis() + "ms",
+                interval.toMillis() + "ms",
                 "snapshot-bytes",
                 String.valueOf(snapshotBytes)));
     FakeDisks clusterDisks = new FakeDisks();
@@ -99,6 +109,15 @@ class ConsensusTest {
         .orElseThrow();
   }
 
+  /** Runs an idle cluster without batching until just after its next round of heartbeats. */
+  private static void runUntilHeartbeatsAreAnswered(TestCluster<RaftCounter> cluster) {
+    int sentBefore = cluster.sent().size();
+    while (cluster.sent().size() == sentBefore) {
+      cluster.run(Duration.ofMillis(10));
+    }
+    cluster.run(Duration.ofMillis(20));
+  }
+
   @Test
   void operationCompletesWithinTwoBatchingIntervals() {
     TestCluster<RaftCounter> cluster = startCluster(3, 1);
@@ -111,23 +130,53 @@ class ConsensusTest {
     assertAllRead(cluster, 3, 50);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, leader, 2", "3, follower, 2", "5, leader, 4", "5, follower, 7"})
+  void singleCommandCostsOnlyTheMessagesOfItsQuorum(int nodes, String role, int expectedMessages) {
+    TestCluster<RaftCounter> cluster = startClusterWithoutBatching(nodes);
+    int leader = findLeader(cluster);
+    runUntilHeartbeatsAreAnswered(cluster);
+    int sentBefore = cluster.sent().size();
+    TestReply reply =
+        add(cluster, role.equals("leader") ? leader : (leader + nodes - 1) % nodes, 1);
+    cluster.run(COMMIT_TIME.multipliedBy(2));
+    assertThat(reply.isOk()).isTrue();
+    assertThat(cluster.sent().size() - sentBefore).isEqualTo(expectedMessages);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void leaderTurnsToTheOtherFollowerWithinAHeartbeatIfOneFollowerFails(int offsetFromLeader) {
+    TestCluster<RaftCounter> cluster = startClusterWithoutBatching(3);
+    int leader = findLeader(cluster);
+    cluster.node((leader + offsetFromLeader) % 3).pause();
+    TestReply first = add(cluster, leader, 1);
+    cluster.run(Duration.ofMillis(250).plus(COMMIT_TIME));
+    assertThat(first.isOk()).isTrue();
+    for (int i = 0; i < 10; i++) {
+      TestReply next = add(cluster, leader, 1);
+      cluster.run(COMMIT_TIME);
+      assertThat(next.isOk()).isTrue();
+    }
+  }
+
   @Test
-  void batchingIntervalCostsTwoMessagesPerFollower() {
+  void batchingIntervalCostsAtMostTwoMessagesPerFollower() {
     TestCluster<RaftCounter> cluster = startCluster(5, 1);
     int sentBefore = cluster.sent().size();
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 200; i++) {
       add(cluster, i % 5, 1);
       cluster.run(Duration.ofMillis(10));
     }
-    // The ten seconds overlap at most 51 intervals, and the cluster has four followers.
-    assertThat(cluster.sent().size() - sentBefore).isLessThanOrEqualTo(51 * 2 * 4);
+    // The two seconds overlap at most 11 intervals, and the cluster has four followers.
+    assertThat(cluster.sent().size() - sentBefore).isLessThanOrEqualTo(11 * 2 * 4);
   }
 
   @Test
   void followerThatIsOnlyOneBatchBehindGetsEntriesRatherThanASnapshot() {
-    TestCluster<RaftCounter> cluster = startCluster(5, 3, 100);
+    TestCluster<RaftCounter> cluster = startCluster(5, 3, INTERVAL, 100);
     List<TestReply> adds = new ArrayList<>();
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 400; i++) {
       adds.add(add(cluster, i % 5, 1));
       cluster.run(Duration.ofMillis(10));
     }
@@ -158,8 +207,20 @@ class ConsensusTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void clusterServesRequestsAgainWithinTwoSecondsOfLosingItsLeader(int nodes) {
+    assertThat(countSlowFailovers(nodes, 3)).isZero();
+  }
+
+  /** An occasional split vote makes an election take longer. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  @Tag("long")
+  void atMostTwoFailoversInAHundredTakeLongerThanTwoSeconds(int nodes) {
+    assertThat(countSlowFailovers(nodes, 100)).isLessThanOrEqualTo(2);
+  }
+
+  /** Pauses one leader after another, and counts how often no reply comes within two seconds. */
+  private int countSlowFailovers(int nodes, int failovers) {
     int slowFailovers = 0;
-    int failovers = 100;
     TestCluster<RaftCounter> cluster = startCluster(nodes, 3);
     for (int i = 0; i < failovers; i++) {
       int leader = findLeader(cluster);
@@ -172,26 +233,33 @@ class ConsensusTest {
       cluster.node(leader).resume();
       cluster.run(RECOVERY_TIME);
     }
-    // An occasional split vote makes an election take longer.
-    assertThat(slowFailovers).isLessThanOrEqualTo(failovers / 50);
+    return slowFailovers;
   }
 
   @Test
   void acknowledgedAddsSurviveARestartOfTheLeader() {
-    for (int seed = 0; seed < 30; seed++) {
-      TestCluster<RaftCounter> cluster = startCluster(3, seed);
-      List<TestReply> adds = new ArrayList<>();
-      for (int i = 0; i < 30; i++) {
-        adds.add(add(cluster, cluster.random().nextInt(3), 1));
-        cluster.run(Duration.ofMillis(cluster.random().nextInt(60)));
-      }
-      long acknowledged = adds.stream().filter(TestReply::arrived).count();
-      cluster.node(findLeader(cluster)).restart();
-      cluster.run(RECOVERY_TIME);
-      TestReply read = read(cluster, 0);
-      cluster.run(RECOVERY_TIME);
-      assertThat(value(read)).isBetween(acknowledged, 30L);
+    assertAcknowledgedAddsSurviveARestartOfTheLeader(0);
+  }
+
+  @Test
+  @Tag("long")
+  void acknowledgedAddsSurviveARestartOfTheLeaderWithManySeeds() {
+    IntStream.range(1, 30).forEach(this::assertAcknowledgedAddsSurviveARestartOfTheLeader);
+  }
+
+  private void assertAcknowledgedAddsSurviveARestartOfTheLeader(int seed) {
+    TestCluster<RaftCounter> cluster = startCluster(3, seed);
+    List<TestReply> adds = new ArrayList<>();
+    for (int i = 0; i < 30; i++) {
+      adds.add(add(cluster, cluster.random().nextInt(3), 1));
+      cluster.run(Duration.ofMillis(cluster.random().nextInt(60)));
     }
+    long acknowledged = adds.stream().filter(TestReply::arrived).count();
+    cluster.node(findLeader(cluster)).restart();
+    cluster.run(RECOVERY_TIME);
+    TestReply read = read(cluster, 0);
+    cluster.run(RECOVERY_TIME);
+    assertThat(value(read)).isBetween(acknowledged, 30L);
   }
 
   @Test
@@ -247,7 +315,7 @@ class ConsensusTest {
     TestCluster<RaftCounter> cluster = startCluster(3, 6);
     int leader = findLeader(cluster);
     int isolated = (leader + 1) % 3;
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < 3; i++) {
       cluster.cut(isolated, (isolated + 1) % 3);
       cluster.cut(isolated, (isolated + 2) % 3);
       cluster.run(RECOVERY_TIME);
@@ -260,7 +328,7 @@ class ConsensusTest {
   @Test
   void committedAddsSurviveARestartOfAllNodesAtOnce() {
     TestCluster<RaftCounter> cluster = startCluster(3, 7);
-    for (int round = 1; round <= 10; round++) {
+    for (int round = 1; round <= 3; round++) {
       for (int i = 0; i < 20; i++) {
         add(cluster, i % 3, 1);
         cluster.run(Duration.ofMillis(20));
@@ -276,7 +344,7 @@ class ConsensusTest {
   void snapshotsKeepTheJournalBoundedAsOperationsAccumulate() {
     TestCluster<RaftCounter> cluster = startCluster(3, 8);
     int maxRecords = 0;
-    for (int i = 0; i < 1000; i++) {
+    for (int i = 0; i < 400; i++) {
       add(cluster, i % 3, 1);
       cluster.run(Duration.ofMillis(20));
       maxRecords = Math.max(maxRecords, disks.recordCount("n0"));

@@ -187,7 +187,15 @@ class RaftTest {
       List<LogEntry> entries,
       long leaderCommit) {
     return new AppendEntries(
-        NEXT_TERM, sentAtNanos, List.of(), prevLogIndex, prevLogTerm, entries, leaderCommit, 0);
+        NEXT_TERM,
+        sentAtNanos,
+        List.of(),
+        prevLogIndex,
+        prevLogTerm,
+        entries,
+        leaderCommit,
+        /* roundTripNanos= */ 0,
+        /* expectsReply= */ true);
   }
 
   /** Makes the server under test the leader of term 4. Its no-op entry gets log index 3. */

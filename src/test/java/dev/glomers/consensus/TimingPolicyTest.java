@@ -36,6 +36,23 @@ class TimingPolicyTest {
     assertThat(timing.batchInterval()).isEqualTo(ofMillis(300));
   }
 
+  @ParameterizedTest
+  @CsvSource({"10, 10, 20, 250", "10, 10, 400, 62", "200, 200, 400, 200", "400, 100, 400, 100"})
+  void heartbeatsSpeedUpOnASlowNetworkButNeverOutpaceBatches(
+      int intervalMillis, int shortIntervalMillis, int roundTripMillis, int expectedMillis) {
+    TimingPolicy timing =
+        new TimingPolicy(ofMillis(intervalMillis), ofMillis(shortIntervalMillis), 3);
+    timing.recordRoundTrip(ofMillis(roundTripMillis));
+    assertThat(timing.heartbeatInterval().toMillis()).isEqualTo(expectedMillis);
+  }
+
+  @Test
+  void replyMayBeSkippedOnlyIfTheReplyToTheNextHeartbeatWouldComeInTime() {
+    TimingPolicy timing = new TimingPolicy(ofMillis(200), ofMillis(200), 3);
+    assertThat(timing.canSkipReplyAfter(ofMillis(40))).isTrue();
+    assertThat(timing.canSkipReplyAfter(ofMillis(60))).isFalse();
+  }
+
   @Test
   void electionTimeoutAssumesASlowNetworkUntilTheRoundTripTimeIsKnown() {
     TimingPolicy timing = new TimingPolicy(ofMillis(300), ofMillis(300), 3);

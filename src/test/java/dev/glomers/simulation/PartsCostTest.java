@@ -5,32 +5,58 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Tests the message cost and the throughput of solutions in their official tests. The partitions
- * are removed, because operations that a node refuses would lower the cost per operation.
+ * Tests the message cost, the latency and the throughput of solutions in their official tests. The
+ * partitions are removed, because operations that a node refuses would lower the cost per
+ * operation.
  */
 class PartsCostTest {
-  @ParameterizedTest
-  @CsvSource({"g-set, 0.04", "lin-kv, 0.48", "txn-list-append, 0.36"})
-  void serverMessagesPerOperationStayWithinTheBudget(String name, double maxMessagesPerOperation) {
-    Run run = runWithoutFaults(name);
+  @Test
+  void growOnlySetStaysWithinItsMessageBudget() {
+    Run run = runWithoutFaults(Parts.find().get("g-set"));
     assertThat(run.anomalies()).isEmpty();
+    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(0.04);
+  }
+
+  /**
+   * Maelstrom's demos reply in a median of 29 ms and 16 ms. The limits here are lower, because
+   * computation takes no time in the simulator.
+   */
+  @ParameterizedTest
+  @CsvSource({"lin-kv, 2.2, 20", "txn-list-append, 2.1, 8"})
+  void raftByDefaultRepliesFasterThanMaelstromsDemos(
+      String name, double maxMessagesPerOperation, int maxMedianMillis) {
+    Part part = Parts.find().get(name);
+    Run run = runWithoutFaults(part);
+    assertServesTheOfferedLoad(part, run);
+    assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(maxMessagesPerOperation);
+    assertThat(Duration.ofNanos(run.latency().orElseThrow().p50Nanos()))
+        .isLessThanOrEqualTo(Duration.ofMillis(maxMedianMillis));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lin-kv, 0.48", "txn-list-append, 0.36"})
+  void raftWithALongIntervalSendsFewMessages(String name, double maxMessagesPerOperation) {
+    Part part = Parts.find().get(name).with(Map.of("glomers.consensus.interval", "375ms"));
+    Run run = runWithoutFaults(part);
+    assertServesTheOfferedLoad(part, run);
     assertThat(run.serverMessagesPerOperation()).isLessThanOrEqualTo(maxMessagesPerOperation);
   }
 
-  @ParameterizedTest
-  @CsvSource({"lin-kv, 1800", "txn-list-append, 2000"})
-  void consensusKeepsUpWithTheOfferedLoad(String name, int offeredOperations) {
-    assertThat((double) runWithoutFaults(name).operations())
-        .isGreaterThan(0.95 * offeredOperations);
+  private static void assertServesTheOfferedLoad(Part part, Run run) {
+    OfficialTest test = part.tests().get(0);
+    assertThat(run.anomalies()).isEmpty();
+    assertThat((double) run.operations()).isGreaterThan(0.95 * test.rate() * test.timeLimit());
   }
 
-  private static Run runWithoutFaults(String name) {
-    Part part = Parts.find().matching(name).get(0);
+  private static Run runWithoutFaults(Part part) {
     OfficialTest test = part.tests().get(0).but().nemesis(List.of()).build();
     return Simulation.of(part, test).run(1);
   }
