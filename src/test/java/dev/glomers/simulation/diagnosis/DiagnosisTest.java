@@ -1,20 +1,42 @@
 package dev.glomers.simulation.diagnosis;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Exposures;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DiagnosisTest {
+
+  private static Exposures exposures;
+
+  /** Holds, for most bugs, a pattern of the facts with which the cause proves the mistake. */
+  private static Map<String, String> sentences;
+
+  @BeforeAll
+  static void readTables() throws IOException {
+    exposures = new Exposures("diagnosis");
+    sentences =
+        Files.readAllLines(Path.of("src/test/resources/exposures/diagnosis-sentences.txt")).stream()
+            .filter(line -> line.contains(" | "))
+            .map(line -> line.split(" \\| ", 2))
+            .collect(toMap(fields -> fields[0], fields -> fields[1]));
+  }
 
   private static List<Cause> causes(Bug bug, OfficialTest test, long seed, Figures limits) {
     Transcript transcript = new Transcript();
@@ -23,11 +45,41 @@ class DiagnosisTest {
 
   @ParameterizedTest
   @MethodSource("dev.glomers.simulation.diagnosis.Bug#all")
+  void firstCauseProvesTheBugsMistakeWithItsFactsAndNoCauseProvesAnother(Bug bug)
+      throws IOException {
+    exposures.assertExposed(
+        bug.toString(),
+        bug.test(),
+        (test, seed) -> {
+          List<Cause> causes = bug.diagnose(test, seed);
+          assertThat(causes).first().matches(Cause::isProven, "is proven");
+          assertThat(causes)
+              .filteredOn(Cause::isProven)
+              .extracting(Cause::mistake)
+              .containsOnly(bug.mistake());
+          Cause first = causes.get(0);
+          if (sentences.containsKey(bug.toString())) {
+            assertThat(first.observation() + " " + first.remedy() + " " + first.evidence())
+                .containsPattern(sentences.get(bug.toString()));
+          }
+        });
+  }
+
+  @Test
+  void tablesNameOnlyBugsThatExist() throws IOException {
+    List<String> names = Bug.all().map(Bug::toString).toList();
+    assertThat(names).doesNotHaveDuplicates().containsAll(sentences.keySet());
+    exposures.assertHasOnly(names);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.glomers.simulation.diagnosis.Bug#all")
+  @Tag("long")
   void mostRunsThatExposeABugProveItsMistakeAndNoneProvesAnother(Bug bug) {
     List<List<Cause>> failures =
         LongStream.range(0, bug.seedCount())
             .parallel()
-            .mapToObj(bug::diagnose)
+            .mapToObj(seed -> bug.diagnose(bug.test(), seed))
             .filter(causes -> !causes.isEmpty())
             .toList();
     assertThat(failures.stream().flatMap(List::stream).filter(Cause::isProven))
