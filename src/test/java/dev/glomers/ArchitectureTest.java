@@ -12,14 +12,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.LocationProvider;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.diagnosis.Diagnosis;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
@@ -40,8 +42,16 @@ import java.util.random.RandomGeneratorFactory;
  * Enforces the two rules of the design: dependencies between packages point one way, and the
  * solutions are deterministic code that uses no thread, clock, randomness or I/O of its own.
  */
-@AnalyzeClasses(packages = "dev.glomers", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(locations = ArchitectureTest.Application.class)
 class ArchitectureTest {
+  /** Names the application's classes directly, which is faster than a search of the class path. */
+  static final class Application implements LocationProvider {
+    @Override
+    public Set<Location> get(Class<?> test) {
+      return Set.of(Location.of(Path.of("target/classes")));
+    }
+  }
+
   private static final String ROOT = "dev.glomers.";
 
   /** The packages of the solutions, which must run unchanged in the simulator and the browser. */

@@ -2,6 +2,7 @@ package dev.glomers.challenge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Collaborators;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * partitions, pauses, restarts and lost messages. In a star, node 0 is the hub.
  */
 class BroadcastTest {
-  private static final int SEEDS = 40;
+  private static final int SEEDS = Suite.seeds(40);
   private static final Duration LATENCY = Duration.ofMillis(100);
 
   /**

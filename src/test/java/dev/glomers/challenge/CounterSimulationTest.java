@@ -2,6 +2,7 @@ package dev.glomers.challenge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Collaborators;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CounterSimulationTest {
   private static final int LATENCY_MILLIS = 10;
   private static final int INTERVAL_MILLIS = 500;
-  private static final int SEEDS = 20;
+  private static final int SEEDS = Suite.seeds(20);
 
   @ParameterizedTest
   @CsvSource({"RECEIVED, 0.2, 0", "RECEIVED, 100, 1", "STORED, 0.2, 0", "STORED, 100, 1"})

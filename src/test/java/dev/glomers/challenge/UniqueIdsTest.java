@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -76,6 +77,7 @@ class UniqueIdsTest {
   }
 
   @Test
+  @Tag("long")
   void idsStayUniqueAndSortedWhenOverAMillionAreGeneratedInOneMillisecond() {
     List<String> ids = new IdNode("n1", 1).generate(1_100_000);
     assertThat(ids).isSorted();

@@ -9,12 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 
 /**
  * Parses every {@code glomers} command in the manual's shell blocks, including the commands that
  * are too slow or too interactive for {@link ManualIT} to run.
  */
 class ManualCommandsTest {
+  private static final CommandLine COMMANDS = CommandModel.root();
+
   /** Matches a shell word, which either is in single quotes or has no spaces. */
   private static final Pattern SHELL_WORD = Pattern.compile("'[^']*'|\\S+");
 
@@ -46,6 +49,6 @@ class ManualCommandsTest {
             .map(word -> word.group().replace("'", ""))
             .toArray(String[]::new);
 
-    assertThatCode(() -> CommandModel.root().parseArgs(words)).doesNotThrowAnyException();
+    assertThatCode(() -> COMMANDS.parseArgs(words)).doesNotThrowAnyException();
   }
 }

@@ -6,6 +6,7 @@ import dev.glomers.gossip.GossipConfig.Topology;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +33,7 @@ class AdaptiveTimeoutsTest {
     "STAR, 100, 5000, 10",
     "MESH, 100, 1000, 10",
   })
+  @Tag("long")
   void highOrChangingLatencyRaisesMessageCountByLessThanHalf(
       Topology topology, int intervalMs, int firstMs, int secondMs) {
     assertFewRetransmissions(

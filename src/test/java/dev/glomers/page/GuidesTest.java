@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -58,6 +59,7 @@ class GuidesTest {
 
   @ParameterizedTest
   @MethodSource("guides")
+  @Tag("long")
   void introductoryRunIsValid(Guide guide) {
     assertThat(guide.runWith("").anomalyKinds()).isEmpty();
   }

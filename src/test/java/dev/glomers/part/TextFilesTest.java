@@ -7,10 +7,12 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class TextFilesTest {
   @Test
+  @Tag("long")
   void overlongLineIsRejectedWithItsLineNumberAndTheLimit() throws IOException {
     // The text has three lines: an empty line, a line of the maximum length, and one character.
     byte[] text = new byte[TextFiles.MAX_LINE_LENGTH + 3];

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -116,6 +117,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void runEndsEvenIfAProgramNeverStopsWriting() throws IOException {
     Run run = run(Behavior.FLOODS);
     assertThat(run.anomalies()).isEmpty();
@@ -175,6 +177,7 @@ class ProcessesTest {
   }
 
   @Test
+  @Tag("long")
   void aLineThatIsTooLongIsReportedWithTheLimit() throws IOException {
     assertThat(run(Behavior.WRITES_65_MIB_LINE).anomalies().get(0).words())
         .contains("limit of 64 MiB");

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,6 +104,7 @@ class JsonReaderTest {
   }
 
   @Test
+  @Tag("long")
   void manyDistinctFieldNamesAreNeverConfused() {
     // The texts add up to several megabytes, so the thread's parser is also replaced on the way.
     for (int i = 0; i < 100_000; i++) {
@@ -112,6 +114,7 @@ class JsonReaderTest {
   }
 
   @Test
+  @Tag("long")
   void textOfSeveralMegabytesIsReadCorrectlyAlthoughItsParserIsReplacedMidway() {
     Map<String, Json> fields = new LinkedHashMap<>();
     for (int i = 0; i < 100_000; i++) {

@@ -107,7 +107,7 @@ class JsonTest {
     assertThat(json(right)).isNotEqualTo(json(left));
   }
 
-  @Property(tries = 300)
+  @Property
   void escapedAndUnescapedFormsOfAnyStringAreEqual(@ForAll String text)
       throws JsonProcessingException {
     Json escaped = json(INDENTING.writeValueAsString(new String[] {text}));

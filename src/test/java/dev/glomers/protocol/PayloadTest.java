@@ -24,7 +24,7 @@ class PayloadTest {
 
   record Nested(List<List<Json>> payloads) {}
 
-  @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Property(edgeCases = EdgeCasesMode.NONE)
   void payloadIsEchoedByteForByte(
       @ForAll("json") String payload, @ForAll Random random, @ForAll boolean padded) {
     List<String> fields =
@@ -56,7 +56,7 @@ class PayloadTest {
                 + "}}\n");
   }
 
-  @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Property(edgeCases = EdgeCasesMode.NONE)
   void payloadsInsideListsAreEchoedByteForByte(
       @ForAll("json") String first, @ForAll("json") String second, @ForAll("json") String third) {
     String payloads = "[[" + first + "," + second + "],[],[" + third + "]]";
@@ -68,7 +68,7 @@ class PayloadTest {
     assertThat(encode(message.body(Nested.class))).contains(",\"payloads\":" + payloads + "}");
   }
 
-  @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Property(edgeCases = EdgeCasesMode.NONE)
   void payloadIsReadFromALineAtAnyOffsetInABuffer(
       @ForAll("json") String payload, @ForAll byte[] before) {
     byte[] line = lineWithPayload(payload).getBytes(StandardCharsets.UTF_8);
@@ -79,7 +79,7 @@ class PayloadTest {
     assertThat(message.body(Carrier.class).payload()).hasToString(payload);
   }
 
-  @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Property(edgeCases = EdgeCasesMode.NONE)
   void anyUnicodeStringSurvivesEncodingAndDecoding(@ForAll String text) {
     String line = encode(new Carrier(Json.of(text)));
     assertThat(line.strip()).doesNotContain("\n");
@@ -87,7 +87,7 @@ class PayloadTest {
     assertThat(message.body(Carrier.class).payload().as(String.class)).isEqualTo(text);
   }
 
-  @Property(tries = 300, edgeCases = EdgeCasesMode.NONE)
+  @Property(edgeCases = EdgeCasesMode.NONE)
   void anyUnicodeNodeIdSurvivesEncodingAndDecoding(@ForAll String src, @ForAll String dest) {
     JsonWriter line = new JsonWriter();
     Codec.encode(line, src, dest, "t", null, null, new Carrier(Json.NULL));

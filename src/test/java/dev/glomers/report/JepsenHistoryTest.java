@@ -2,12 +2,14 @@ package dev.glomers.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.Operation;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,6 +25,8 @@ import us.bpsm.edn.parser.Parsers;
  * histories that Jepsen stored for real Maelstrom tests.
  */
 class JepsenHistoryTest {
+  private static final Map<String, Run> RUNS = new HashMap<>();
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '#',
@@ -94,12 +98,16 @@ class JepsenHistoryTest {
         .noneMatch(line -> line.contains(":final?"));
   }
 
+  /** Returns a short run of the part, which all tests of this class share. */
   private static Run simulate(String partNumber) {
-    Part part = Parts.find().matching(partNumber).get(0);
-    return Simulation.of(
-            part,
-            Tests.of(part.tests().get(0).workload(), part.tests().get(0).nodeCount(), 50, 10, 0))
-        .run(1);
+    return RUNS.computeIfAbsent(
+        partNumber,
+        unused -> {
+          Part part = Parts.find().get(partNumber);
+          OfficialTest official = part.tests().get(0);
+          OfficialTest test = Tests.of(official.workload(), official.nodeCount(), 50, 10, 0);
+          return Simulation.of(part, test).run(1);
+        });
   }
 
   private static List<String> exportedLines(Run run) {

@@ -57,7 +57,7 @@ class NodeBadInputTest {
   @Test
   void hugeBadMessageIsAbbreviatedInTheLog() {
     node.start(ECHO_CHALLENGE);
-    node.receive("c1", "'type':'unknown','payload':'" + "x".repeat(20 << 20) + "'");
+    node.receive("c1", "'type':'unknown','payload':'" + "x".repeat(1 << 20) + "'");
     assertThat(node.drainLog()).singleElement().asString().hasSizeLessThan(300);
   }
 

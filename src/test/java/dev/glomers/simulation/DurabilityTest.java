@@ -2,9 +2,11 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.part.DurableParts;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +26,7 @@ class DurabilityTest {
     OfficialTest official = DurableParts.get(part).tests().get(0);
     OfficialTest test =
         Tests.of(official.workload(), official.nodeCount(), 20, official.latency(), faults);
-    assertThat(Tests.invalidRuns(Simulation.of(test, nodes), seeds)).isEmpty();
+    assertThat(Tests.invalidRuns(Simulation.of(test, nodes), Suite.seeds(seeds))).isEmpty();
   }
 
   @ParameterizedTest
@@ -48,6 +50,7 @@ class DurabilityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"3b", "3d", "5c", "6c", "g-set", "pn-counter"})
+  @Tag("long")
   void persistingToDiskAddsLessThanThreePercentMoreMessages(String part) {
     OfficialTest official = DurableParts.get(part).tests().get(0);
     double rate = Math.min(100, official.rate());

@@ -135,7 +135,8 @@ class FaultsTest {
   void victimsOptionLimitsHowManyDistinctNodesARunKills(
       Victims victims, int minKilled, int maxKilled) {
     Simulation simulation =
-        Simulation.of(Tests.of("broadcast", "kill"), BUSY_NODES).killing(victims);
+        Simulation.of(Tests.of("broadcast", 5, 1, 20, "kill"), StarBroadcast.nodes(0, 500))
+            .killing(victims);
     Set<String> killedInAnyRun = new TreeSet<>();
     for (long seed = 0; seed < 20; seed++) {
       Set<String> killed = new TreeSet<>();

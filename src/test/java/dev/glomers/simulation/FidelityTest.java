@@ -3,6 +3,7 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.glomers.Suite;
 import dev.glomers.simulation.workload.Latency;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the simulator reproduces the message counts and latencies measured on Maelstrom. */
 class FidelityTest {
-  private static final int SEEDS = 5;
+  private static final int SEEDS = Suite.seeds(5);
 
   @ParameterizedTest(name = "leaves every {0} ms, hub every {1} ms")
   @CsvSource({

@@ -2,22 +2,24 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Swarm;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Simulates the solution of every part (every stage of every challenge) with many seeds. To run
- * more seeds, use {@code glomers simulate all --seeds 1000}.
+ * Simulates the solution of every part (every stage of every challenge). To run more seeds than the
+ * long profile does, use {@code glomers simulate all --seeds 1000}.
  */
 class PartsSimulationTest {
-  private static final int OFFICIAL_SEEDS = 2;
+  private static final int OFFICIAL_SEEDS = Suite.seeds(2);
 
   private static final int MAX_PARTITIONED_SEEDS = 100;
 
@@ -35,7 +37,7 @@ class PartsSimulationTest {
   @MethodSource("parts")
   void solutionPassesItsOfficialTestsWithinThePerformanceLimits(Part part) {
     for (OfficialTest test : part.tests()) {
-      Simulation simulation = Simulation.of(part, test);
+      Simulation simulation = Simulation.of(part, Tests.affordable(test));
       for (int seed = 0; seed < OFFICIAL_SEEDS; seed++) {
         Run run = simulation.run(seed);
         assertThat(run.anomalies()).as("seed %d", seed).isEmpty();
@@ -46,7 +48,18 @@ class PartsSimulationTest {
 
   @ParameterizedTest
   @MethodSource("parts")
-  void solutionIsValidUnderPartitions(Part part) {
+  void solutionIsValidUnderPartitionsAndItsTraceIsRepeatable(Part part) {
+    Simulation simulation = partitioned(part);
+    Run run = simulation.run(1);
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(run.effects()).containsKey("partition: started");
+    assertThat(DeterminismCheck.findDivergence(simulation, 1)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("parts")
+  @Tag("long")
+  void solutionIsValidUnderPartitionsInManySeeds(Part part) {
     Simulation simulation = partitioned(part);
     int seeds = Math.min(MAX_PARTITIONED_SEEDS, SEED_BUDGET / part.tests().get(0).nodeCount());
     assertThat(Tests.invalidRuns(simulation, seeds)).isEmpty();
@@ -85,13 +98,7 @@ class PartsSimulationTest {
     OfficialTest test = part.tests().get(0);
     Simulation simulation =
         Simulation.of(part, Tests.of(test.workload(), test.nodeCount(), 100, latency));
-    assertThat(Tests.invalidRuns(simulation, 20)).isEmpty();
-  }
-
-  @ParameterizedTest
-  @MethodSource("parts")
-  void solutionProducesTheSameTraceWhenASeedIsRunTwice(Part part) {
-    assertThat(DeterminismCheck.findDivergence(partitioned(part), 1)).isEmpty();
+    assertThat(Tests.invalidRuns(simulation, Suite.seeds(20))).isEmpty();
   }
 
   private static Simulation partitioned(Part part) {
@@ -101,6 +108,7 @@ class PartsSimulationTest {
   private static OfficialTest partitioned(OfficialTest test) {
     return test.but()
         .rate(Math.min(MAX_RATE, test.rate()))
+        .timeLimit(Suite.choose(Math.min(8, test.timeLimit()), test.timeLimit()))
         .nemesis(List.of("partition"))
         .nemesisInterval(2)
         .build();

@@ -2,6 +2,7 @@ package dev.glomers.challenge.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * anomalies as Jepsen does.
  */
 class KafkaSimulationTest {
-  private static final long SEEDS = 5;
+  private static final long SEEDS = Suite.seeds(5);
 
   /**
    * The anomalies that result from losing acknowledged entries or commits. They are expected if a
@@ -90,7 +92,7 @@ class KafkaSimulationTest {
         kafkaTest(3, "kill", "partition", "pause", "loss", "slow-services", "service-loss");
     Simulation simulation =
         inMemorySimulation(GossipConfig.Acknowledge.ALL, test).killing(Victims.ONE);
-    for (long seed = 1; seed <= 20 * SEEDS; seed++) {
+    for (long seed = 1; seed <= Suite.seeds(100); seed++) {
       assertNoAnomalies(simulation.run(seed));
     }
   }
@@ -159,6 +161,7 @@ class KafkaSimulationTest {
   }
 
   @Test
+  @Tag("long")
   void part5cStaysWithinItsBudgetsForMessagesLagAndOffsetSize() {
     Part part = Parts.find().matching("5c").get(0);
     Run run = Simulation.of(part, part.tests().get(0)).run(1);

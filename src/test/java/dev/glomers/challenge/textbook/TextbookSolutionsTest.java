@@ -2,6 +2,7 @@ package dev.glomers.challenge.textbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -43,7 +44,7 @@ class TextbookSolutionsTest {
   @MethodSource("officialParts")
   void solutionPassesItsOfficialTestsWithinTheLimits(Part part) {
     for (OfficialTest test : part.tests()) {
-      Run run = Simulation.of(part, test).run(1);
+      Run run = Simulation.of(part, Tests.affordable(test)).run(1);
 
       assertThat(run.anomalies()).isEmpty();
       assertThat(run.measured().overLimit(part.limit())).isEmpty();
@@ -54,7 +55,7 @@ class TextbookSolutionsTest {
   @ParameterizedTest
   @MethodSource("officialParts")
   void solutionIsValidWhenMessagesOvertakeEachOther(Part part) {
-    assertThat(Tests.invalidRuns(onJitteryNetwork(part), 20)).isEmpty();
+    assertThat(Tests.invalidRuns(onJitteryNetwork(part), Suite.seeds(20))).isEmpty();
   }
 
   @ParameterizedTest

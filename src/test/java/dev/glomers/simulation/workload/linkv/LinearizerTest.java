@@ -3,6 +3,7 @@ package dev.glomers.simulation.workload.linkv;
 import static dev.glomers.simulation.workload.linkv.RegisterOperation.ABSENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Compares the pruned search of {@link Linearizer} with an exhaustive search. */
 class LinearizerTest {
   /** The number of random histories of each size. */
-  private static final int RUNS = Integer.getInteger("runs", 5_000);
+  private static final int RUNS = Integer.getInteger("runs", Suite.choose(500, 5_000));
 
   @ParameterizedTest
   @CsvSource({"4, 2", "6, 2", "7, 3", "9, 2", "9, 4", "11, 3"})

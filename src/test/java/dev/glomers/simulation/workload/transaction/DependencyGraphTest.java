@@ -6,6 +6,7 @@ import static dev.glomers.simulation.workload.transaction.Edge.Type.WR;
 import static dev.glomers.simulation.workload.transaction.Edge.Type.WW;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -22,7 +23,7 @@ class DependencyGraphTest {
   @ParameterizedTest
   @ValueSource(ints = {10, 20, 30, 40, 60, 100})
   void searchFindsDisjointCyclesExactlyWhenARandomGraphHasNoTopologicalOrder(int edgeCount) {
-    for (long seed = 0; seed < 200; seed++) {
+    for (long seed = 0; seed < Suite.choose(40, 200); seed++) {
       DependencyGraph graph = randomGraph(edgeCount, new SplittableRandom(seed));
       List<List<Edge>> cyclesWithWr = CycleSearch.find(graph, WR, WR_AND_WW);
       List<List<Edge>> cyclesOfWw = CycleSearch.find(graph, WW, Set.of(WW));
