@@ -24,28 +24,27 @@
 
     <!-- JVM options for tests, which expect messages in English. The C2 compiler is told to start
          late and inline little, because in a short test run it would cost more than it saves. -->
-    <argLine>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000 -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database</argLine>
+    <argLine>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000 -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
 
     <!-- These orders start the slowest test classes first, so that all cores finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
     <failsafe.runOrder>alphabetical</failsafe.runOrder>
     <test.orderer>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</test.orderer>
 
-    <!-- Continuous testing traces every method call, which makes a long simulation take minutes. It
-         therefore skips the tests that run many seeds, as well as the integration tests. -->
+    <!-- The quick suite leaves out the tests with this tag, runs one seed of each search, and tries
+         few examples of each property. The profile long changes all three. -->
+    <excludedGroups>long</excludedGroups>
+    <suite.long>false</suite.long>
+    <property.tries>10</property.tries>
+
+    <!-- Continuous testing traces every method call, which makes a simulation slow. It therefore
+         skips the tests that simulate most, as well as the integration tests. -->
+    <quarkus.test.exclude-tags>long</quarkus.test.exclude-tags>
     <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
 
     <!-- The profile selected-tests changes these -->
     <test.parallel>true</test.parallel>
     <quarkus-test.phase>test</quarkus-test.phase>
-
-    <!-- A framework sets the fields with these annotations, so NullAway needs no initializer -->
-    <injected>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,jakarta.inject.Inject,org.junit.jupiter.api.io.TempDir</injected>
-
-    <!-- All of Error Prone's default checks are on -->
-    <errorprone>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-test-sources/.*</errorprone>
-    <failOnWarning>-Werror</failOnWarning>
-    <checked>true</checked>
   </properties>
 
   <dependencies>
@@ -156,29 +155,10 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <compilerArgs>
-            <!-- Any warning of Error Prone or javac fails the build. The lint categories are listed
-                 one by one, so that a category of a future JDK cannot break the build. -->
-            <arg>${failOnWarning}</arg>
-            <arg>-Xlint:cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,text-blocks,try,unchecked,varargs,-options</arg>
             <!-- Otherwise each start would link method handles for every concatenation -->
             <arg>-XDstringConcat=inline</arg>
-            <!-- Makes JDKs before 22 read type annotations from class files -->
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>${errorprone}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
             <path>
               <groupId>org.openjdk.jmh</groupId>
               <artifactId>jmh-generator-annprocess</artifactId>
@@ -214,16 +194,6 @@
         </configuration>
         <executions>
           <execution>
-            <id>unchecked</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <commandlineArgs>src/build/unchecked.sh ${checked}</commandlineArgs>
-            </configuration>
-          </execution>
-          <execution>
             <id>version</id>
             <phase>process-classes</phase>
             <goals>
@@ -255,6 +225,26 @@
                   <!-- The manual, and the files to which it links -->
                   <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/java/** src/main/resources/application.properties docker/sweep.yaml"/>
                 </tar>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A test that is skipped by @Requires leaves a file that is named after its tool -->
+            <id>missing-tools</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:if="ant:if">
+                <pathconvert property="missing" pathsep=", " setonempty="false">
+                  <sort>
+                    <fileset dir="target/missing-tools" erroronmissingdir="false"/>
+                  </sort>
+                  <flattenmapper/>
+                </pathconvert>
+                <echo if:set="missing" level="warning">Some tests were skipped. To run them, install ${missing}.</echo>
+                <delete dir="target/missing-tools" quiet="true"/>
               </target>
             </configuration>
           </execution>
@@ -361,13 +351,6 @@
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
         <version>3.11.0</version>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
         <configuration>
           <java>
             <includes>
@@ -397,7 +380,7 @@
       </properties>
     </profile>
 
-    <!-- ./mvnw package -Dquickly builds the same, but compiles no tests and checks nothing -->
+    <!-- ./mvnw package -Dquickly builds the same, but neither compiles nor runs tests -->
     <profile>
       <id>quickly</id>
       <activation>
@@ -409,18 +392,90 @@
         <maven.test.skip>true</maven.test.skip>
         <skipTests>true</skipTests>
         <skipITs>true</skipITs>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checked>false</checked>
+      </properties>
+    </profile>
+
+    <!-- -Plong adds the tests with the tag "long", and gives every search all of its seeds -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <excludedGroups/>
+        <suite.long>true</suite.long>
+        <property.tries>300</property.tries>
+      </properties>
+    </profile>
+
+    <!-- .ci/lint runs this profile. It checks the format, and compiles all Java files once more with
+         Error Prone. That takes several times as long as javac alone, so it is no step of the
+         build, and has a directory of its own in order to run beside the tests. -->
+    <profile>
+      <id>lint</id>
+      <properties>
+        <!-- A framework sets the fields with these annotations, so NullAway needs no initializer -->
+        <injected>picocli.CommandLine.Mixin,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,picocli.CommandLine.Spec,jakarta.inject.Inject</injected>
+        <!-- All of Error Prone's default checks are on -->
+        <errorprone>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected}</errorprone>
       </properties>
       <build>
+        <defaultGoal>spotless:check compiler:testCompile@lint-source compiler:testCompile@lint-tests</defaultGoal>
+        <directory>${project.basedir}/target/lint/java</directory>
         <plugins>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
-            <configuration combine.self="override">
+            <configuration>
+              <proc>none</proc>
               <compilerArgs>
-                <arg>-XDstringConcat=inline</arg>
+                <!-- Any warning of Error Prone or javac is a failure. The lint categories are listed
+                     one by one, so that a category of a future JDK cannot break the build. -->
+                <arg>-Werror</arg>
+                <arg>-Xlint:cast,dep-ann,deprecation,divzero,empty,fallthrough,finally,overloads,overrides,rawtypes,removal,static,text-blocks,try,unchecked,varargs,-options</arg>
+                <!-- Makes JDKs before 22 read type annotations from class files -->
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
+            <executions>
+              <execution>
+                <!-- This is testCompile too, because src/browser needs TeaVM from the test scope -->
+                <id>lint-source</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/main/java</root>
+                    <root>${project.basedir}/src/browser/java</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:ERROR</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>lint-tests</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/test/java</root>
+                    <root>${project.basedir}/src/fixtures/java</root>
+                    <root>${project.basedir}/src/browser-test/java</root>
+                  </compileSourceRoots>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone} -Xep:NullAway:OFF</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>
@@ -442,7 +497,7 @@
       </properties>
     </profile>
 
-    <!-- -DskipTests compiles no tests either, and leaves Error Prone to the next build with tests -->
+    <!-- -DskipTests compiles no tests either -->
     <profile>
       <id>skip-tests</id>
       <activation>
@@ -453,14 +508,11 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <errorprone>-Xlint:none</errorprone>
-        <failOnWarning>-Xlint:none</failOnWarning>
-        <checked>false</checked>
       </properties>
     </profile>
 
     <!-- -Dpage also builds target/glomers.html, the visualizer with the simulator inside. verify then tests
-         it, in Chromium or Chrome, and in firefox-esr if that is there, and checks its ES modules. -->
+         it in Chromium or Chrome, and with -Plong in Firefox too. -->
     <profile>
       <id>page</id>
       <activation>
@@ -471,9 +523,6 @@
       <properties>
         <teavm.version>0.16.0</teavm.version>
         <playwright.version>1.64.0</playwright.version>
-        <!-- The Node.js inside that version of Playwright. Any other version would be downloaded. -->
-        <node.version>v24.22.1</node.version>
-        <npm.version>11.19.1</npm.version>
         <!-- Its sources are compiled with the tests, so that TeaVM stays out of the application -->
         <maven.test.skip>false</maven.test.skip>
       </properties>
@@ -535,81 +584,6 @@
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.glomers.browser.BuildPage</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- Prepares target/lint, with src/lint's files and the Node.js that Playwright brings -->
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>prepare-lint</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipITs}</skip>
-                  <target>
-                    <copy todir="target/lint">
-                      <fileset dir="src/lint"/>
-                    </copy>
-                    <condition property="node.os" value="mac" else="linux">
-                      <os family="mac"/>
-                    </condition>
-                    <condition property="node.arch" value="-arm64" else="">
-                      <os arch="aarch64"/>
-                    </condition>
-                    <unzip src="${com.microsoft.playwright:driver-bundle:jar}" dest="target/lint/node" overwrite="false">
-                      <patternset includes="driver/${node.os}${node.arch}/node"/>
-                      <flattenmapper/>
-                    </unzip>
-                    <chmod file="target/lint/node/node" perm="+x"/>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <!-- Runs ESLint and the TypeScript compiler on the ES modules of the visualizer and the engine -->
-            <groupId>com.github.eirslett</groupId>
-            <artifactId>frontend-maven-plugin</artifactId>
-            <version>2.0.2</version>
-            <configuration>
-              <skip>${skipITs}</skip>
-              <workingDirectory>target/lint</workingDirectory>
-            </configuration>
-            <executions>
-              <execution>
-                <id>install-npm</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>install-node-and-npm</goal>
-                </goals>
-                <configuration>
-                  <nodeVersion>${node.version}</nodeVersion>
-                  <npmVersion>${npm.version}</npmVersion>
-                </configuration>
-              </execution>
-              <execution>
-                <id>install-linters</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>npm</goal>
-                </goals>
-                <configuration>
-                  <arguments>ci --prefer-offline --ignore-scripts --no-audit --no-fund</arguments>
-                </configuration>
-              </execution>
-              <execution>
-                <id>lint</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>npm</goal>
-                </goals>
-                <configuration>
-                  <arguments>run check</arguments>
                 </configuration>
               </execution>
             </executions>
@@ -688,7 +662,7 @@
               <targetTests>${kill}</targetTests>
               <timestampedReports>false</timestampedReports>
               <outputFormats>HTML,XML</outputFormats>
-              <argLine>${argLine} -Dplanted-seeds=1</argLine>
+              <argLine>${argLine}</argLine>
               <verbosity>QUIET</verbosity>
             </configuration>
           </plugin>

@@ -81,8 +81,7 @@
         <version>${quarkus.version}</version>
         <extensions>true</extensions>
         <configuration>
-          <!-- quarkus:dev recompiles without Error Prone, which would need JDK packages opened in
-               its process -->
+          <!-- quarkus:dev recompiles with these arguments -->
           <compilerArgs>
             <arg>-parameters</arg>
             <arg>-XDstringConcat=inline</arg>

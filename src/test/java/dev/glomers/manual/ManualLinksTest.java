@@ -70,8 +70,9 @@ class ManualLinksTest {
 
   @Test
   void continuousIntegrationRunsTheTestCommandOfTheReadme() throws IOException {
-    List<String> script = Files.readAllLines(Path.of(".ci/run"));
+    String command = "./mvnw verify -Dpage";
 
-    assertThat(README.inlineCode()).contains(script.get(script.size() - 1));
+    assertThat(README.inlineCode()).contains(command);
+    assertThat(Files.readAllLines(Path.of(".ci/run"))).anyMatch(line -> line.startsWith(command));
   }
 }
