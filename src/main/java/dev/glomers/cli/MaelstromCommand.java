@@ -121,7 +121,12 @@ final class MaelstromCommand implements Callable<Integer> {
     for (Part selectedPart : selected) {
       Path launcher = parts.findOrCreateLauncher(selectedPart.name());
       for (TestCase testCase : TestCase.allOf(selectedPart, UnaryOperator.identity())) {
-        outcomes.add(runTest(installed, testCase, launcher));
+        Outcome outcome = runTest(installed, testCase, launcher);
+        outcomes.add(outcome);
+        if (selected.size() > 1) {
+          // The table has to wait, because Maelstrom's command lines would separate its rows.
+          System.err.println("glomers: " + testCase.name() + ": " + outcome.verdict.label);
+        }
       }
     }
     List<ResultRow> rows = outcomes.stream().map(Outcome::toRow).toList();
@@ -171,13 +176,15 @@ final class MaelstromCommand implements Callable<Integer> {
   /** Waits for Maelstrom to exit, and kills it if the wait ends with an exception. */
   private static void awaitWithProgress(MaelstromRun run, TestCase testCase)
       throws IOException, InterruptedException {
-    try (Progress progress = new Progress(testCase.name(), testCase.test().timeLimit())) {
+    try (Progress progress = Progress.start(testCase.name())) {
       Duration workloadTime = Duration.ZERO;
       while (!run.await(POLL_INTERVAL)) {
         if (run.phase() == Phase.RUNNING) {
           workloadTime = workloadTime.plus(POLL_INTERVAL);
         }
-        progress.update(workloadTime.toSeconds(), run.phase().toString());
+        progress.show(
+            Progress.Position.of(
+                run.phase().toString(), workloadTime.toSeconds(), testCase.test().timeLimit()));
       }
     } finally {
       run.kill();

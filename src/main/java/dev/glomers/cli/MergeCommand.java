@@ -60,11 +60,7 @@ final class MergeCommand implements Callable<Integer> {
     }
     UserError.throwUnless(!merged.sweeps().isEmpty(), "no results in " + String.join(", ", files));
     emptyFiles.forEach(file -> warn(file + ": contains no results"));
-    if (merged.usedSwarmTesting()) {
-      SweepReport.printWithCoverage(merged.sweeps(), spec.commandLine());
-    } else {
-      SweepReport.print(merged.sweeps(), spec.commandLine());
-    }
+    new SweepReport(merged.sweeps(), merged.usedSwarmTesting(), spec.commandLine()).print();
     merged.missingResultWarnings().forEach(this::warn);
     if (!merged.sweeps().stream().allMatch(Sweep::passed)) {
       return ExitStatus.TEST_FAILED.code();

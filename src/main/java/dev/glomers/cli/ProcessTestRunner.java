@@ -97,13 +97,10 @@ final class ProcessTestRunner {
     TestCase testCase = sweep.testCase();
     Recording recording = sweep.newRecording(seed);
     liveRun.switchTo(recording);
-    boolean logsToStderr = options.logStderr || options.logNetSend || options.logNetRecv;
     RunProgress progress = new RunProgress(testCase.test(), System::nanoTime);
     try (ProcessPlatform platform = program.newPlatform(options.logStderr);
-        Progress bar =
-            Progress.estimated(
-                testCase.name(), progress.position().plannedSeconds(), !logsToStderr)) {
-      bar.repeat(() -> show(progress.position(), bar));
+        Progress display = Progress.start(testCase.name())) {
+      display.follow(progress::describe);
       Simulation simulation =
           newSimulation(testCase, platform).directed(liveRun::setInterventionHandler);
       Trace visualizer = options.watch ? recording.trace() : Trace.NONE;
@@ -140,11 +137,6 @@ final class ProcessTestRunner {
           run.endedEarlyAt().isPresent() ? program.endingEarlyOn(cause.kind()) : program;
       firstShrinkableFailure = new ShrinkableFailure(sweep.testCase(), runner, run, cause);
     }
-  }
-
-  private static void show(RunProgress.Position position, Progress bar) {
-    bar.setLength(position.plannedSeconds());
-    bar.update(position.seconds(), position.phase());
   }
 
   /** Returns a trace that logs messages to stderr, if the options request that. */

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Heal;
@@ -8,10 +9,11 @@ import dev.glomers.simulation.network.Trace;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how far a run in real time has come, from the phases that its trace reports. Another
- * thread may ask for the {@link #position}.
+ * Estimates how far a run has come, from the phases that its trace reports. Another thread may ask
+ * for the {@link #position}.
  */
 final class RunProgress implements Trace {
   /** The time that is planned for the final operations, whose duration depends on the nodes. */
@@ -21,9 +23,15 @@ final class RunProgress implements Trace {
   private static final Set<String> WORKLOADS_WITHOUT_SHARED_STATE = Set.of("echo", "unique-ids");
 
   private final OfficialTest test;
-  private final LongSupplier nanoTime;
+
+  /** The real clock, or null if the run has a virtual clock, which only its events reveal. */
+  private final @Nullable LongSupplier nanoTime;
+
   private volatile Phase phase;
   private volatile boolean expectsRecovery;
+
+  /** The time of the latest message or phase, on the run's own clock. */
+  private volatile long latestEventNanos;
 
   /** The seconds that have passed of the planned seconds, and the name of the current phase. */
   record Position(long seconds, long plannedSeconds, String phase) {}
@@ -34,17 +42,18 @@ final class RunProgress implements Trace {
   /**
    * Creates the progress of a run that is about to start its nodes.
    *
-   * @param nanoTime the source of the current time, such as {@link System#nanoTime}
+   * @param nanoTime the source of the real time, or null for a simulated run
    */
-  RunProgress(OfficialTest test, LongSupplier nanoTime) {
+  RunProgress(OfficialTest test, @Nullable LongSupplier nanoTime) {
     this.test = test;
     this.nanoTime = nanoTime;
-    phase = new Phase("starting nodes", 0, 0, nanoTime.getAsLong());
+    phase = new Phase("starting nodes", 0, 0, nowNanos());
     expectsRecovery = !WORKLOADS_WITHOUT_SHARED_STATE.contains(test.workload());
   }
 
   @Override
   public void sent(long timeNanos, Packet packet) {
+    latestEventNanos = timeNanos;
     if (!expectsRecovery && !packet.involvesClient()) {
       expectsRecovery = true;
     }
@@ -52,7 +61,8 @@ final class RunProgress implements Trace {
 
   @Override
   public void phase(long timeNanos, String name) {
-    long nowNanos = nanoTime.getAsLong();
+    latestEventNanos = timeNanos;
+    long nowNanos = nowNanos();
     long recoveryEnd = test.timeLimit() + recoverySeconds();
     phase =
         switch (name) {
@@ -65,9 +75,27 @@ final class RunProgress implements Trace {
 
   Position position() {
     Phase current = phase;
-    long secondsInPhase = TimeUnit.NANOSECONDS.toSeconds(nanoTime.getAsLong() - current.startNanos);
+    long secondsInPhase =
+        TimeUnit.NANOSECONDS.toSeconds(Math.max(0, nowNanos() - current.startNanos));
     long seconds = Math.min(current.fromSecond + secondsInPhase, current.toSecond);
     return new Position(seconds, plannedSeconds(), current.name);
+  }
+
+  /** Returns the position in the form in which the user sees it. */
+  Progress.Position describe() {
+    Position current = position();
+    String text =
+        "%s, %d of %d %s"
+            .formatted(
+                current.phase,
+                current.seconds,
+                current.plannedSeconds,
+                nanoTime == null ? "simulated s" : "s");
+    return Progress.Position.of(text, current.seconds, current.plannedSeconds);
+  }
+
+  private long nowNanos() {
+    return nanoTime == null ? latestEventNanos : nanoTime.getAsLong();
   }
 
   private long plannedSeconds() {

@@ -1,5 +1,7 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.Progress;
+import dev.glomers.cli.sweep.ResultTable;
 import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.cli.sweep.SeedRange;
 import dev.glomers.cli.sweep.StopCondition;
@@ -35,6 +37,9 @@ import picocli.CommandLine;
  * reports the results, and shrinks the first failure.
  */
 final class SimulateSession {
+  /** The number of seeds for which the table leaves room if a sweep has no fixed number. */
+  private static final long MAX_EXPECTED_SEEDS = 99_999;
+
   private final SimulateOptions options;
   private final TestOptions testOptions;
   private final SimulatedNodes nodes;
@@ -47,6 +52,9 @@ final class SimulateSession {
 
   /** The number of parts and tests that could not run because their configuration is invalid. */
   private int misconfiguredCount;
+
+  /** The table that gets a row after each test, or null unless several parts are tested. */
+  private @Nullable ResultTable overview;
 
   private List<Anomaly> lastAnomalies = List.of();
 
@@ -89,23 +97,26 @@ final class SimulateSession {
             !options.json,
             (sweep, run) -> onRunFinished(sweep, run, stopCondition));
     OutputWriter writer = new OutputWriter(options.output);
+    if (showsOverview) {
+      overview =
+          ResultTable.start(
+              plannedTests,
+              options.sweep.isUnbounded() ? MAX_EXPECTED_SEEDS : seeds.count(),
+              command);
+    }
     List<TestCase> remaining = new ArrayList<>(plannedTests);
     while (!remaining.isEmpty() && stopCondition.commandStopReason().isEmpty()) {
       stopCondition.startTest(remaining.size());
       TestCase testCase = remaining.remove(0);
-      if (showsOverview) {
-        int number = testCount - remaining.size();
-        System.err.printf("glomers: test %d of %d: %s%n", number, testCount, testCase.name());
+      String number = " (%d of %d)".formatted(testCount - remaining.size(), testCount);
+      try (Progress progress = Progress.start(testCase.name() + (testCount > 1 ? number : ""))) {
+        skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, writer, progress));
       }
-      skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, writer));
       if (missingVerdict != null) {
         stopCondition.stopCommand(StopCondition.Reason.NO_VERDICT);
       }
     }
     stopCondition.commandStopReason().ifPresent(reason -> reportCanceled(remaining, reason));
-    if (showsOverview) {
-      System.err.println();
-    }
 
     if (missingVerdict == null || !finishedTests.isEmpty()) {
       report(stopCondition.wasInterrupted());
@@ -143,19 +154,27 @@ final class SimulateSession {
     }
   }
 
-  private void runTest(TestCase testCase, SweepRunner runner, OutputWriter writer) {
+  private void runTest(
+      TestCase testCase, SweepRunner runner, OutputWriter writer, Progress progress) {
     LongFunction<Simulation> simulationOfSeed = simulationOfSeed(testCase);
     SizeLimits.warning(testCase.part(), testCase.test())
         .ifPresent(warning -> System.err.println("glomers: " + warning));
     SimulatedTest test =
         new SimulatedTest(newSweep(testCase), simulationOfSeed, options.checkDeterminism);
     try {
-      runner.run(test);
+      runner.run(test, progress);
     } catch (CannotSimulateException e) {
       missingVerdict = e; // The results of the earlier seeds are still worth a report.
     }
     if (test.sweep().runCount() > 0) {
       finishedTests.add(test);
+      if (!options.json) {
+        test.explainFaultsWithoutEffect();
+      }
+      if (overview != null) {
+        overview.printRow(test.sweep().toRow());
+      }
+      progress.show("repeating a run for its log or files");
       if (options.logStderr) {
         test.log().forEach(System.err::println);
       }
@@ -232,11 +251,12 @@ final class SimulateSession {
       if (analyzesFailures) {
         finishedTests.forEach(SimulatedTest::diagnoseFailure);
       }
-      finishedTests.forEach(SimulatedTest::explainFaultsWithoutEffect);
-      if (options.sweep.swarm || options.sweep.untilCovered) {
-        SweepReport.printWithCoverage(sweeps(), command);
+      boolean showsCoverage = options.sweep.swarm || options.sweep.untilCovered;
+      SweepReport report = new SweepReport(sweeps(), showsCoverage, command);
+      if (overview == null) {
+        report.print();
       } else {
-        SweepReport.print(sweeps(), command);
+        report.printWithoutTable();
       }
     }
     Optional<SimulatedTest> firstInvalid =

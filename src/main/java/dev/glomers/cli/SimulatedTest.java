@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import dev.glomers.cli.sweep.AnomalyPrinter;
 import dev.glomers.cli.sweep.CommandLayout;
 import dev.glomers.cli.sweep.Layout;
+import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.cli.sweep.Sweep;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -49,10 +51,19 @@ record SimulatedTest(
 
   /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
   Run run(long seed) {
+    return runAndCheck(seed, simulation -> simulation.runWithoutHistory(seed));
+  }
+
+  /** Does the same as {@link #run(long)}, and reports the run's events to a trace. */
+  Run run(long seed, Trace trace) {
+    return runAndCheck(seed, simulation -> simulation.run(seed, trace).withoutHistory());
+  }
+
+  private Run runAndCheck(long seed, Function<Simulation, Run> runSeed) {
     Simulation simulation = simulationOfSeed.apply(seed);
     Run run;
     try {
-      run = simulation.runWithoutHistory(seed);
+      run = runSeed.apply(simulation);
     } catch (CannotSimulateException e) {
       throw new CannotSimulateException(
           "%s, seed %d: %s".formatted(sweep.testCase().name(), seed, e.getMessage()));
@@ -69,8 +80,8 @@ record SimulatedTest(
    * Tries the seeds from 1 upward, and returns the first run that does not pass or whose faults had
    * an effect. Returns the run of seed 1 if no such run is found.
    */
-  Run runUntilFaultsHaveEffect() {
-    Run first = run(1);
+  Run runUntilFaultsHaveEffect(Trace trace) {
+    Run first = run(1, trace);
     boolean onlyPartitions = sweep.testCase().test().nemesis().equals(List.of("partition"));
     if (onlyPartitions && first.serverMessages() == 0) {
       return first; // The nodes never communicate, so no seed's partitions could drop a message.
@@ -80,7 +91,7 @@ record SimulatedTest(
       if (run.seed() == MAX_SEED_TO_TRY) {
         return first;
       }
-      run = run(run.seed() + 1);
+      run = run(run.seed() + 1, trace);
     }
     if (run.seed() > 1) {
       System.err.printf(
@@ -119,7 +130,10 @@ record SimulatedTest(
     if (!sweep.passed()) {
       long seed = sweep.representativeSeed();
       Transcript transcript = new Transcript();
-      sweep.diagnose(simulationOfSeed.apply(seed).run(seed, transcript), transcript);
+      try (Progress progress = Progress.start(sweep.testCase().name())) {
+        progress.show("looking for the cause in seed " + seed);
+        sweep.diagnose(simulationOfSeed.apply(seed).run(seed, transcript), transcript);
+      }
     }
   }
 
@@ -155,8 +169,11 @@ record SimulatedTest(
       return; // The report already names the line, and each further run may wait for seconds.
     }
     long deadlineNanos = System.nanoTime() + budget.toNanos();
-    Shrinker.Failure shrunk =
-        Shrinker.shrink(simulation, original, () -> System.nanoTime() - deadlineNanos < 0);
+    Shrinker.Failure shrunk;
+    try (Progress progress = Progress.start(sweep.testCase().name())) {
+      progress.show("shrinking seed %d for at most %d s".formatted(seed, budget.toSeconds()));
+      shrunk = Shrinker.shrink(simulation, original, () -> System.nanoTime() - deadlineNanos < 0);
+    }
     out.printf("%n%s, seed %d, shrunk%n", sweep.testCase().name(), seed);
     Layout layout = Layout.current();
     layout

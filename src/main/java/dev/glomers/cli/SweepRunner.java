@@ -1,18 +1,21 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Progress;
+import dev.glomers.cli.sweep.Progress.Position;
 import dev.glomers.cli.sweep.SeedRange;
 import dev.glomers.cli.sweep.StopCondition;
 import dev.glomers.cli.sweep.StopCondition.Reason;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.Workers;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.LongFunction;
 
 /**
- * Runs the seeds of simulated tests, and adds the results to each test's sweep. It shows a progress
- * bar, and explains on stderr why a sweep stopped before its last seed.
+ * Runs the seeds of simulated tests, and adds the results to each test's sweep. It shows the
+ * progress, and explains on stderr why a sweep stopped before its last seed.
  */
 final class SweepRunner {
   private final SweepOptions options;
@@ -41,27 +44,42 @@ final class SweepRunner {
   }
 
   /** Runs the seeds that the options ask for. An interrupt may leave the sweep without any run. */
-  void run(SimulatedTest test) {
-    if (options.seed == null && !options.isSweep()) {
-      addResult(test.sweep(), test.runUntilFaultsHaveEffect());
+  void run(SimulatedTest test, Progress progress) {
+    Sweep sweep = test.sweep();
+    if (options.isSweep()) {
+      progress.show(position(sweep));
+      runInParallel(sweep, test::run, () -> progress.show(position(sweep)));
+      return;
+    }
+    OfficialTest settings = test.simulationOfSeed().apply(seeds.first()).test();
+    RunProgress trace = new RunProgress(settings, /* nanoTime= */ null);
+    progress.follow(trace::describe);
+    if (options.seed == null) {
+      addResult(sweep, test.runUntilFaultsHaveEffect(trace));
     } else {
-      runInParallel(test);
-      explainEarlyStop(test.sweep());
+      runInParallel(sweep, seed -> test.run(seed, trace), () -> {});
     }
   }
 
-  private void runInParallel(SimulatedTest test) {
-    Sweep sweep = test.sweep();
-    long length = options.isUnbounded() ? Progress.UNKNOWN_LENGTH : seeds.count();
-    try (Progress progress = new Progress(sweep.testCase().name(), length)) {
+  private Position position(Sweep sweep) {
+    long count = sweep.runCount();
+    String failed = sweep.failedCount() + " failed";
+    return options.isUnbounded()
+        ? Position.of("%d seeds, %s".formatted(count, failed))
+        : Position.of(
+            "%d of %d seeds, %s".formatted(count, seeds.count(), failed), count, seeds.count());
+  }
+
+  private void runInParallel(Sweep sweep, LongFunction<Run> runSeed, Runnable afterEachRun) {
+    try {
       Workers.run(
           seeds,
           Workers.count(sweep.testCase().test()),
-          test::run,
+          runSeed,
           () -> shouldStop(sweep),
           run -> {
             addResult(sweep, run);
-            progress.update(sweep.runCount(), sweep.failedCount() + " failed");
+            afterEachRun.run();
           });
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -70,6 +88,7 @@ final class SweepRunner {
     if (Thread.interrupted()) {
       stopCondition.stopCommand(Reason.INTERRUPTED);
     }
+    explainEarlyStop(sweep);
   }
 
   private boolean shouldStop(Sweep sweep) {

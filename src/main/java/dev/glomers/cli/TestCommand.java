@@ -2,12 +2,12 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.CommandLayout;
 import dev.glomers.cli.sweep.Layout;
+import dev.glomers.cli.sweep.ResultTable;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepReport;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.cli.test.ChallengeGuide;
-import dev.glomers.cli.test.Program;
 import dev.glomers.cli.test.ShrinkableFailure;
 import dev.glomers.cli.test.WorkloadDetector;
 import dev.glomers.page.LiveRun;
@@ -130,12 +130,25 @@ final class TestCommand implements Callable<Integer> {
             .orElse(List.of());
     challengeParts.forEach(SolutionOption::requireExists);
     boolean isChallenge = !challengeParts.isEmpty();
-    List<Sweep> sweeps =
-        runTests(isChallenge ? challengeParts : selectParts(), isChallenge, runner);
+    List<Part> parts = isChallenge ? challengeParts : selectParts();
+    List<TestCase> testCases =
+        parts.stream()
+            .flatMap(part -> TestCase.allOf(part, testOptions::applyTo).stream())
+            .toList();
+    Optional<ResultTable> overview =
+        parts.size() > 1 && !processOptions.json
+            ? Optional.of(ResultTable.start(testCases, processOptions.runsPerTest, command))
+            : Optional.empty();
+    List<Sweep> sweeps = runTests(testCases, isChallenge, runner, overview);
 
     PrintWriter out = processOptions.json ? command.getErr() : command.getOut();
     if (!processOptions.json) {
-      SweepReport.print(sweeps, command);
+      SweepReport report = new SweepReport(sweeps, /* showsCoverage= */ false, command);
+      if (overview.isEmpty()) {
+        report.print();
+      } else {
+        report.printWithoutTable();
+      }
       if (isChallenge) {
         ChallengeGuide.printProgress(challengeParts, sweeps, out);
       }
@@ -163,22 +176,30 @@ final class TestCommand implements Callable<Integer> {
         target.bin.toString(), target.findProgram(parts.get(0)), parts);
   }
 
-  /** Runs the tests of the parts in order. The parts of a challenge stop at the first failure. */
-  private List<Sweep> runTests(List<Part> parts, boolean isChallenge, ProcessTestRunner runner)
+  /**
+   * Runs the tests in order. The tests of a challenge stop at the first failure.
+   *
+   * @param overview the table that gets a row after each test, if several parts are tested
+   */
+  private List<Sweep> runTests(
+      List<TestCase> testCases,
+      boolean isChallenge,
+      ProcessTestRunner runner,
+      Optional<ResultTable> overview)
       throws IOException {
     boolean official = testOptions.asCommandLine().isEmpty();
     String changes = testOptions.asCommandLine() + (processOptions.runToEnd ? " --run-to-end" : "");
     List<Sweep> sweeps = new ArrayList<>();
-    for (Part part : parts) {
-      Program program = target.findProgram(part);
-      for (TestCase testCase : TestCase.allOf(part, testOptions::applyTo)) {
-        Sweep sweep =
-            new Sweep(testCase, seed -> target.replayCommand(part, changes, seed), official);
-        runner.run(sweep, program, testCase.fileSuffix(isChallenge || target.selectsAllParts()));
-        sweeps.add(sweep);
-        if (isChallenge && !sweep.passed()) {
-          return sweeps;
-        }
+    for (TestCase testCase : testCases) {
+      Part part = testCase.part();
+      Sweep sweep =
+          new Sweep(testCase, seed -> target.replayCommand(part, changes, seed), official);
+      String fileSuffix = testCase.fileSuffix(isChallenge || target.selectsAllParts());
+      runner.run(sweep, target.findProgram(part), fileSuffix);
+      sweeps.add(sweep);
+      overview.ifPresent(table -> table.printRow(sweep.toRow()));
+      if (isChallenge && !sweep.passed()) {
+        break;
       }
     }
     return sweeps;

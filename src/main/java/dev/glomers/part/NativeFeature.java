@@ -62,9 +62,8 @@ public final class NativeFeature implements Feature {
 
   @Override
   public void afterRegistration(AfterRegistrationAccess access) {
-    // The progress bar library starts a thread, and JLine loads native libraries for the terminal.
-    // Neither may happen at build time.
-    RuntimeClassInitialization.initializeAtRunTime("me.tongfei", "org.jline");
+    // JLine loads native libraries for the terminal, which must not happen at build time.
+    RuntimeClassInitialization.initializeAtRunTime("org.jline");
   }
 
   /**

@@ -2,9 +2,11 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.challenge.Echo;
 import dev.glomers.cli.RunProgress.Position;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Simulation;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,17 @@ class RunProgressTest {
 
     progress.phase(nowNanos, "last operations");
     assertThat(after(60, progress)).isEqualTo(new Position(31, 32, "final operations"));
+  }
+
+  @Test
+  void positionOfASimulatedRunFollowsItsVirtualClock() {
+    OfficialTest test = OfficialTest.of("echo").nodeCount(1).timeLimit(20).build();
+    RunProgress progress = new RunProgress(test, /* nanoTime= */ null);
+
+    Simulation.of(test, node -> new Echo()).until(TimeUnit.SECONDS.toNanos(20)).run(1, progress);
+
+    assertThat(progress.position().seconds()).isBetween(1L, 19L);
+    assertThat(progress.describe().text()).matches("main phase, \\d+ of 22 simulated s");
   }
 
   @Test

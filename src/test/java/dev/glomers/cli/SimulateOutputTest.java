@@ -112,8 +112,8 @@ class SimulateOutputTest {
 
   @Test
   @Launch({"simulate", "all", "--rate", "30", "--time-limit", "3", "--nemesis-interval", "1"})
-  void simulatingAllPartsPrintsProgressACompactTableAndATotal(LaunchResult result) {
-    assertThat(result.getErrorOutput()).containsPattern("test 1 of \\d+: 1-echo");
+  void simulatingAllPartsPrintsACompactTableAndATotal(LaunchResult result) {
+    assertThat(result.getOutputStream().get(1)).matches("1-echo +valid .*");
     assertThat(result.getOutputStream())
         .allMatch(line -> line.length() <= 80 && !line.contains("proves nothing"))
         .last()

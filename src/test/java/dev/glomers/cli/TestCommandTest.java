@@ -117,7 +117,7 @@ class TestCommandTest {
   @Test
   void testOfAWholeChallengeStopsAtTheFirstFailedPartAndGivesAHint(QuarkusMainLauncher launcher) {
     assertThat(launcher.launch("test", "3", "--bin", "true").getOutput())
-        .startsWith("Cause: n0 exited by itself")
+        .containsSubsequence("3a-broadcast  invalid", "Cause: n0 exited by itself")
         .contains("FAILED   3a-broadcast", "not run  3b-broadcast", "Hint: ")
         .doesNotContain("3b-broadcast, seed");
   }

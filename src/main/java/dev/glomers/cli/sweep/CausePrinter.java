@@ -34,7 +34,6 @@ public final class CausePrinter {
       out.println();
       printEvidence(cause, out);
     }
-    out.println();
   }
 
   /** Prints each piece of evidence as an indented item. */

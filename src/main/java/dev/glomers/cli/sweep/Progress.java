@@ -1,100 +1,122 @@
 package dev.glomers.cli.sweep;
 
+import java.time.Duration;
+import java.util.OptionalDouble;
 import java.util.Timer;
 import java.util.TimerTask;
-import me.tongfei.progressbar.ConsoleProgressBarConsumer;
-import me.tongfei.progressbar.ProgressBar;
-import me.tongfei.progressbar.ProgressBarBuilder;
-import me.tongfei.progressbar.ProgressBarStyle;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Ansi;
 
-/** A progress bar on stderr. It stays invisible unless the output is a terminal. */
+/**
+ * Shows on stderr that a slow task is advancing, until this object is closed. A terminal gets a
+ * {@link StatusLine}, which disappears afterwards. A file or a pipe gets an ordinary line now and
+ * then. A quick task prints nothing.
+ */
 public final class Progress implements AutoCloseable {
-  /** The length of a task whose number of steps is not known in advance. */
-  public static final long UNKNOWN_LENGTH = -1;
-
-  private static final int UPDATE_INTERVAL_MILLIS = 250;
-
-  private final @Nullable ProgressBar bar;
-  private @Nullable Timer timer;
-
-  /** Starts a bar for a task with this number of steps, or with {@link #UNKNOWN_LENGTH}. */
-  public Progress(String task, long length) {
-    this(builder(task, length), true);
-  }
-
-  private Progress(ProgressBarBuilder builder, boolean isWanted) {
-    bar =
-        isWanted && Ansi.AUTO.enabled()
-            ? builder
-                .setConsumer(new ConsoleProgressBarConsumer(Terminal.unfiltered(System.err)))
-                .build()
-            : null;
-  }
+  private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
+  private static final Duration MIN_LOG_INTERVAL = Duration.ofSeconds(10);
+  private static final Duration MAX_LOG_INTERVAL = Duration.ofMinutes(10);
+  private static final int BAR_WIDTH = 10;
 
   /**
-   * Starts a bar for a task whose length is an estimate. The bar disappears when it is closed,
-   * because the task may end at any position.
+   * How far a task has come.
    *
-   * @param isWanted false if other output would run into the bar, which then stays hidden
+   * @param text a few words, such as {@code 37 of 100 seeds}
+   * @param fraction the completed share of the task, or empty if its length is unknown
    */
-  public static Progress estimated(String task, long length, boolean isWanted) {
-    return new Progress(
-        builder(task, length)
-            .setUpdateIntervalMillis(UPDATE_INTERVAL_MILLIS)
-            .clearDisplayOnFinish(),
-        isWanted);
-  }
+  public record Position(String text, OptionalDouble fraction) {
+    public static Position of(String text) {
+      return new Position(text, OptionalDouble.empty());
+    }
 
-  private static ProgressBarBuilder builder(String task, long length) {
-    return new ProgressBarBuilder()
-        .setTaskName(ControlCharacters.escape(task))
-        .setInitialMax(length)
-        .setStyle(ProgressBarStyle.COLORFUL_UNICODE_BLOCK)
-        .hideEta()
-        .continuousUpdate();
-  }
-
-  /** Moves the bar to a number of completed steps, and shows a status text beside it. */
-  public void update(long completedSteps, String status) {
-    if (bar != null) {
-      bar.stepTo(completedSteps).setExtraMessage(status);
+    public static Position of(String text, long completedSteps, long allSteps) {
+      return new Position(text, OptionalDouble.of(Math.min(1, (double) completedSteps / allSteps)));
     }
   }
 
-  /**
-   * Runs an action several times a second until the bar is closed. A task whose progress depends on
-   * the time updates the bar in that action. An invisible bar never runs the action.
-   */
-  public void repeat(Runnable action) {
-    if (bar != null) {
-      TimerTask task =
-          new TimerTask() {
-            @Override
-            public void run() {
-              action.run();
-            }
-          };
-      timer = new Timer("progress", /* isDaemon= */ true);
-      timer.schedule(task, 0, UPDATE_INTERVAL_MILLIS);
+  private final String task;
+
+  /** The line to draw in, or null if the output is no terminal. */
+  private final @Nullable StatusLine statusLine;
+
+  private final Consumer<String> log;
+  private final Timer timer = new Timer("progress", /* isDaemon= */ true);
+  private volatile Supplier<Position> position = () -> Position.of("running");
+  private Duration nextLogTime = MIN_LOG_INTERVAL;
+  private boolean isClosed;
+
+  Progress(String task, @Nullable StatusLine statusLine, Consumer<String> log) {
+    this.task = task;
+    this.statusLine = statusLine;
+    this.log = log;
+  }
+
+  /** Starts the clock of a task, whose name begins each line. */
+  public static Progress start(String task) {
+    StatusLine statusLine = Ansi.AUTO.enabled() ? Terminal.statusLine() : null;
+    Progress progress = new Progress(task, statusLine, System.err::println);
+    long startNanos = System.nanoTime();
+    TimerTask refresh =
+        new TimerTask() {
+          @Override
+          public void run() {
+            progress.refresh(Duration.ofNanos(System.nanoTime() - startNanos));
+          }
+        };
+    progress.timer.schedule(refresh, REFRESH_INTERVAL.toMillis(), REFRESH_INTERVAL.toMillis());
+    return progress;
+  }
+
+  /** Shows an activity whose length is unknown, such as {@code shrinking}. */
+  public void show(String activity) {
+    show(Position.of(activity));
+  }
+
+  public void show(Position current) {
+    follow(() -> current);
+  }
+
+  /** Shows a position that changes by itself. Another thread polls the supplier. */
+  public void follow(Supplier<Position> changing) {
+    position = changing;
+  }
+
+  synchronized void refresh(Duration elapsed) {
+    if (isClosed) {
+      return;
+    }
+    Position current = position.get();
+    String text =
+        "%s: %s (%d:%02d)"
+            .formatted(task, current.text(), elapsed.toMinutes(), elapsed.toSecondsPart());
+    if (statusLine != null) {
+      // A line that fills the last column would move the cursor to the next line.
+      int maxColumns = Layout.current().width() - 1;
+      statusLine.show(Layout.longestPrefix(bar(current) + Layout.printable(text), maxColumns));
+    } else if (elapsed.compareTo(nextLogTime) >= 0) {
+      log.accept("glomers: " + text);
+      // The intervals double, so that a sweep of many hours does not flood its log.
+      nextLogTime =
+          elapsed.plus(elapsed.compareTo(MAX_LOG_INTERVAL) < 0 ? elapsed : MAX_LOG_INTERVAL);
     }
   }
 
-  /** Changes the number of steps of the task. */
-  public void setLength(long length) {
-    if (bar != null) {
-      bar.maxHint(length);
+  private static String bar(Position position) {
+    if (position.fraction().isEmpty()) {
+      return "";
     }
+    int filled = (int) (position.fraction().getAsDouble() * BAR_WIDTH);
+    return "[" + "#".repeat(filled) + "-".repeat(BAR_WIDTH - filled) + "] ";
   }
 
   @Override
-  public void close() {
-    if (timer != null) {
-      timer.cancel();
-    }
-    if (bar != null) {
-      bar.close();
+  public synchronized void close() {
+    isClosed = true;
+    timer.cancel();
+    if (statusLine != null) {
+      statusLine.erase();
     }
   }
 }

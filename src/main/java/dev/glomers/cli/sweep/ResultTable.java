@@ -23,6 +23,8 @@ import picocli.CommandLine.Help.Ansi.Style;
  *
  * <p>The figures and faults that do not fit beside a row are printed under it. An overview of
  * several parts instead omits the minor figures that do not fit, and it shows no goals.
+ *
+ * <p>An overview can also be {@linkplain #start printed row by row}, while its tests are running.
  */
 public final class ResultTable {
   /** The figures that the challenges limit, which even a narrow overview shows. */
@@ -33,6 +35,9 @@ public final class ResultTable {
 
   /** A narrower column would break a description of faults after almost every word. */
   private static final int MIN_FAULTS_WIDTH = 20;
+
+  /** A description of faults of the usual length, for planning the columns of future rows. */
+  private static final String TYPICAL_FAULTS = "partition 10: dropped 1000";
 
   /**
    * A result with all its numbers as text. A figure without a value is absent from a map.
@@ -54,7 +59,12 @@ public final class ResultTable {
 
   private final Layout layout = Layout.current();
   private final StyledOutput out;
+  private final boolean overview;
+  private final boolean showsGoals;
+
+  /** The entries for which the columns are laid out. */
   private final List<Entry> entries;
+
   private final int nameWidth;
   private final int verdictWidth;
 
@@ -64,14 +74,18 @@ public final class ResultTable {
   /** The figures for whose columns the terminal is too narrow. */
   private final List<Figure> figuresUnderRows = new ArrayList<>();
 
+  private final boolean hasFaultsColumn;
+  private boolean isHeaderPrinted;
+
   private ResultTable(List<ResultRow> rows, boolean showsGoals, CommandLine command) {
     out = new StyledOutput(command);
-    boolean overview =
-        rows.stream().map(row -> row.testCase().part().name()).distinct().count() > 1;
-    entries = rows.stream().map(row -> toEntry(row, showsGoals && !overview, overview)).toList();
+    this.showsGoals = showsGoals;
+    overview = rows.stream().map(row -> row.testCase().part().name()).distinct().count() > 1;
+    entries = rows.stream().map(this::toEntry).toList();
     nameWidth = width("  limit", entries.stream().map(Entry::name));
     verdictWidth = width("verdict", rows.stream().map(ResultRow::verdict));
-    chooseFigureColumns(overview);
+    chooseFigureColumns();
+    hasFaultsColumn = rows.stream().anyMatch(row -> !row.faults().isEmpty()) && faultsFitIn(2);
   }
 
   /**
@@ -80,18 +94,35 @@ public final class ResultTable {
    * @param showsGoals whether the results are those of our own solutions, to which the goals apply
    */
   public static void print(List<ResultRow> rows, boolean showsGoals, CommandLine command) {
-    new ResultTable(rows, showsGoals, command).printRows();
-    command.getOut().flush();
+    ResultTable table = new ResultTable(rows, showsGoals, command);
+    rows.forEach(table::printRow);
   }
 
-  private static Entry toEntry(ResultRow row, boolean showsGoals, boolean overview) {
+  /**
+   * Lays out a table for tests that have not run yet, on the assumption that they will pass. The
+   * caller then passes each result to {@link #printRow} as soon as it is known.
+   */
+  public static ResultTable start(List<TestCase> tests, long seedsPerTest, CommandLine command) {
+    Map<Figure, Double> zeros = new EnumMap<>(Figure.class);
+    Stream.of(Figure.values()).forEach(figure -> zeros.put(figure, 0.0));
+    List<ResultRow> expectedRows = new ArrayList<>();
+    for (TestCase test : tests) {
+      String verdict = Sweep.passingVerdict(seedsPerTest);
+      String faults = test.test().nemesis().isEmpty() ? "" : TYPICAL_FAULTS;
+      expectedRows.add(new ResultRow(test, verdict, true, new Figures(zeros), faults));
+    }
+    return new ResultTable(expectedRows, /* showsGoals= */ false, command);
+  }
+
+  private Entry toEntry(ResultRow row) {
     TestCase testCase = row.testCase();
     Map<Figure, String> limits = format(testCase.part().limit());
     if (!overview) {
       // The limit on availability is an option of the test, not of the part.
       testCase.test().availability().ifPresent(limit -> limits.put(Figure.AVAILABILITY, limit));
     }
-    Map<Figure, String> goals = format(showsGoals ? testCase.part().goal() : Figures.NONE);
+    Map<Figure, String> goals =
+        format(showsGoals && !overview ? testCase.part().goal() : Figures.NONE);
     Map<Figure, String> measured = format(row.figures());
     // A run that ended early has no measurements to compare with a bound.
     limits.keySet().retainAll(measured.keySet());
@@ -110,7 +141,7 @@ public final class ResultTable {
   }
 
   /** Gives a column to each figure that has a value, from left to right, while there is room. */
-  private void chooseFigureColumns(boolean overview) {
+  private void chooseFigureColumns() {
     for (Figure figure : Figure.values()) {
       List<String> cells = entries.stream().flatMap(entry -> entry.cells(figure)).toList();
       if (cells.isEmpty()) {
@@ -137,30 +168,36 @@ public final class ResultTable {
 
   /** Returns whether the faults of every row fit into a column with at most this many lines. */
   private boolean faultsFitIn(int lineCount) {
-    return entries.stream()
-        .filter(entry -> !entry.row.faults().isEmpty())
-        .allMatch(
-            entry -> remainingWidth() >= MIN_FAULTS_WIDTH && faultsCell(entry).size() <= lineCount);
+    return entries.stream().allMatch(entry -> faultsFitIn(lineCount, entry));
+  }
+
+  private boolean faultsFitIn(int lineCount, Entry entry) {
+    return entry.row.faults().isEmpty()
+        || (remainingWidth() >= MIN_FAULTS_WIDTH && faultsCell(entry).size() <= lineCount);
   }
 
   private List<String> faultsCell(Entry entry) {
     return new Layout(remainingWidth()).wrap("", GAP.length(), entry.row.faults());
   }
 
-  private void printRows() {
-    boolean hasFaults = entries.stream().anyMatch(entry -> !entry.row.faults().isEmpty());
-    boolean faultsColumn = hasFaults && faultsFitIn(2);
-    String header = line("part", padRight("verdict", verdictWidth), Figure::toString);
-    out.println(out.style(faultsColumn ? header + "faults" : header.stripTrailing(), Style.bold));
-    for (Entry entry : entries) {
-      printMeasurements(entry, faultsColumn ? faultsCell(entry) : List.of(""));
-      printBounds("limit", entry.limits);
-      printBounds("goal", entry.goals);
-      printUnderRow(describeFiguresUnderRow(entry));
-      if (!faultsColumn && !entry.row.faults().isEmpty()) {
-        layout.wrap("  faults: ", "  faults: ".length(), entry.row.faults()).forEach(out::println);
-      }
+  /** Prints a result, and before the first result also the header. */
+  public void printRow(ResultRow row) {
+    if (!isHeaderPrinted) {
+      String header = line("part", padRight("verdict", verdictWidth), Figure::toString);
+      out.println(
+          out.style(hasFaultsColumn ? header + "faults" : header.stripTrailing(), Style.bold));
+      isHeaderPrinted = true;
     }
+    Entry entry = toEntry(row);
+    boolean faultsBesideRow = hasFaultsColumn && faultsFitIn(2, entry);
+    printMeasurements(entry, faultsBesideRow ? faultsCell(entry) : List.of(""));
+    printBounds("limit", entry.limits);
+    printBounds("goal", entry.goals);
+    printUnderRow(describeFiguresUnderRow(entry));
+    if (!faultsBesideRow && !row.faults().isEmpty()) {
+      layout.wrap("  faults: ", "  faults: ".length(), row.faults()).forEach(out::println);
+    }
+    out.command().getOut().flush();
   }
 
   private void printMeasurements(Entry entry, List<String> faultsCell) {
@@ -169,9 +206,17 @@ public final class ResultTable {
         entry.row.passed()
             ? out.style(verdict, Style.fg_green)
             : out.style(verdict, Style.bold, Style.fg_red);
-    String line =
-        line(entry.name, styledVerdict, figure -> entry.measured.getOrDefault(figure, ""));
-    out.println((line + faultsCell.get(0)).stripTrailing());
+    Function<Figure, String> toCell = figure -> entry.measured.getOrDefault(figure, "");
+    String line = line(entry.name, styledVerdict, toCell);
+    if (Layout.columns(verdict) > verdictWidth) {
+      // The table was laid out for shorter verdicts, so the figures need a line of their own.
+      out.println(padRight(entry.name, nameWidth) + GAP + styledVerdict);
+      line = line("", " ".repeat(verdictWidth), toCell);
+    }
+    line += faultsCell.get(0);
+    if (!line.isBlank()) {
+      out.println(line.stripTrailing());
+    }
     for (String rest : faultsCell.subList(1, faultsCell.size())) {
       out.println(" ".repeat(layout.width() - remainingWidth()) + rest);
     }
@@ -214,12 +259,16 @@ public final class ResultTable {
     figureColumns.forEach(
         (figure, width) -> {
           String cell = toCell.apply(figure);
-          line.append(" ".repeat(width - Layout.columns(cell))).append(cell).append(GAP);
+          line.append(padding(cell, width)).append(cell).append(GAP);
         });
     return line.toString();
   }
 
   private static String padRight(String text, int width) {
-    return text + " ".repeat(width - Layout.columns(text));
+    return text + padding(text, width);
+  }
+
+  private static String padding(String text, int width) {
+    return " ".repeat(Math.max(0, width - Layout.columns(text)));
   }
 }

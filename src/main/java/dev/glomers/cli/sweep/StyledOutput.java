@@ -19,7 +19,7 @@ record StyledOutput(CommandLine command) {
   void println(String line) {
     if (hasColors()) {
       command.getOut().flush();
-      Terminal.unfiltered(System.out).println(line);
+      Terminal.printStyledLine(line);
     } else {
       command.getOut().println(line);
     }

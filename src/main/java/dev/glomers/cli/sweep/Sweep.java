@@ -238,17 +238,23 @@ public final class Sweep {
     return List.copyOf(skippedChecks);
   }
 
-  ResultRow toRow() {
+  /** Returns the results so far as a row of the table. */
+  public ResultRow toRow() {
     return new ResultRow(testCase, verdict(), passed(), worstFigures, describeFaults());
   }
 
   private String verdict() {
     if (passed()) {
-      return runCount == 1 ? "valid" : "valid (%d seeds)".formatted(runCount);
+      return passingVerdict(runCount);
     }
     String verdict = invalidCount > 0 ? "invalid" : "over the limit";
     long count = invalidCount > 0 ? invalidCount : failedCount;
     return runCount == 1 ? verdict : "%s (%d of %d seeds)".formatted(verdict, count, runCount);
+  }
+
+  /** Returns the verdict of a sweep in which this number of runs have all passed. */
+  static String passingVerdict(long runCount) {
+    return runCount == 1 ? "valid" : "valid (%d seeds)".formatted(runCount);
   }
 
   private String describeFaults() {

@@ -26,7 +26,13 @@ public final class SweepReport {
   /** Whether the report names the coverage points that no run has reached. */
   private final boolean showsCoverage;
 
-  private SweepReport(Collection<Sweep> sweeps, boolean showsCoverage, CommandLine command) {
+  /**
+   * Creates a report.
+   *
+   * @param showsCoverage whether the sweeps searched for rare states, so that the report should
+   *     name the states that they never reached
+   */
+  public SweepReport(Collection<Sweep> sweeps, boolean showsCoverage, CommandLine command) {
     this.sweeps = sweeps;
     this.showsCoverage = showsCoverage;
     this.command = command;
@@ -36,21 +42,31 @@ public final class SweepReport {
   }
 
   /** Prints the report on the command's stdout. */
-  public static void print(Collection<Sweep> sweeps, CommandLine command) {
-    new SweepReport(sweeps, /* showsCoverage= */ false, command).printAll();
-  }
-
-  /**
-   * Prints the report on a search for rare states, which names the states that it never reached.
-   */
-  public static void printWithCoverage(Collection<Sweep> sweeps, CommandLine command) {
-    new SweepReport(sweeps, /* showsCoverage= */ true, command).printAll();
-  }
-
-  private void printAll() {
-    sweeps.forEach(this::printCauses);
+  public void print() {
+    for (Sweep sweep : sweeps) {
+      if (!sweep.causes().isEmpty()) {
+        printCauses(sweep);
+        out.println();
+      }
+    }
     ResultTable.print(sweeps.stream().map(Sweep::toRow).toList(), testsOurSolutions(), command);
     printNotes();
+    printFailedRuns();
+  }
+
+  /** Prints the rest of a report whose table has been printed row by row. */
+  public void printWithoutTable() {
+    printNotes();
+    for (Sweep sweep : sweeps) {
+      if (!sweep.causes().isEmpty()) {
+        out.println();
+        printCauses(sweep);
+      }
+    }
+    printFailedRuns();
+  }
+
+  private void printFailedRuns() {
     for (Sweep sweep : sweeps) {
       sweep.keptInvalidRuns().forEach(run -> printInvalidRun(sweep, run));
       if (!sweep.passed() && sweep.invalidCount() == 0) {
@@ -66,10 +82,15 @@ public final class SweepReport {
 
   private void printCauses(Sweep sweep) {
     boolean severalRuns = sweeps.size() > 1 || sweep.runCount() > 1;
-    if (severalRuns && !sweep.causes().isEmpty()) {
+    if (severalRuns) {
       printItem(sweep.testCase().name() + ", seed " + sweep.representativeSeed());
     }
-    sweep.causes().forEach(cause -> CausePrinter.print(cause, command));
+    for (int index = 0; index < sweep.causes().size(); index++) {
+      if (index > 0) {
+        out.println();
+      }
+      CausePrinter.print(sweep.causes().get(index), command);
+    }
   }
 
   private void printNotes() {

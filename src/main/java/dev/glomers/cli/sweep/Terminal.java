@@ -16,8 +16,8 @@ import java.nio.charset.CodingErrorAction;
  * a line, and an invisible character would make two different values look equal.
  *
  * <p>While an instance is open, {@code System.out} and {@code System.err} write each of these
- * {@link ControlCharacters} as a JSON escape. Lines of JSON therefore keep their meaning. Our own
- * colors and the progress bar must bypass the filter through {@link #unfiltered}.
+ * {@link ControlCharacters} as a JSON escape. Lines of JSON therefore keep their meaning. Only our
+ * own colors and the {@link StatusLine} bypass the filter.
  *
  * <p>Text that a simulated node prints goes to that node's log instead of the terminal. Errors and
  * warnings on stderr pass through a {@link MessageWrapper}.
@@ -31,9 +31,11 @@ public final class Terminal implements AutoCloseable {
   /** Filters {@code System.out} and {@code System.err} until the returned object is closed. */
   public static Terminal installFilter() {
     Terminal terminal = new Terminal();
-    System.setOut(new FilteredStream(terminal.originalOut, terminal.originalOut));
+    StatusLine statusLine = new StatusLine(terminal.originalErr);
+    System.setOut(new FilteredStream(terminal.originalOut, terminal.originalOut, statusLine));
     System.setErr(
-        new FilteredStream(terminal.originalErr, new MessageWrapper(terminal.originalErr)));
+        new FilteredStream(
+            terminal.originalErr, new MessageWrapper(terminal.originalErr), statusLine));
     return terminal;
   }
 
@@ -51,12 +53,28 @@ public final class Terminal implements AutoCloseable {
     return stream instanceof FilteredStream filtered ? filtered.target : stream;
   }
 
+  /** Prints a line on stdout with our own colors. Any foreign text in it must be escaped. */
+  static void printStyledLine(String line) {
+    StatusLine statusLine = statusLine();
+    statusLine.beforeOutput();
+    unfiltered(System.out).println(line);
+    statusLine.afterOutput(/* endsLine= */ true);
+  }
+
+  /** Returns the status line that the filtered streams erase before they write. */
+  static StatusLine statusLine() {
+    return System.err instanceof FilteredStream filtered
+        ? filtered.statusLine
+        : new StatusLine(System.err);
+  }
+
   /**
    * A stream that escapes control characters. Overriding the two {@code write} methods is enough,
    * because all printing methods call them.
    */
   static final class FilteredStream extends PrintStream {
     private final PrintStream target;
+    private final StatusLine statusLine;
     private final CharsetDecoder decoder =
         UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
 
@@ -64,9 +82,10 @@ public final class Terminal implements AutoCloseable {
     private ByteBuffer incomplete = ByteBuffer.allocate(0);
 
     /** Creates a stream whose text reaches the target through {@code next}. */
-    FilteredStream(PrintStream target, OutputStream next) {
+    FilteredStream(PrintStream target, OutputStream next, StatusLine statusLine) {
       super(next, true, UTF_8);
       this.target = target;
+      this.statusLine = statusLine;
     }
 
     @Override
@@ -83,7 +102,11 @@ public final class Terminal implements AutoCloseable {
       }
       synchronized (this) {
         byte[] escaped = ControlCharacters.escape(decode(bytes, offset, length)).getBytes(UTF_8);
-        super.write(escaped, 0, escaped.length);
+        if (escaped.length > 0) {
+          statusLine.beforeOutput();
+          super.write(escaped, 0, escaped.length);
+          statusLine.afterOutput(/* endsLine= */ escaped[escaped.length - 1] == '\n');
+        }
       }
     }
 

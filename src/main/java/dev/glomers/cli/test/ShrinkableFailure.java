@@ -3,6 +3,7 @@ package dev.glomers.cli.test;
 import dev.glomers.cli.sweep.CausePrinter;
 import dev.glomers.cli.sweep.CommandLayout;
 import dev.glomers.cli.sweep.Layout;
+import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.test.ProcessShrinker.Reproduction;
@@ -43,8 +44,11 @@ public record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, 
     out.println();
     layout.paragraph("", announcement).forEach(out::println);
     out.flush();
-    List<Reproduction> reproductions =
-        ProcessShrinker.shrink(program, testCase.test(), run.seed(), cause, budget);
+    List<Reproduction> reproductions;
+    try (Progress progress = Progress.start(testCase.name())) {
+      progress.show("shrinking");
+      reproductions = ProcessShrinker.shrink(program, testCase.test(), run.seed(), cause, budget);
+    }
     if (reproductions.isEmpty()) {
       out.println("  none of the smaller tests reproduced the failure reliably");
       return;

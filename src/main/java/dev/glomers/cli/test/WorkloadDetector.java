@@ -2,6 +2,7 @@ package dev.glomers.cli.test;
 
 import static java.util.Map.entry;
 
+import dev.glomers.cli.sweep.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -91,7 +92,11 @@ public final class WorkloadDetector {
    */
   public static List<Part> selectAndAnnounce(String name, TestRunner program, List<Part> parts)
       throws IOException, InterruptedException, ExecutionException {
-    List<Part> implemented = implementedParts(program, parts);
+    List<Part> implemented;
+    try (Progress progress = Progress.start(name)) {
+      progress.show("finding out which workloads it implements");
+      implemented = implementedParts(program, parts);
+    }
     if (implemented.isEmpty()) {
       System.err.printf(
           "glomers: %s implements no known workload; testing the first part to show why%n", name);

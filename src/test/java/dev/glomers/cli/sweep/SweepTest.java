@@ -50,7 +50,7 @@ class SweepTest {
     StringWriter text = new StringWriter();
     CommandLine command = new CommandLine(CommandSpec.create());
     command.setOut(new PrintWriter(text)).setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
-    SweepReport.print(List.of(sweep), command);
+    new SweepReport(List.of(sweep), /* showsCoverage= */ false, command).print();
     return text.toString();
   }
 }

@@ -48,7 +48,8 @@ class TerminalTest {
   @Test
   void streamEscapesACharacterThatArrivesInPiecesAndReplacesMalformedBytes() {
     ByteArrayOutputStream terminal = new ByteArrayOutputStream();
-    PrintStream filtered = new Terminal.FilteredStream(new PrintStream(terminal), terminal);
+    PrintStream target = new PrintStream(terminal);
+    PrintStream filtered = new Terminal.FilteredStream(target, target, new StatusLine(target));
 
     for (byte oneByte : "\u00e9\u202e".getBytes(UTF_8)) {
       filtered.write(oneByte);
