@@ -4,6 +4,7 @@ import dev.glomers.part.TestOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,10 +24,11 @@ final class NodeNameOptions {
 
   /** Adds the names to the option {@code --nodes}, in the same order as Maelstrom. */
   void addTo(TestOptions testOptions) {
+    Optional<NodesFile> nodesFile = Optional.ofNullable(file).map(NodesFile::read);
     if (testOptions.isGiven(TestOption.NODE_COUNT)) {
       return; // As in Maelstrom, that option overrides all names.
     }
-    List<String> names = new ArrayList<>(file == null ? List.of() : NodesFile.read(file));
+    List<String> names = new ArrayList<>(nodesFile.map(NodesFile::names).orElse(List.of()));
     testOptions.givenValue(TestOption.NODES).ifPresent(names::add);
     names.addAll(singleNames);
     if (!names.isEmpty()) {

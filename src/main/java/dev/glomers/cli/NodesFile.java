@@ -3,34 +3,37 @@ package dev.glomers.cli;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.part.NodeNames;
 import dev.glomers.part.TextFiles;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.LineNumberReader;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the file of {@code --nodes-file}. Line ends or commas separate the names, a name may stand
- * in quotes, and {@code #} starts a comment. No valid name contains any of these characters.
+ * The file of {@code --nodes-file}. Line ends or commas separate the names, a name may stand in
+ * quotes, and {@code #} starts a comment. No valid name contains any of these characters.
  */
-final class NodesFile {
-  private NodesFile() {}
+record NodesFile(Path path, List<String> lines) {
+  static NodesFile read(Path path) {
+    try (BufferedReader reader = new BufferedReader(TextFiles.open(path))) {
+      return new NodesFile(path, reader.lines().toList());
+    } catch (IOException | UncheckedIOException e) {
+      throw new UserError("--nodes-file: cannot read " + e.getMessage());
+    }
+  }
 
   /**
    * Returns the names in the file.
    *
-   * @throws UserError if the file is unreadable, has no name, or has a name that is not allowed
+   * @throws UserError if the file has no name, or has a name that is not allowed
    */
-  static List<String> read(Path file) {
+  List<String> names() {
     List<String> names = new ArrayList<>();
-    try (LineNumberReader lines = new LineNumberReader(TextFiles.open(file))) {
-      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        names.addAll(parseLine(line, file + ", line " + lines.getLineNumber()));
-      }
-    } catch (IOException e) {
-      throw new UserError("--nodes-file: cannot read " + e.getMessage());
+    for (int index = 0; index < lines.size(); index++) {
+      names.addAll(parseLine(lines.get(index), path + ", line " + (index + 1)));
     }
-    UserError.throwUnless(!names.isEmpty(), "--nodes-file: " + file + " contains no names");
+    UserError.throwUnless(!names.isEmpty(), "--nodes-file: " + path + " contains no names");
     return names;
   }
 

@@ -40,14 +40,14 @@ class BadOptionValuesTest {
     String text = "\ufeff# Our cluster\r\n\"n1\"\r\n\r\n 'n2' # the spare\r\nn3, n4,\r\nn5";
     Path file = Files.writeString(directory.resolve("nodes"), text, Charset.forName(charset));
 
-    assertThat(NodesFile.read(file)).containsExactly("n1", "n2", "n3", "n4", "n5");
+    assertThat(NodesFile.read(file).names()).containsExactly("n1", "n2", "n3", "n4", "n5");
   }
 
   @Test
   void errorForABadNameInANodesFileNamesTheLine() throws IOException {
     Path file = Files.writeString(directory.resolve("nodes"), "n1\n\nn2 n3\n");
 
-    assertThatThrownBy(() -> NodesFile.read(file))
+    assertThatThrownBy(() -> NodesFile.read(file).names())
         .isInstanceOf(UserError.class)
         .hasMessageContaining(file + ", line 3: 'n2 n3'");
   }
