@@ -55,6 +55,12 @@ final class Linearizer {
   private static final int MAX_INDETERMINATE = 64;
   private static final int MAX_EXTENDED_CONFIGURATIONS = 100_000;
 
+  /**
+   * The extended configurations for each completed operation that do not count toward the limit.
+   * The limit therefore stops only an exponential search, and not the search of a long history.
+   */
+  private static final int FREE_EXTENSIONS_PER_OPERATION = 100;
+
   /** The pending operations by slot. A new operation takes the lowest free slot. */
   private final NavigableMap<Integer, RegisterOperation> pending = new TreeMap<>();
 
@@ -132,6 +138,7 @@ final class Linearizer {
         if (configurations.isEmpty()) {
           return new NotLinearizable(operation, before);
         }
+        extendedCount = Math.max(0, extendedCount - FREE_EXTENSIONS_PER_OPERATION);
       }
     }
     return new Linearizable();

@@ -89,11 +89,12 @@ public final class CycleCheck {
     if (models.forbids("G1c" + suffix)) {
       report(CycleSearch.find(graph, WR, allowedTypes));
     }
-    if (models.forbids("G-single" + suffix)) {
-      report(CycleSearch.find(graph, RW, allowedTypes));
-    }
     if (models.forbids("G-nonadjacent" + suffix)) {
+      report(CycleSearch.find(graph, RW, allowedTypes));
+      // This search also finds a cycle if the bounded search above has missed a G-single.
       report(CycleSearch.findWithNonadjacentRw(graph, allowedTypes));
+    } else if (models.forbids("G-single" + suffix)) {
+      report(CycleSearch.findExhaustively(graph, RW, allowedTypes));
     }
     allowedTypes.add(RW);
     if (models.forbids("G2-item" + suffix)) {

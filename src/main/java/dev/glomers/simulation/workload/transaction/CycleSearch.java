@@ -13,7 +13,10 @@ import java.util.Set;
 
 /**
  * A search for a few short cycles of a given shape in a dependency graph. The cycles are examples
- * to show to the user, so the search makes a bounded number of attempts and takes linear time.
+ * to show to the user, so {@link #find} makes a bounded number of attempts and takes linear time.
+ *
+ * <p>The first attempt already finds a cycle if one exists, provided that the type of the first
+ * edge is also allowed for the other edges. Otherwise only {@link #findExhaustively} is certain to.
  */
 final class CycleSearch {
   /** The maximum number of cycles that one search returns. */
@@ -47,7 +50,13 @@ final class CycleSearch {
    */
   static List<List<Edge>> find(
       DependencyGraph graph, Edge.Type firstType, Set<Edge.Type> otherTypes) {
-    return new CycleSearch(graph, firstType, otherTypes).findCycles();
+    return new CycleSearch(graph, firstType, otherTypes).findCycles(MAX_ATTEMPTS);
+  }
+
+  /** Searches as {@link #find} does, but from every vertex, which can take quadratic time. */
+  static List<List<Edge>> findExhaustively(
+      DependencyGraph graph, Edge.Type firstType, Set<Edge.Type> otherTypes) {
+    return new CycleSearch(graph, firstType, otherTypes).findCycles(graph.vertexCount());
   }
 
   /**
@@ -82,11 +91,11 @@ final class CycleSearch {
     return cycles;
   }
 
-  private List<List<Edge>> findCycles() {
+  private List<List<Edge>> findCycles(int maxAttempts) {
     List<List<Edge>> cycles = new ArrayList<>();
     int attempts = 0;
     for (int start = 0; start < outgoing.size(); start++) {
-      if (cycles.size() == MAX_CYCLES || attempts == MAX_ATTEMPTS) {
+      if (cycles.size() == MAX_CYCLES || attempts == maxAttempts) {
         break;
       }
       if (!usedVertices.get(start) && canStartCycle(start)) {

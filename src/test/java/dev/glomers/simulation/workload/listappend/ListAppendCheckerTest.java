@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the list-append checker on small, scripted histories. A script is a list of steps, separated
@@ -147,6 +148,16 @@ class ListAppendCheckerTest {
     play(script);
     assertThat(history.annotatedAnomalyKinds(checker(model)))
         .isEqualTo(Set.copyOf(split(expectedKinds)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"consistent-view", "snapshot-isolation"})
+  void readSkewDoesNotHideBehindManyWriteSkewsThatTheModelAllows(String model) {
+    for (int x = 10; x < 300; x += 2) {
+      play("0 ( rX aY=1; 1 ( rY aX=1; 0 ); 1 )".replace("X", "" + x).replace("Y", "" + (x + 1)));
+    }
+    play("0 ( a1=1 a2=1; 1 ( r1=1 r2; 0 ); 1 ); 2 r2=1");
+    assertThat(history.anomalyKinds(checker(model))).containsExactly("G-single");
   }
 
   @Test
