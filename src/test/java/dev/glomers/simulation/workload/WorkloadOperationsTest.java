@@ -47,26 +47,21 @@ class WorkloadOperationsTest {
   private final RpcException timeout = new RpcException(ErrorCode.TIMEOUT, "no reply");
 
   @Test
-  void registerTransactionProbesReadEveryKeyOncePerNode() {
-    Workload workload = new RwRegisterWorkload(context);
-    int highestKey = drawTransactionsAndFindHighestKey(workload);
-    assertThat(assertReadsConsecutiveKeys(probes(workload, 2)))
-        .isBetween(highestKey + 1, highestKey + 3);
-    assertThat(probes(workload, 3)).isEmpty();
-    assertThat(workload.hasFinalOperations()).isFalse();
+  void transactionProbesReadEveryUsedKeyAndThenWriteAFreshKeyOncePerNode() {
+    assertProbesReadAndThenWrite(new RwRegisterWorkload(context), "w");
+    assertProbesReadAndThenWrite(new ListAppendWorkload(context), "append");
   }
 
-  @Test
-  void listAppendProbesAppendToAFreshKeyAndThenReadEveryUsedKey() {
-    Workload workload = new ListAppendWorkload(context);
+  private static void assertProbesReadAndThenWrite(Workload workload, String writeFunction) {
     int highestKey = drawTransactionsAndFindHighestKey(workload);
     List<Record> probes = probes(workload, 2);
-    int keyCount = assertReadsConsecutiveKeys(probes.subList(1, probes.size()));
+    int last = probes.size() - 1;
+    int keyCount = assertReadsConsecutiveKeys(probes.subList(0, last));
     assertThat(keyCount).isBetween(highestKey + 1, highestKey + 3);
     int freshKey = keyCount + 2;
-    assertThat(microOperations(probes.get(0)))
+    assertThat(microOperations(probes.get(last)))
         .containsExactly(
-            List.of(newKeyword("append"), freshKey, 1), Arrays.asList(READ, freshKey, null));
+            List.of(newKeyword(writeFunction), freshKey, 1), Arrays.asList(READ, freshKey, null));
     assertThat(probes(workload, 3)).isEmpty();
     assertThat(workload.hasFinalOperations()).isFalse();
   }

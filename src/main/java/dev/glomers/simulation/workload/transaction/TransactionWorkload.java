@@ -51,14 +51,25 @@ public abstract class TransactionWorkload implements Workload {
     return new Txn(datatype, accesses);
   }
 
-  /** Returns a read of the next batch of keys, if the thread is the first client of its node. */
+  /**
+   * Lets the first client of each node read all keys in batches, and then write a new key and read
+   * it back. The write shows whether the node still accepts writes. It comes last, because a write
+   * could trigger the replication of data that the reads would otherwise find missing.
+   */
   @Override
-  public Optional<Record> nextProbe(int thread, int probeCount) {
-    int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
-    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keys.usedKeyCount());
-    if (thread >= context.nodes().size() || firstKey >= endKey) {
+  public final Optional<Record> nextProbe(int thread, int probeCount) {
+    int keyCount = keys.usedKeyCount();
+    int batchCount = (keyCount + MAX_KEYS_PER_FINAL_READ - 1) / MAX_KEYS_PER_FINAL_READ;
+    if (thread >= context.nodes().size() || probeCount > batchCount) {
       return Optional.empty();
     }
+    if (probeCount == batchCount) {
+      int ownKey = keyCount + thread;
+      return Optional.of(
+          new Txn(datatype, List.of(KeyAccess.write(ownKey, 1), KeyAccess.read(ownKey))));
+    }
+    int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
+    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keyCount);
     List<KeyAccess> reads = IntStream.range(firstKey, endKey).mapToObj(KeyAccess::read).toList();
     return Optional.of(new Txn(datatype, reads));
   }
