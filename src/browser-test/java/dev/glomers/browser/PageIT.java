@@ -105,7 +105,7 @@ class PageIT {
     tab.node("n0").click();
     tab.page.fill("#request", "{\"type\":\"broadcast\",\"message\":\"<b>pear\"}");
     tab.press("Enter");
-    tab.assertShows("#verdict", "not checked");
+    tab.assertShows("#verdict", "inconclusive");
     tab.page.click("#operations .value:has-text('<b>pear')");
     tab.assertShows(
         "#way",

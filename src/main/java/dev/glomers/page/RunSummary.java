@@ -9,7 +9,6 @@ import dev.glomers.simulation.diagnosis.Diagnosis;
 import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +35,10 @@ record RunSummary(Part part, boolean official, Run run) {
     if (!run.valid()) {
       return "invalid";
     }
-    return passed() ? "valid" : "over the limit";
+    if (!passed()) {
+      return "over the limit";
+    }
+    return run.inconclusive() ? "inconclusive" : "valid";
   }
 
   /**
@@ -47,8 +49,6 @@ record RunSummary(Part part, boolean official, Run run) {
   Map<String, Object> toJsonFields(Transcript transcript) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
-    fields.put(
-        "history_skipped", run.skippedChecks().contains(SkippedCheck.Simple.MANUAL_REQUESTS));
     fields.put("sentences", remarks());
     List<Cause> causes = Diagnosis.findCauses(run, transcript, applicableLimits());
     fields.put("causes", causes.stream().map(RunSummary::toJsonFields).toList());

@@ -16,9 +16,10 @@ import us.bpsm.edn.Keyword;
  * Writes the result of a run with the keys of Maelstrom's {@code results.edn}, in Maelstrom's
  * order. A key whose value the run has not measured is left out.
  *
- * <p>The last {@code :valid?} is the verdict of our own checkers. The sections {@code :stats} and
- * {@code :availability} follow Maelstrom's rules, which do not excuse failures that a fault caused,
- * so these sections can be invalid in a valid run.
+ * <p>The last {@code :valid?} is the verdict of our own checkers, or {@code :unknown} if the run is
+ * inconclusive. The sections {@code :stats} and {@code :availability} follow Maelstrom's rules,
+ * which do not excuse failures that a fault caused, so these sections can be invalid in a valid
+ * run.
  */
 final class ResultsEdn {
   private ResultsEdn() {}
@@ -33,7 +34,7 @@ final class ResultsEdn {
             .put("availability", availability(test, run))
             .put("net", net(run, received))
             .put("workload", WorkloadSection.of(test.workload(), run, operations))
-            .put("valid?", run.valid())
+            .put("valid?", run.inconclusive() ? Keyword.newKeyword("unknown") : run.valid())
             .build());
   }
 

@@ -23,7 +23,7 @@ record StoredRun(String workload, OffsetDateTime start, Path directory) {
   enum Verdict {
     VALID,
     INVALID,
-    /** Maelstrom's checkers could not decide. */
+    /** The checkers could not decide. */
     UNKNOWN,
     /** The run has no results, because it is still running or was interrupted. */
     INCOMPLETE

@@ -18,11 +18,13 @@ import dev.glomers.simulation.workload.WorkloadContext;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
@@ -45,8 +47,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Clients {
   /**
-   * How often a thread retries a final operation that its node refuses as temporarily unavailable.
-   * With exponential backoff, these retries take about 5 s in total.
+   * How often a thread retries a final operation that its node refuses as temporarily unavailable,
+   * or aborts with a conflict. With exponential backoff, these retries take about 5 s in total.
    */
   private static final int MAX_RETRIES = 8;
 
@@ -68,6 +70,12 @@ final class Clients {
 
   /** The numbers of the threads that can start an operation. */
   private final BitSet idleThreads = new BitSet();
+
+  /**
+   * The threads whose final operation or probe has aborted with a conflict. Each continues once all
+   * other threads are idle, because no other transaction can then be the cause of a conflict.
+   */
+  private final Queue<WorkerThread> threadsWaitingToRunAlone = new ArrayDeque<>();
 
   /** The numbers of the only main-phase operations that may run. If absent, all may run. */
   private final Optional<Set<Integer>> allowedOperations;
@@ -198,6 +206,10 @@ final class Clients {
       }
     }
     awaitIdle();
+    while (!threadsWaitingToRunAlone.isEmpty()) {
+      threadsWaitingToRunAlone.remove().retryClosingOperation();
+      awaitIdle();
+    }
   }
 
   /** Advances the clock until every thread is idle. */
@@ -314,6 +326,9 @@ final class Clients {
     } else if (cause != null) {
       outcome = workload.outcomeOfFailure(operation.request(), RpcException.from(cause));
     }
+    if (servers.node(operation.node()).wasDownSince(operation.invokedAtNanos())) {
+      operation.markNodeDown();
+    }
     history.complete(operation, outcome, result, cause, clock.nowNanos());
     world.trace().completed(clock.nowNanos(), operation);
   }
@@ -338,6 +353,9 @@ final class Clients {
     /** How often the current final operation or probe has been retried. */
     private int retryCount;
 
+    /** The failed attempt that the next final operation or probe repeats, or null. */
+    private @Nullable Operation attemptToRetry;
+
     WorkerThread(int number) {
       this.number = number;
       node = world.nodeIds().get(number % world.nodeIds().size());
@@ -360,15 +378,24 @@ final class Clients {
           phase == Phase.PROBE
               ? workload.nextProbe(number, index)
               : workload.nextFinalOperation(number, index, clock.nowNanos());
+      Operation failedAttempt = attemptToRetry;
+      attemptToRetry = null;
       if (next.isEmpty() || stopped) {
         idleThreads.set(number);
         return;
+      }
+      if (failedAttempt != null) {
+        failedAttempt.markRetried();
       }
       closingIndex = index;
       Record request = next.get();
       // Maelstrom never retries, so a retry counts as a probe.
       boolean isProbe = phase == Phase.PROBE || retryCount > 0 || workload.isProbe(request);
       start(request, isProbe ? Phase.PROBE : Phase.FINAL);
+    }
+
+    void retryClosingOperation() {
+      startClosingOperation(closingIndex);
     }
 
     private void onCompletion(Operation operation) {
@@ -394,10 +421,19 @@ final class Clients {
 
     /** Schedules a retry of a completed final operation or probe, or else the one that follows. */
     private void scheduleClosingOperationAfter(Operation completed) {
-      if (completed.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE) && retryCount < MAX_RETRIES) {
+      boolean isConflict = completed.failedWith(ErrorCode.TXN_CONFLICT);
+      boolean isTransient = isConflict || completed.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE);
+      if (isTransient && retryCount < MAX_RETRIES) {
         long backoffNanos = INITIAL_BACKOFF_NANOS << retryCount;
         retryCount++;
-        clock.after(backoffNanos, () -> startClosingOperation(closingIndex));
+        attemptToRetry = completed;
+        boolean othersAreBusy = idleThreads.cardinality() < threadCount - 1;
+        if (isConflict && othersAreBusy) {
+          threadsWaitingToRunAlone.add(this);
+          idleThreads.set(number);
+        } else {
+          clock.after(backoffNanos, this::retryClosingOperation);
+        }
         return;
       }
       retryCount = 0;

@@ -9,144 +9,138 @@ import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.simulation.workload.SkippedCheck.Excuse;
 import dev.glomers.simulation.workload.Workload;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The liveness checks that apply to every workload. They report three kinds of anomaly:
  *
  * <ul>
  *   <li>{@code availability}: a smaller fraction of the operations succeeded than the test
- *       requires. Maelstrom checks this too.
+ *       requires. An operation may fail if its own node was down. Maelstrom checks this too, and
+ *       makes no such exception.
  *   <li>{@code never-ok}: some type of operation never succeeded, although no fault was injected.
  *       Jepsen's statistics checker tests this too.
- *   <li>{@code unanswered}: an operation failed after the faults had ended for its node. The final
- *       operations and probes cover every type of operation. A transaction may abort with a
- *       conflict, provided that at least one of these operations succeeded.
+ *   <li>{@code unanswered}: an operation failed after the faults had ended for its node, and its
+ *       client did not retry it. The final operations and probes cover every type of operation.
  * </ul>
  *
- * <p>A failure that no algorithm could have avoided is reported as a skipped check instead. This
- * applies to a timeout that the {@link RoundTripBound} explains, and to a type of operation whose
- * correct result was an error every time.
+ * <p>If faults or a {@link SlowNetwork} may explain why a type of operation never succeeded, or why
+ * a node served no operation at all, the run is inconclusive.
  */
 final class CommonChecks implements Checker {
   private final OfficialTest test;
   private final Workload workload;
   private final OperationStats stats;
-  private final RoundTripBound roundTripBound;
   private final Findings findings = new Findings(Set.of("availability", "never-ok"));
 
-  CommonChecks(
-      OfficialTest test, Workload workload, OperationStats stats, RoundTripBound roundTripBound) {
+  CommonChecks(OfficialTest test, Workload workload, OperationStats stats) {
     this.test = test;
     this.workload = workload;
     this.stats = stats;
-    this.roundTripBound = roundTripBound;
   }
 
   @Override
   public Findings check(History history, EndState endState) {
     checkAvailability();
-    checkFinalOperations(history, endState);
+    checkFinalOperations(endState);
     new TreeMap<>(stats.failuresOfTypesThatNeverSucceeded())
         .forEach((type, failures) -> reportNeverSucceeded(type, failures, history, endState));
+    checkNodesOutsideTheCore(history, endState);
     return findings;
   }
 
   private void checkAvailability() {
-    if (test.availability().isEmpty()) {
+    if (stats.availability() >= test.share()) {
       return;
     }
-    // A killed or paused node cannot reply, so no availability can be required of it.
-    if (test.nemesis().contains("kill") || test.nemesis().contains("pause")) {
+    List<Operation> failuresAtRunningNodes =
+        stats.failures().stream()
+            .filter(failure -> failure.isOfMaelstrom() && !failure.wasNodeDown())
+            .toList();
+    int acceptableCount = stats.operationCount() - failuresAtRunningNodes.size();
+    if ((double) acceptableCount / stats.operationCount() >= test.share()) {
       findings.skip(SkippedCheck.Simple.NODES_WERE_DOWN);
       return;
     }
-    if (stats.availability() < test.share()) {
-      Operation firstFailure =
-          stats.failures().stream()
-              .filter(Operation::isOfMaelstrom)
-              .min(Comparator.comparing(Operation::isCrash))
-              .orElseThrow();
-      findings.add(
-          "availability",
-          /* missedByMaelstrom= */ stats.availabilityInMaelstrom() >= test.share(),
-          new FailedOperation.LowAvailability(stats.availability(), test.share(), firstFailure));
-    }
+    Operation firstFailure =
+        failuresAtRunningNodes.stream().min(Comparator.comparing(Operation::isCrash)).orElseThrow();
+    findings.add(
+        "availability",
+        /* missedByMaelstrom= */ stats.availabilityInMaelstrom() >= test.share(),
+        new FailedOperation.LowAvailability(stats.availability(), test.share(), firstFailure));
   }
 
-  private void checkFinalOperations(History history, EndState endState) {
+  private void checkFinalOperations(EndState endState) {
     if (!endState.expectsConvergence()) {
       findings.skip(SkippedCheck.Simple.FAULTS_NEVER_ENDED);
-    } else if (!endState.allNodesRecovered()) {
-      findings.skip(SkippedCheck.Simple.MINORITY_NEVER_HEALED);
-    }
-    if (test.isSlow()) {
-      findings.skip(new SkippedCheck.HighLatency(test.latency()));
       return;
     }
+    if (!endState.allNodesRecovered()) {
+      findings.skip(SkippedCheck.Simple.MINORITY_NEVER_HEALED);
+    }
+    if (SlowNetwork.canCauseTimeouts(test, workload)) {
+      findings.skip(new SkippedCheck.HighLatency(test.latency()));
+    }
     for (Operation failure : stats.failures()) {
-      if (!failure.isFinal() || failure.isCrash()) {
-        continue;
-      }
-      boolean lostConflict =
-          failure.failedWith(ErrorCode.TXN_CONFLICT) && stats.anyFinalSucceeded();
-      if (!lostConflict && !wasRetried(failure, history)) {
-        reportUnanswered(failure);
+      if (failure.isFinal() && !failure.isCrash() && !failure.wasRetried()) {
+        findings.add("unanswered", new FailedOperation.AfterRecovery(failure));
       }
     }
   }
 
-  private void reportUnanswered(Operation operation) {
-    Optional<SkippedCheck.SlowNetwork> excuse = roundTripBound.explainTimeout(operation);
-    if (excuse.isPresent()) {
-      findings.skip(
-          new SkippedCheck.UnavoidableTimeout(operation.name(), operation.node(), excuse.get()));
+  /** Judges a type of operation that never succeeded among the operations that Maelstrom sends. */
+  private void reportNeverSucceeded(
+      String type, List<Operation> failures, History history, EndState endState) {
+    Operation firstFailure = failures.get(0);
+    boolean probesFailed =
+        endState.expectsConvergence()
+            && history.of(firstFailure.request().getClass()).noneMatch(Operation::isOk);
+    List<Operation> unexpected =
+        failures.stream().filter(failure -> !workload.isRegularFailure(failure)).toList();
+    if (unexpected.isEmpty() && !probesFailed) {
+      return; // An error was the result of each operation, and the workload's checker verifies it.
+    }
+    if (!test.nemesis().isEmpty()) {
+      findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
+      return;
+    }
+    boolean mayTimeOut = workload.needsRoundTrip() && SlowNetwork.canCauseTimeouts(test, workload);
+    Optional<Operation> avoidable =
+        unexpected.stream()
+            .filter(failure -> !mayTimeOut || !failure.failedWith(ErrorCode.TIMEOUT))
+            .findFirst();
+    if (avoidable.isPresent() || probesFailed) {
+      findings.add("never-ok", new FailedOperation.NeverSucceeded(avoidable.orElse(firstFailure)));
     } else {
-      findings.add("unanswered", new FailedOperation.AfterRecovery(operation));
+      findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SLOW_NETWORK));
     }
-  }
-
-  /** Returns whether the node was temporarily unavailable, and the client tried again later. */
-  private static boolean wasRetried(Operation failure, History history) {
-    return failure.failedWith(ErrorCode.TEMPORARILY_UNAVAILABLE)
-        && history.operations().stream()
-            .filter(later -> later.thread() == failure.thread() && failure.endedBefore(later))
-            .anyMatch(later -> later.name().equals(failure.name()));
   }
 
   /**
-   * Reports a type of operation that never succeeded. This is a skipped check if the test had
-   * faults, or if every failure was unavoidable and a probe of that type succeeded. Otherwise it is
-   * an anomaly.
+   * Finds the nodes that served none of their operations, and for which the faults never ended.
+   * Such a node gets no probes, so nothing shows that it works at all.
    */
-  private void reportNeverSucceeded(
-      String type, List<Operation> failures, History history, EndState endState) {
-    if (!endState.expectsConvergence() || !test.nemesis().isEmpty()) {
-      findings.skip(new SkippedCheck.NoSuccess(type, new SkippedCheck.Faults()));
-      return;
+  private void checkNodesOutsideTheCore(History history, EndState endState) {
+    Set<String> suspects = new TreeSet<>();
+    for (Operation failure : stats.failures()) {
+      if (!endState.isAtCoreNode(failure) && !failure.isCrash()) {
+        suspects.add(failure.node());
+      }
     }
-    List<Operation> unexpected =
-        failures.stream().filter(failure -> !workload.isRegularFailure(failure)).toList();
-    Optional<Operation> avoidable =
-        unexpected.stream()
-            .filter(failure -> roundTripBound.explainTimeout(failure).isEmpty())
-            .findFirst();
-    Operation firstFailure = failures.get(0);
-    boolean probeSucceeded =
-        history.of(firstFailure.request().getClass()).anyMatch(Operation::isOk);
-    if (avoidable.isPresent() || !probeSucceeded) {
-      findings.add("never-ok", new FailedOperation.NeverSucceeded(avoidable.orElse(firstFailure)));
-    } else if (unexpected.isEmpty()) {
-      findings.skip(new SkippedCheck.NoSuccess(type, new SkippedCheck.ErrorsWereCorrect()));
-    } else {
-      SkippedCheck.SlowNetwork excuse =
-          roundTripBound.explainTimeout(unexpected.get(0)).orElseThrow();
-      findings.skip(new SkippedCheck.NoSuccess(type, excuse));
+    for (Operation operation : history.operations()) {
+      if (operation.isOk() || workload.isRegularFailure(operation)) {
+        suspects.remove(operation.node());
+      }
+    }
+    for (String node : suspects) {
+      findings.skip(new SkippedCheck.NoSuccess("operation at " + node, Excuse.NEVER_HEALED));
     }
   }
 }

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Start the nodes, and send them {@code init} and the workload's set-up request.
  *   <li>Run the clients' operations and the faults until the time limit.
- *   <li>End the faults, and give the nodes time to recover.
+ *   <li>End the faults and the latency of a {@link SlowNetwork}, and give the nodes time to
+ *       recover.
  *   <li>Run the final operations, and then the probes, which Maelstrom would not send.
  *   <li>Check the history, and collect the results in a {@link Run}.
  * </ol>
@@ -67,7 +68,6 @@ final class Execution {
   private final World world;
   private final Servers servers;
   private final Clients clients;
-  private final RoundTripBound roundTripBound;
   private final Nemesis nemesis;
   private final InterventionRunner interventions;
 
@@ -102,7 +102,6 @@ final class Execution {
     boolean seqKvWrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
     servers = new Servers(world, platform.nodeFactory(world), seqKvWrapsAround);
     clients = new Clients(world, servers, test);
-    roundTripBound = new RoundTripBound(clients.workload(), world.network().slowMessages());
     List<String> killableNodes = Victims.of(test).drawNodes(world.nodeIds(), random.of("victims"));
     nemesis = new Nemesis(world, servers, test, killableNodes);
     interventions = new InterventionRunner(world, servers, clients);
@@ -227,6 +226,10 @@ final class Execution {
     world.trace().phase(clock.nowNanos(), "recovery");
     interventions.undoAll();
     nemesis.heal(healedNodes);
+    if (isNetworkSlow()) {
+      world.network().endLatency();
+      clock.runUntil(clock.nowNanos() + world.network().nanosUntilDrained());
+    }
     long recoveryNanos = Math.round(test.get(TestOption.RECOVERY) * NANOS_PER_SECOND);
     if (clients.workload().hasFinalOperations() || world.network().serverMessageCount() > 0) {
       clock.runUntil(clock.nowNanos() + recoveryNanos);
@@ -235,6 +238,10 @@ final class Execution {
       // is enough to wait until restarted nodes are ready.
       clock.runUntilSettled(recoveryNanos, servers::areAllNodesReady);
     }
+  }
+
+  private boolean isNetworkSlow() {
+    return SlowNetwork.canCauseTimeouts(test, clients.workload());
   }
 
   private MessageCounts messageCounts() {
@@ -253,8 +260,7 @@ final class Execution {
     }
     OperationStats stats = new OperationStats(clients.history());
     CommonChecks commonChecks =
-        new CommonChecks(
-            interventions.withManualFaults(test), clients.workload(), stats, roundTripBound);
+        new CommonChecks(interventions.withManualFaults(test), clients.workload(), stats);
     Findings common = commonChecks.check(clients.history(), servers.endState(healedNodes));
     Findings workload = checkWorkload(convergingNodes);
     return result(counts, stats, List.of(), workload, common, predictMaelstrom(stats, workload));
@@ -323,10 +329,14 @@ final class Execution {
         || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
       return MaelstromVerdict.UNKNOWN;
     }
-    return clients
-        .setUpVerdict()
-        .and(MaelstromRules.check(test, stats))
-        .and(workload.maelstromVerdict());
+    MaelstromVerdict verdict =
+        clients
+            .setUpVerdict()
+            .and(MaelstromRules.check(test, stats))
+            .and(workload.maelstromVerdict());
+    // Maelstrom runs the final operations of a slow network with its latency, and we do not.
+    boolean finalOperationsDiffer = isNetworkSlow() && clients.workload().hasFinalOperations();
+    return finalOperationsDiffer ? verdict.and(MaelstromVerdict.UNKNOWN) : verdict;
   }
 
   /**

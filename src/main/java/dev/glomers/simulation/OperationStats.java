@@ -27,7 +27,6 @@ final class OperationStats {
 
   private int operationCount;
   private int successCount;
-  private boolean anyFinalSucceeded;
 
   OperationStats(History history) {
     this.history = history;
@@ -43,7 +42,6 @@ final class OperationStats {
       failures.add(operation);
       return;
     }
-    anyFinalSucceeded |= operation.isFinal();
     if (operation.isOfMaelstrom()) {
       latenciesNanos[successCount++] = operation.completedAtNanos() - operation.invokedAtNanos();
     }
@@ -72,11 +70,6 @@ final class OperationStats {
 
   private boolean everSucceeded(Class<? extends Record> type) {
     return history.of(type).anyMatch(operation -> operation.isOk() && operation.isOfMaelstrom());
-  }
-
-  /** Returns whether any final operation or probe succeeded after the faults had ended. */
-  boolean anyFinalSucceeded() {
-    return anyFinalSucceeded;
   }
 
   /** Returns the number of operations, not counting probes. */

@@ -119,6 +119,14 @@ public record Run(
   }
 
   /**
+   * Returns whether the checkers found no anomaly, but could not decide a check that the test asked
+   * for. The {@link #skippedChecks} name that check.
+   */
+  public boolean inconclusive() {
+    return valid() && skippedChecks.stream().anyMatch(SkippedCheck::leavesVerdictOpen);
+  }
+
+  /**
    * Returns the time since the start of the run at which the clients stopped because a violation
    * was certain, or empty if that did not happen. See {@link Simulation#endingEarly}.
    */

@@ -133,8 +133,8 @@ function drawHeader(run) {
   write(ui.about, [given.source === "live" && "live", plural(ids.length, "node"), options["--rate"] + " ops/s", `latency ${options["--latency"]} ms`,
     options["--nemesis"] !== "none" && options["--nemesis"].replaceAll(",", ", "), "seed " + seed,
     ...Object.entries(properties).map(pair => pair.join("="))].filter(Boolean).join(" · "));
-  const unjudged = result?.verdict === "valid" && result.history_skipped;
-  write(ui.verdict, !result ? "running …" : (unjudged ? "not checked" : result.verdict) + " ↓");
+  const unjudged = result?.verdict === "inconclusive";
+  write(ui.verdict, !result ? "running …" : result.verdict + " ↓");
   ui.verdict.className = "badge " + (!result || unjudged ? "hint" : result.verdict === "valid" ? "ok" : "bad");
   fill(ui.banner, [run, result], () => bannerRows(run));
 }

@@ -73,8 +73,7 @@ class AnomaliesReferenceTest {
     checks.add(new SkippedCheck.EndedEarly(1));
     checks.add(new SkippedCheck.MachineOverloaded(1));
     checks.add(new SkippedCheck.HighLatency(1));
-    checks.add(new SkippedCheck.UnavoidableTimeout("", "", new SkippedCheck.SlowNetwork(1, 1)));
-    checks.add(new SkippedCheck.NoSuccess("", new SkippedCheck.Faults()));
+    checks.add(new SkippedCheck.NoSuccess("", SkippedCheck.Excuse.FAULTS));
     checks.add(new SkippedCheck.SearchTooLarge(1, 1, ""));
     assertThat(SkippedCheck.class.getPermittedSubclasses())
         .as("this test needs a sample of each type of skipped check")

@@ -2,6 +2,7 @@ package dev.glomers.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.challenge.Echo;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.ErrorCode;
@@ -79,6 +80,13 @@ class ResultsEdnTest {
                         :never-read ()},
              :valid? true}
             """);
+  }
+
+  @Test
+  void inconclusiveRunHasMaelstromsUnknownVerdict() {
+    OfficialTest test = Tests.of("echo", 1, 5, 2, 0);
+    Run stopped = Simulation.of(test, collaborators -> new Echo()).until(4_000_000_000L).run(1);
+    assertThat(resultsOf(test, stopped)).endsWith(" :valid? :unknown}\n");
   }
 
   @Test

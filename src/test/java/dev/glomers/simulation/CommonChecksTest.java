@@ -65,23 +65,6 @@ class CommonChecksTest {
   }
 
   @Test
-  void onlyTimeoutsThatOverlapSlowMessagesAreExcused() {
-    Run run = Simulation.of(test("lin-kv", 85, "exponential"), NEVER_REPLYING).run(1);
-    assertThat(Tests.anomalyKinds(run)).contains("unanswered");
-    assertThat(run.skippedChecks())
-        .anySatisfy(
-            check ->
-                assertThat(check)
-                    .isInstanceOfSatisfying(
-                        SkippedCheck.UnavoidableTimeout.class,
-                        timeout -> {
-                          assertThat(timeout.excuse().timeoutMillis()).isEqualTo(1000);
-                          assertThat(timeout.excuse().unavoidableMillis())
-                              .isGreaterThanOrEqualTo(1000);
-                        }));
-  }
-
-  @Test
   void slowMessagesExcuseNoTimeoutInAWorkloadWithoutRoundTrips() {
     Run run = Simulation.of(test("echo", 499, "exponential"), NEVER_REPLYING).run(1);
     assertThat(Tests.anomalyKinds(run)).contains("unanswered");
@@ -111,19 +94,10 @@ class CommonChecksTest {
         part.tests().get(0).but().nemesis(List.of()).timeLimit(1).rate(3).build();
     Run run = Simulation.of(part, shortTest).run(1);
     assertThat(run.anomalies()).isEmpty();
-    assertThat(run.skippedChecks())
-        .anyMatch(
-            check ->
-                check instanceof SkippedCheck.NoSuccess noSuccess
-                    && noSuccess.operationName().equals("cas"));
+    assertThat(run.maelstrom().objections()).contains("no cas succeeds");
   }
 
   private static void assertNothingIsBlamedOnTheNetwork(Run run) {
-    assertThat(run.skippedChecks())
-        .noneMatch(SkippedCheck.UnavoidableTimeout.class::isInstance)
-        .noneMatch(
-            check ->
-                check instanceof SkippedCheck.NoSuccess noSuccess
-                    && noSuccess.excuse() instanceof SkippedCheck.SlowNetwork);
+    assertThat(run.skippedChecks()).isSubsetOf(SkippedCheck.Simple.NO_INVARIANTS);
   }
 }

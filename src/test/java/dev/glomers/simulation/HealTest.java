@@ -92,14 +92,6 @@ class HealTest {
     assertThat(Tests.anomalyKinds(run)).contains("unanswered");
   }
 
-  @Test
-  void missingReplyIsNoAnomalyIfHighLatencyCanExplainIt() {
-    OfficialTest highLatencyTest = Tests.of("unique-ids", "pause").but().latency(1000).build();
-    Run run = Simulation.of(highLatencyTest, NODES_DEPENDING_ON_N4).healing(Heal.CORE).run(1);
-    assertThat(Tests.anomalyKinds(run)).doesNotContain("unanswered");
-    assertThat(run.skippedChecks()).contains(new SkippedCheck.HighLatency(1000));
-  }
-
   record Generate() {}
 
   record GenerateOk(String id) {}

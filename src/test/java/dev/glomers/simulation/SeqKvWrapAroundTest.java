@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,7 @@ class SeqKvWrapAroundTest {
     Run run = run(100, stored -> stored);
     assertThat(run.anomalies()).extracting(Anomaly::kind).doesNotContain("went-back");
     assertThat(run.unchecked()).anyMatch(reason -> reason.contains("--no-wrap-around"));
+    assertThat(run.skippedChecks()).anyMatch(SkippedCheck::leavesVerdictOpen);
   }
 
   @Test

@@ -39,6 +39,7 @@ public final class Sweep {
 
   private long runCount;
   private long invalidCount;
+  private long inconclusiveCount;
 
   /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
   private long failedCount;
@@ -98,6 +99,9 @@ public final class Sweep {
       if (keptInvalidRuns.size() > MAX_KEPT_INVALID_RUNS) {
         keptInvalidRuns.pollLastEntry();
       }
+    }
+    if (run.inconclusive()) {
+      inconclusiveCount++;
     }
     passesMaelstrom &= run.passesMaelstrom();
     maelstromObjections.addAll(run.maelstrom().sentences());
@@ -244,12 +248,20 @@ public final class Sweep {
   }
 
   private String verdict() {
-    if (passed()) {
-      return passingVerdict(runCount);
+    if (invalidCount > 0) {
+      return withSeedCount("invalid", invalidCount);
     }
-    String verdict = invalidCount > 0 ? "invalid" : "over the limit";
-    long count = invalidCount > 0 ? invalidCount : failedCount;
-    return runCount == 1 ? verdict : "%s (%d of %d seeds)".formatted(verdict, count, runCount);
+    if (!passed()) {
+      return withSeedCount("over the limit", failedCount);
+    }
+    if (inconclusiveCount > 0) {
+      return withSeedCount("inconclusive", inconclusiveCount);
+    }
+    return runCount == 1 ? "valid" : "valid (%d seeds)".formatted(runCount);
+  }
+
+  private String withSeedCount(String verdict, long seedCount) {
+    return runCount == 1 ? verdict : "%s (%d of %d seeds)".formatted(verdict, seedCount, runCount);
   }
 
   /** Returns the verdict of a sweep in which this number of runs have all passed. */

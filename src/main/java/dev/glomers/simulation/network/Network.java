@@ -23,7 +23,6 @@ public final class Network {
   private static final long NANOS_PER_MS = 1_000_000;
 
   private final Clock clock;
-  private final LatencyDistribution latency;
   private final ActiveFaults faults;
   private final RandomStreams random;
   private final Trace trace;
@@ -39,7 +38,10 @@ public final class Network {
   /** One random stream for each link, so that traffic on one link does not affect the others. */
   private final Map<Link, SplittableRandom> linkRandoms = new HashMap<>();
 
-  private final SlowMessages slowMessages = new SlowMessages();
+  private LatencyDistribution latency;
+
+  /** The latest time at which any packet that was sent so far is due. */
+  private long latestDueNanos;
 
   private long messageCount;
   private long serverMessageCount;
@@ -172,7 +174,7 @@ public final class Network {
 
   private void enqueue(String src, String dest, byte[] line, long delayNanos) {
     Packet packet = createPacket(src, dest, line, delayNanos);
-    slowMessages.recordIfSlow(clock.nowNanos(), delayNanos);
+    latestDueNanos = Math.max(latestDueNanos, packet.dueNanos());
     Inbox inbox = inboxes.get(dest);
     if (inbox != null) {
       inbox.add(packet);
@@ -205,8 +207,14 @@ public final class Network {
     return packetCount == deliveredPacketCount + droppedPacketCount + inFlightCount;
   }
 
-  public SlowMessages slowMessages() {
-    return slowMessages;
+  /** Removes the latency of all later messages. The packets in flight stay as slow as they are. */
+  public void endLatency() {
+    latency = LatencyDistribution.of("constant", 0);
+  }
+
+  /** Returns the time from now until every packet that is in flight is due. */
+  public long nanosUntilDrained() {
+    return Math.max(0, latestDueNanos - clock.nowNanos());
   }
 
   /** Returns the number of messages sent so far, including those that were lost. */

@@ -51,6 +51,7 @@ final class CounterChecker implements Checker {
     checkFinalSum(allAdds, finalReads, sums, endState, findings);
     checkAgreement(finalReads, findings);
     checkBounds(adds, reads, findings);
+    checkSomeAddHadAnEffect(allAdds, findings);
     if (growOnly) {
       checkMonotonicReads(reads, findings);
       findings.addFigure("worst-lag-ms", worstLagNanos(adds, reads) / NANOS_PER_MILLI);
@@ -82,6 +83,18 @@ final class CounterChecker implements Checker {
       boolean missedByMaelstrom = maelstromSums.contains(value(read));
       findings.addClue(new Clue(kind, firstAdd, read, sums.certainSum()));
       findings.add(kind, missedByMaelstrom, new WrongFinalSum(read, sums));
+    }
+  }
+
+  /**
+   * Makes the run inconclusive if every add of a value other than zero failed. A counter that stays
+   * at zero satisfies all rules then, and it also answers the probes, which add zero.
+   */
+  private static void checkSomeAddHadAnEffect(List<Operation> adds, Findings findings) {
+    List<Operation> nonzeroAdds = adds.stream().filter(add -> delta(add) != 0).toList();
+    if (!nonzeroAdds.isEmpty() && nonzeroAdds.stream().noneMatch(Operation::isOk)) {
+      findings.skip(
+          new SkippedCheck.NoSuccess("add other than 0", SkippedCheck.Excuse.FAILURES_ALLOWED));
     }
   }
 

@@ -60,7 +60,7 @@ public final class EchoWorkload implements Workload, Checker {
   public Findings check(History history, EndState endState) {
     Findings findings = new Findings(Set.of("wrong-echo"));
     for (Operation operation : history.operations()) {
-      if (isWrong(operation, endState)) {
+      if (isWrong(operation)) {
         findings.add("wrong-echo", new WrongEcho(operation));
       }
     }
@@ -69,15 +69,15 @@ public final class EchoWorkload implements Workload, Checker {
 
   /**
    * Returns whether a node echoed a different value or refused the request, both of which Maelstrom
-   * rejects. A refusal by a restarted node is excused, because that node may not have received
+   * rejects. A refusal by a node that was down is excused, because that node may not have received
    * {@code init} yet.
    */
-  private static boolean isWrong(Operation operation, EndState endState) {
+  private static boolean isWrong(Operation operation) {
     if (operation.isOk()) {
       Json sent = Json.of(operation.request(Echo.class).echo());
       return !sent.equals(operation.result(EchoOk.class).echo());
     }
-    return operation.isRefused() && endState.incarnation(operation) == 0;
+    return operation.isRefused() && !operation.wasNodeDown();
   }
 
   /** Evidence that a node refused an echo request or replied with a different value. */

@@ -39,6 +39,8 @@ public final class Operation {
   private @Nullable Throwable failure;
   private long completedAtNanos;
   private int completionPosition;
+  private boolean nodeWasDown;
+  private boolean retried;
 
   Operation(
       int process,
@@ -73,6 +75,26 @@ public final class Operation {
     this.failure = failure;
     this.completedAtNanos = timeNanos;
     this.completionPosition = position;
+  }
+
+  /** Records that the operation's node was killed or paused at some time during the operation. */
+  public void markNodeDown() {
+    nodeWasDown = true;
+  }
+
+  /** Returns whether the operation's node was killed or paused at some time during it. */
+  public boolean wasNodeDown() {
+    return nodeWasDown;
+  }
+
+  /** Records that the client has invoked another operation in place of this failed one. */
+  public void markRetried() {
+    retried = true;
+  }
+
+  /** Returns whether the client invoked another operation in place of this failed one. */
+  public boolean wasRetried() {
+    return retried;
   }
 
   /**

@@ -3,14 +3,26 @@ package dev.glomers.simulation.workload;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A check that could not be made in a run, with the reason. A skipped check does not make the run
- * invalid; reports list it as "not checked".
+ * invalid, but some {@linkplain #leavesVerdictOpen make it inconclusive}. Reports list each as "not
+ * checked".
  */
 public sealed interface SkippedCheck {
   /** Returns a text for people: the name of the skipped check, a colon, and the reason. */
   String description();
+
+  /**
+   * Returns whether the test asked for this check, and the run could not decide it, so that a bug
+   * may have gone unnoticed. The check's name decides this, because sweep lines store only the
+   * description.
+   */
+  default boolean leavesVerdictOpen() {
+    return Stream.of("never-ok", "went-back", "whether key", "the history", "the rest of the run")
+        .anyMatch(description()::startsWith);
+  }
 
   /**
    * Restores a skipped check from its description, as stored in a report or by a user's program.
@@ -26,7 +38,7 @@ public sealed interface SkippedCheck {
 
   /** The skipped checks that need no further data. */
   enum Simple implements SkippedCheck {
-    NODES_WERE_DOWN("availability: nodes were killed or paused"),
+    NODES_WERE_DOWN("availability: some operations failed while their node was killed or paused"),
     FAULTS_NEVER_ENDED("liveness and convergence: the faults never ended"),
     MINORITY_NEVER_HEALED("nodes outside the core: the faults never ended for them"),
     RUN_ENDED_EARLY("the rest of the run: the failure stopped it"),
@@ -34,7 +46,6 @@ public sealed interface SkippedCheck {
     NO_INVARIANTS("invariants during the run: the nodes state none"),
     VERSIONS_NOT_INSPECTABLE("the full order of each key's versions: the nodes do not expose it"),
     NO_ISOLATION_MODEL("isolation: none of the requested consistency models is transactional"),
-    POLLS_MAY_BE_SLOW("unreached: the network's latency may have held back the final polls"),
     SEQ_KV_WENT_BACK(
         "went-back: reads from seq-kv went back themselves, through a bug of Maelstrom that --no-wrap-around turns off");
 
@@ -79,30 +90,26 @@ public sealed interface SkippedCheck {
     }
   }
 
-  /** The test's latency is so high that even a correct node may time out a final operation. */
+  /** The latency could make a correct node's clients time out, so it ended with the faults. */
   record HighLatency(long latencyMillis) implements SkippedCheck {
     @Override
     public String description() {
-      return "unanswered: a latency of %d ms may be the reason".formatted(latencyMillis);
+      return ("recovery on a slow network: a latency of %d ms can cause timeouts in any algorithm,"
+              + " so the final operations ran without it")
+          .formatted(latencyMillis);
     }
   }
 
-  /** A final operation timed out while the network was too slow for any algorithm to reply. */
-  record UnavoidableTimeout(String operationName, String node, SlowNetwork excuse)
-      implements SkippedCheck {
+  /**
+   * None of some operations succeeded, but a correct node could have failed all of them too.
+   *
+   * @param operation names these operations in the singular, as in {@code cas} or {@code operation
+   *     at n1}
+   */
+  record NoSuccess(String operation, Excuse excuse) implements SkippedCheck {
     @Override
     public String description() {
-      return "unanswered: a %s at %s timed out, but %s"
-          .formatted(operationName, node, excuse.description());
-    }
-  }
-
-  /** No operation of one type succeeded, but a correct node could have failed all of them too. */
-  record NoSuccess(String operationName, Excuse excuse) implements SkippedCheck {
-    @Override
-    public String description() {
-      return "never-ok: no %s succeeded, which Maelstrom calls invalid, but %s"
-          .formatted(operationName, excuse.description());
+      return "never-ok: no %s succeeded, but %s".formatted(operation, excuse.description);
     }
   }
 
@@ -118,34 +125,17 @@ public sealed interface SkippedCheck {
   /** A skipped check of which only the description is known. */
   record Text(String description) implements SkippedCheck {}
 
-  /** A reason why operations failed that is not the fault of the nodes. */
-  sealed interface Excuse {
-    String description();
-  }
+  /** A possible reason why operations failed that is not the fault of the nodes. */
+  enum Excuse {
+    FAULTS("faults may be the reason"),
+    SLOW_NETWORK("the network's latency may be the reason"),
+    FAILURES_ALLOWED("a correct node may fail some operations"),
+    NEVER_HEALED("the faults never ended for that node");
 
-  /** The test injects faults, which may have made the operations fail. */
-  record Faults() implements Excuse {
-    @Override
-    public String description() {
-      return "faults may be the reason";
-    }
-  }
+    private final String description;
 
-  /** An error was the correct result of each operation, such as a read of a missing key. */
-  record ErrorsWereCorrect() implements Excuse {
-    @Override
-    public String description() {
-      return "none of them found the value that it needed";
-    }
-  }
-
-  /** The message delays that no algorithm can avoid added up to the clients' timeout or more. */
-  record SlowNetwork(long unavoidableMillis, long timeoutMillis) implements Excuse {
-    @Override
-    public String description() {
-      return ("the network was so slow that any algorithm could need %d ms,"
-              + " and clients wait only %d ms")
-          .formatted(unavoidableMillis, timeoutMillis);
+    Excuse(String description) {
+      this.description = description;
     }
   }
 }

@@ -40,6 +40,12 @@ public abstract class ServerNode {
   private boolean alive;
   private boolean paused;
 
+  /** Whether the node was killed, and no later incarnation has answered {@code init} yet. */
+  private boolean restarting;
+
+  /** The time at which the node last resumed or answered {@code init}. */
+  private long recoveredAtNanos;
+
   /** The body of Maelstrom's {@code init} request, which gives a node its ID and all node IDs. */
   record Init(String nodeId, List<String> nodeIds) {}
 
@@ -148,6 +154,8 @@ public abstract class ServerNode {
             (unused, failure) -> {
               client.close();
               if (incarnation == incarnation()) {
+                restarting = false;
+                recoveredAtNanos = nowNanos();
                 initialised(failure);
               }
             });
@@ -167,6 +175,7 @@ public abstract class ServerNode {
   public final void kill() {
     world.network().disconnect(id);
     alive = false;
+    restarting = true;
     paused = false;
     killTimesNanos.add(nowNanos());
     end();
@@ -184,6 +193,7 @@ public abstract class ServerNode {
   /** Resumes a paused process, which then handles the messages and timers that it missed. */
   public final void resume() {
     paused = false;
+    recoveredAtNanos = nowNanos();
     traceTransition("resumed");
     proceed();
   }
@@ -213,6 +223,11 @@ public abstract class ServerNode {
 
   public final boolean isPaused() {
     return paused;
+  }
+
+  /** Returns whether the node was dead, starting or paused at any moment from a time until now. */
+  public final boolean wasDownSince(long timeNanos) {
+    return restarting || paused || recoveredAtNanos > timeNanos;
   }
 
   /** Returns the number of the current incarnation, which equals the number of kills so far. */

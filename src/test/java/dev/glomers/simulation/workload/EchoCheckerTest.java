@@ -44,9 +44,9 @@ class EchoCheckerTest {
   }
 
   @Test
-  void refusedEchoIsExcusedOnlyAtANodeThatWasRestarted() {
-    history.kill(0);
+  void refusedEchoIsExcusedOnlyAtANodeThatWasDown() {
     history.refuse(0, HELLO, ErrorCode.NOT_SUPPORTED);
+    history.history().operations().get(0).markNodeDown();
     assertThat(anomalyKinds()).isEmpty();
     history.refuse(1, HELLO, ErrorCode.NOT_SUPPORTED);
     assertThat(anomalyKinds()).containsExactly("wrong-echo");

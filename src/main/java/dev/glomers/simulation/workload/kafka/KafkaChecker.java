@@ -8,7 +8,6 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import java.util.HashMap;
@@ -77,7 +76,6 @@ final class KafkaChecker implements Checker {
 
   private final List<PollReply> pollReplies;
   private final CommitTracker commits;
-  private final boolean slowNetwork;
   private final Findings findings =
       new Findings(kind -> !KINDS_BEYOND_MAELSTROM.contains(kind), kind -> false);
 
@@ -86,13 +84,10 @@ final class KafkaChecker implements Checker {
    *
    * @param pollReplies every poll reply that had messages, in the order of arrival, including the
    *     replies whose commit failed
-   * @param slowNetwork whether latency alone may keep the final polls from reaching the end of the
-   *     logs, in which case {@code unreached} is not checked
    */
-  KafkaChecker(List<PollReply> pollReplies, CommitTracker commits, boolean slowNetwork) {
+  KafkaChecker(List<PollReply> pollReplies, CommitTracker commits) {
     this.pollReplies = pollReplies;
     this.commits = commits;
-    this.slowNetwork = slowNetwork;
   }
 
   @Override
@@ -105,11 +100,7 @@ final class KafkaChecker implements Checker {
     new PollCheck(history, findings).run();
     new SendCheck(history, findings).run();
     checkAcknowledgedMessagesWerePolled(history, endState);
-    if (slowNetwork) {
-      findings.skip(SkippedCheck.Simple.POLLS_MAY_BE_SLOW);
-    } else {
-      checkFinalPollsReachTheEnd(history, endState);
-    }
+    checkFinalPollsReachTheEnd(history, endState);
     new CommitCheck(history, findings).run(commits.acknowledgedBeforeFinalPhase(endState.core()));
     predictMaelstromVerdict(history);
     addFigures(history);

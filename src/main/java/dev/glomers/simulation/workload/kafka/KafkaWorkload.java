@@ -311,7 +311,7 @@ public final class KafkaWorkload implements Workload {
   @Override
   public Checker checker() {
     // The checker reads the commit tracker only after a complete run, so that needs no copy.
-    Checker checker = new KafkaChecker(List.copyOf(pollReplies), commits, context.test().isSlow());
+    Checker checker = new KafkaChecker(List.copyOf(pollReplies), commits);
     return (history, endState) -> {
       Findings findings = checker.check(history, endState);
       if (skippedUnknownKey) {

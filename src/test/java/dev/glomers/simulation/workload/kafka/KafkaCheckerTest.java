@@ -191,13 +191,6 @@ class KafkaCheckerTest {
     assertThat(history.check(checker()).figures()).containsEntry("worst-lag-ms", lagMillis);
   }
 
-  @Test
-  void incompleteFinalPollsAreNotReportedOnASlowNetwork() {
-    play("0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p");
-    assertThat(history.anomalyKinds(checker())).containsExactly("unreached");
-    assertThat(history.anomalyKinds(new KafkaChecker(pollReplies, commits, true))).isEmpty();
-  }
-
   @ParameterizedTest
   @CsvSource({
     "0 s1=1@5; 1 p1@0 5=1, true",
@@ -308,7 +301,7 @@ class KafkaCheckerTest {
   }
 
   private KafkaChecker checker() {
-    return new KafkaChecker(pollReplies, commits, false);
+    return new KafkaChecker(pollReplies, commits);
   }
 
   private Evidence onlyEvidence() {

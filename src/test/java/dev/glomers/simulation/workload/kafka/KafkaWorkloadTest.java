@@ -4,10 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.Tests;
+import dev.glomers.simulation.workload.BrokenNodes;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Runs;
+import dev.glomers.simulation.workload.When;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +31,18 @@ class KafkaWorkloadTest {
     assertThat(Runs.figure(run, "sends")).isBetween(1350L, 1600L);
     assertThat(Runs.figure(run, "keys")).isBetween(85L, 115L);
     assertThat(Runs.figure(run, "largest-offset")).isEqualTo(15);
+  }
+
+  @Test
+  void slowNetworkDoesNotExcuseANodeWhosePollsAreAlwaysEmpty() {
+    NodeFactory emptyAtN1 =
+        BrokenNodes.alteringReplies(
+            CentralLog::new,
+            CentralLog.PollOk.class,
+            When.atNodes("n1"),
+            reply -> new CentralLog.PollOk(Map.of()));
+    Run run = Simulation.of(Tests.of("kafka", 2, 10, 5, 1000), emptyAtN1).run(1);
+    assertThat(Tests.anomalyKinds(run)).contains("unreached");
   }
 
   @Test

@@ -138,6 +138,23 @@ class LinKvCheckerTest {
   }
 
   @Test
+  void staleReadThatHidesBehindTooManyUnknownOutcomesLeavesTheVerdictOpen() {
+    play("0 w1?; ".repeat(65) + "0 w2; 0 w3; 0 r2");
+    assertThat(history.check(new LinKvChecker()).skippedChecks())
+        .singleElement()
+        .matches(SkippedCheck::leavesVerdictOpen);
+  }
+
+  @Test
+  void staleReadDoesNotHideAtTheEndOfALongHistory() {
+    for (int i = 0; i < 101_000; i++) {
+      history.succeed(0, new Write(1, i % 2), new WriteOk());
+    }
+    play("0 w3; 0 r1");
+    assertThat(history.anomalyKinds(new LinKvChecker())).containsExactly("nonlinearizable");
+  }
+
+  @Test
   void maelstromsVerdictIsUnknownIfTheSearchGivesUp() {
     play("0 w1?; ".repeat(64));
     assertThat(history.check(new LinKvChecker()).maelstromVerdict().passes()).isTrue();

@@ -1,0 +1,29 @@
+package dev.glomers.cli.sweep;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.challenge.Echo;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Parts;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.Tests;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+class SweepVerdictTest {
+  @Test
+  void inconclusiveSeedIsNotCountedAsValidEvenIfItComesFromASweepLine() {
+    OfficialTest test = Tests.of("echo", 1, 5, 2, 0);
+    Simulation simulation = Simulation.of(test, collaborators -> new Echo());
+    TestCase testCase = TestCase.allOf(Parts.find().get("1-echo"), UnaryOperator.identity()).get(0);
+    Sweep sweep = new Sweep(testCase, seed -> "glomers simulate 1", /* official= */ false);
+
+    String line = SweepLine.of(sweep, simulation.until(4_000_000_000L).run(1)).toJson();
+    sweep.add(SweepLine.parse(line).toRun());
+    assertThat(sweep.toRow().verdict()).isEqualTo("inconclusive");
+
+    sweep.add(simulation.run(2));
+    assertThat(sweep.toRow().verdict()).isEqualTo("inconclusive (1 of 2 seeds)");
+    assertThat(sweep.passed()).isTrue();
+  }
+}
