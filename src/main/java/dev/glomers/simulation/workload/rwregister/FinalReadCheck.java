@@ -71,7 +71,9 @@ final class FinalReadCheck {
       if (anyNodeKilled && !endState.lostStateAfter(reader.operation())) {
         collectVersionsAtSurvivor(reader);
       }
-      if (reader.operation().isFinal()) {
+      // The last probe of each node writes a key, and its read of that key is no final read.
+      boolean isReadOnly = reader.accesses().stream().allMatch(KeyAccess::isRead);
+      if (reader.operation().isFinal() && isReadOnly) {
         collectFinalReads(reader);
       }
     }
