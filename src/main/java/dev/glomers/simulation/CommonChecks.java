@@ -86,7 +86,7 @@ final class CommonChecks implements Checker {
       findings.skip(SkippedCheck.Simple.MINORITY_NEVER_HEALED);
     }
     if (SlowNetwork.canCauseTimeouts(test, workload)) {
-      findings.skip(new SkippedCheck.HighLatency(test.latency()));
+      findings.skip(SkippedCheck.Simple.LATENCY_ENDED);
     }
     for (Operation failure : stats.failures()) {
       if (failure.isFinal() && !failure.isCrash() && !failure.wasRetried()) {

@@ -72,7 +72,6 @@ class AnomaliesReferenceTest {
     List<SkippedCheck> checks = new ArrayList<>(List.of(SkippedCheck.Simple.values()));
     checks.add(new SkippedCheck.EndedEarly(1));
     checks.add(new SkippedCheck.MachineOverloaded(1));
-    checks.add(new SkippedCheck.HighLatency(1));
     checks.add(new SkippedCheck.NoSuccess("", SkippedCheck.Excuse.FAULTS));
     checks.add(new SkippedCheck.SearchTooLarge(1, 1, ""));
     assertThat(SkippedCheck.class.getPermittedSubclasses())

@@ -254,10 +254,12 @@ public final class Sweep {
     if (!passed()) {
       return withSeedCount("over the limit", failedCount);
     }
-    if (inconclusiveCount > 0) {
-      return withSeedCount("inconclusive", inconclusiveCount);
+    long validCount = runCount - inconclusiveCount;
+    if (validCount > 0 && inconclusiveCount > 0) {
+      return "%d valid, %d inconclusive".formatted(validCount, inconclusiveCount);
     }
-    return runCount == 1 ? "valid" : "valid (%d seeds)".formatted(runCount);
+    String verdict = validCount > 0 ? "valid" : "inconclusive";
+    return runCount == 1 ? verdict : "%s (%d seeds)".formatted(verdict, runCount);
   }
 
   private String withSeedCount(String verdict, long seedCount) {

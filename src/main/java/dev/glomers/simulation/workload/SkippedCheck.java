@@ -46,6 +46,8 @@ public sealed interface SkippedCheck {
     NO_INVARIANTS("invariants during the run: the nodes state none"),
     VERSIONS_NOT_INSPECTABLE("the full order of each key's versions: the nodes do not expose it"),
     NO_ISOLATION_MODEL("isolation: none of the requested consistency models is transactional"),
+    LATENCY_ENDED(
+        "recovery on a slow network: the latency could cause timeouts in any algorithm, so it ended with the faults"),
     SEQ_KV_WENT_BACK(
         "went-back: reads from seq-kv went back themselves, through a bug of Maelstrom that --no-wrap-around turns off");
 
@@ -87,16 +89,6 @@ public sealed interface SkippedCheck {
     public String description() {
       return "latencies up to %d ms: this machine at times ran that far behind"
           .formatted(maxDelayMillis);
-    }
-  }
-
-  /** The latency could make a correct node's clients time out, so it ended with the faults. */
-  record HighLatency(long latencyMillis) implements SkippedCheck {
-    @Override
-    public String description() {
-      return ("recovery on a slow network: a latency of %d ms can cause timeouts in any algorithm,"
-              + " so the final operations ran without it")
-          .formatted(latencyMillis);
     }
   }
 

@@ -23,7 +23,7 @@ class SweepVerdictTest {
     assertThat(sweep.toRow().verdict()).isEqualTo("inconclusive");
 
     sweep.add(simulation.run(2));
-    assertThat(sweep.toRow().verdict()).isEqualTo("inconclusive (1 of 2 seeds)");
+    assertThat(sweep.toRow().verdict()).isEqualTo("1 valid, 1 inconclusive");
     assertThat(sweep.passed()).isTrue();
   }
 }
