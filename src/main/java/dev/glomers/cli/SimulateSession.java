@@ -122,9 +122,14 @@ final class SimulateSession {
       report(stopCondition.wasInterrupted());
     }
     if (showsOverview) {
-      long passedCount = sweeps().stream().filter(Sweep::passed).count();
+      long inconclusiveCount = sweeps().stream().filter(Sweep::isInconclusive).count();
+      long validCount = sweeps().stream().filter(Sweep::passed).count() - inconclusiveCount;
+      String inconclusive =
+          inconclusiveCount == 0 ? "" : ", " + inconclusiveCount + " inconclusive";
       double seconds = (System.nanoTime() - startNanos) / 1e9;
-      command.getOut().printf("%n%d of %d valid, in %.0f s%n", passedCount, testCount, seconds);
+      command
+          .getOut()
+          .printf("%n%d of %d valid%s, in %.0f s%n", validCount, testCount, inconclusive, seconds);
     }
     if (missingVerdict != null) {
       throw missingVerdict;

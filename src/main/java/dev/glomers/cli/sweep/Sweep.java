@@ -168,6 +168,11 @@ public final class Sweep {
     return failedCount == 0;
   }
 
+  /** Returns whether every run has passed, but at least one of them was inconclusive. */
+  public boolean isInconclusive() {
+    return passed() && inconclusiveCount > 0;
+  }
+
   /** Returns whether one run is valid and stays within this sweep's performance limits. */
   public boolean passes(Run run) {
     return run.valid() && exceededLimits(run.measured()).isEmpty();
@@ -258,8 +263,7 @@ public final class Sweep {
     if (validCount > 0 && inconclusiveCount > 0) {
       return "%d valid, %d inconclusive".formatted(validCount, inconclusiveCount);
     }
-    String verdict = validCount > 0 ? "valid" : "inconclusive";
-    return runCount == 1 ? verdict : "%s (%d seeds)".formatted(verdict, runCount);
+    return validCount > 0 ? passingVerdict(runCount) : withSeedCount("inconclusive", runCount);
   }
 
   private String withSeedCount(String verdict, long seedCount) {
