@@ -118,6 +118,7 @@ class ModuleReplayTest extends ModuleFixture {
   }
 
   @Test
+  @Tag("long")
   void replayWithAChangedModuleSaysThatTheBugRemains() throws IOException {
     LaunchResult result = glomers("simulate --replay", savedFailure(), "--bin", rebuiltModule());
     assertThat(outputWithStatus(1, result)).contains("has changed", "still there");

@@ -116,13 +116,6 @@ class SimulateModuleTest extends ModuleFixture {
   }
 
   @Test
-  void nodeThatRunsOutOfMemoryGetsNoVerdict() throws IOException {
-    assertThat(outputWithStatus(2, simulate("memory", ECHO)))
-        .contains("main.hoardMemory", "glomers test")
-        .doesNotContain("invalid");
-  }
-
-  @Test
   void moduleThatGoDidNotBuildMayBlockOnStdin() throws IOException {
     Path module = Files.write(directory.resolve("copy.wasm"), TinyModules.program());
     assertThat(outputWithStatus(1, glomers("simulate " + ECHO + " --bin", module)))
@@ -135,6 +128,7 @@ class SimulateModuleTest extends ModuleFixture {
     "spin-select, main.spinOnSelect",
     "spin-gosched, main.spinOnGosched",
     "recursion, stack in main.recurse",
+    "memory, main.hoardMemory",
     "large-nodes, Together they may use",
     "executable, Executable not implemented",
     "huge-file, main.growFile",

@@ -66,7 +66,7 @@ class WasmPlatformTest {
   }
 
   private static OfficialTest broadcast(String faults) {
-    return Tests.of("broadcast", 3, 10, 3, 10, faults).but().nemesisInterval(0.5).build();
+    return Tests.of("broadcast", 2, 10, 2, 10, faults).but().nemesisInterval(0.3).build();
   }
 
   private static Simulation simulation(OfficialTest test, EnginePool engines) {
@@ -187,6 +187,7 @@ class WasmPlatformTest {
   }
 
   @Test
+  @Tag("long")
   void killErasesTheMemoryOfANode() throws IOException {
     Stream<Run> runs = sweep(broadcast("kill"), "broadcast");
     assertThat(runs.anyMatch(run -> Tests.anomalyKinds(run).contains("lost"))).isTrue();

@@ -14,6 +14,12 @@ import java.util.regex.Pattern;
  * @param program the executable, or its name on the PATH
  */
 public record NodeJs(String program, int majorVersion) {
+  /**
+   * If this system property is true, V8 does not optimize a module. The tests set it, because their
+   * engines end long before the optimized code has repaid its compilation.
+   */
+  public static final String SKIP_OPTIMIZATION = "dev.glomers.skip-wasm-optimization";
+
   private static final int OLDEST_VERSION = 18;
 
   /** The only version in which stack switching exists but has to be enabled. */
@@ -57,6 +63,9 @@ public record NodeJs(String program, int majorVersion) {
     List<String> command = new ArrayList<>(List.of(program, "--no-warnings"));
     if (majorVersion == VERSION_WITH_OPTIONAL_JSPI) {
       command.add("--experimental-wasm-jspi");
+    }
+    if (Boolean.getBoolean(SKIP_OPTIMIZATION)) {
+      command.add("--liftoff-only");
     }
     command.add(script.toString());
     command.addAll(arguments);
