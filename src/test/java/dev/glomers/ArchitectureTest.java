@@ -149,8 +149,9 @@ class ArchitectureTest {
       simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
           simulation.workload.set simulation.workload.rwregister simulation.world simulation.injection
-          simulation.workload.transaction
-      simulation.injection: part protocol runtime
+          simulation.workload.transaction simulation.inspection
+      simulation.injection: part protocol runtime simulation.inspection
+      simulation.inspection: part runtime
       simulation.fault: part simulation.network simulation.world
       simulation.workload.kafka: part protocol simulation.workload
       simulation.workload.linkv: part protocol simulation.workload

@@ -6,8 +6,11 @@ import dev.glomers.runtime.Storage;
 import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Wiring;
+import dev.glomers.simulation.inspection.Caveat;
 import jakarta.inject.Provider;
+import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +22,26 @@ public final class BrowserWiring {
 
   @Patch(Wiring.class)
   public static NodeFactory nodeFactory(Part part) {
-    String name = part.challenge();
-    return node ->
-        create(name, part, new Collaborators(node.bus(), node.scheduler(), once(node.storage())));
+    return new PartFactory(part.challenge(), part);
+  }
+
+  private record PartFactory(String name, Part part) implements NodeFactory {
+    @Override
+    public Challenge create(Collaborators node) {
+      return BrowserWiring.create(
+          name, part, new Collaborators(node.bus(), node.scheduler(), once(node.storage())));
+    }
+  }
+
+  @Patch(Wiring.class)
+  public static List<Caveat> caveatsOf(NodeFactory factory, Class<?> challenge) {
+    String lines = factory instanceof PartFactory named ? describeCaveats(named.name()) : "";
+    return lines.isEmpty() ? List.of() : Stream.of(lines.split("\n", -1)).map(Caveat::new).toList();
+  }
+
+  /** Returns one line for each caveat. {@code WiringCompiler} replaces the body of this method. */
+  public static String describeCaveats(String name) {
+    return "the caveats of " + name + " exist only in the browser build";
   }
 
   /** Creates the beans of a challenge. {@code WiringCompiler} replaces the body of this method. */

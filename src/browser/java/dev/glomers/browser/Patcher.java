@@ -37,7 +37,7 @@ public final class Patcher implements ClassHolderTransformer {
   @Override
   public void transformClass(ClassHolder target, ClassHolderTransformerContext context) {
     if (target.getName().equals(BrowserWiring.class.getName())) {
-      WiringCompiler.generateCreateMethod(target, context.getHierarchy());
+      WiringCompiler.generateMethods(target, context.getHierarchy());
     }
     if (target.getName().equals(MapperFallback.class.getName())) {
       // The static caches lead to the mapper, and the patched methods do not use them.

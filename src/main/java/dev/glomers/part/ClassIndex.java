@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jboss.jandex.AnnotationTarget;
 import org.jboss.jandex.CompositeIndex;
+import org.jboss.jandex.DotName;
 import org.jboss.jandex.IndexReader;
 import org.jboss.jandex.IndexView;
 import org.jboss.jandex.Indexer;
@@ -53,6 +54,11 @@ public final class ClassIndex {
    */
   public static List<Class<?>> using(
       List<Class<? extends Annotation>> annotations, Predicate<String> nameFilter) {
+    return usingNamed(annotations.stream().map(Class::getName).toList(), nameFilter);
+  }
+
+  /** Does the same as {@link #using}, for annotations that may be missing from the class path. */
+  public static List<Class<?>> usingNamed(List<String> annotations, Predicate<String> nameFilter) {
     return annotations.stream()
         .flatMap(annotation -> index().getAnnotations(annotation).stream())
         .flatMap(usage -> enclosingClassName(usage.target()).stream())
@@ -75,6 +81,12 @@ public final class ClassIndex {
   /** Returns whether the application is a separate project, which uses this one as a library. */
   public static boolean hasSeparateProject() {
     return index() instanceof CompositeIndex;
+  }
+
+  /** Returns whether the application has a class in the same package as the named class. */
+  public static boolean hasPackageOf(String className) {
+    DotName packageName = DotName.createSimple(className).packagePrefixName();
+    return !index().getClassesInPackage(packageName).isEmpty();
   }
 
   /** Returns the binary names of all indexed classes. */

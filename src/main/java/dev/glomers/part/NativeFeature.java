@@ -82,7 +82,7 @@ public final class NativeFeature implements Feature {
         // Jackson creates arrays by reflection.
         RuntimeReflection.register(type.arrayType());
         if (!name.startsWith("dev.glomers.") || name.startsWith("dev.glomers.challenge.")) {
-          // The simulator reads the class files of beans, to refuse calls that it cannot simulate.
+          // The simulator reads these class files, to find code that it cannot simulate.
           RuntimeResourceAccess.addResource(type.getModule(), name.replace('.', '/') + ".class");
         }
         if (type.isInterface() && trace.isAssignableFrom(type)) {

@@ -57,6 +57,11 @@ public final class ApplicationMapper {
         : container.instance(ApplicationMapper.class).get().mapper.get();
   }
 
+  /** Returns whether the application has a mapper, a customizer or a mix-in of its own. */
+  public static boolean isCustomized() {
+    return MapperCustomizations.exist();
+  }
+
   private static synchronized ObjectMapper standalone() {
     if (standalone == null) {
       standalone =

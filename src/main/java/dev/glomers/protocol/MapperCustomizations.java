@@ -48,7 +48,7 @@ final class MapperCustomizations {
         || (name.startsWith(LIBRARY_PACKAGE) && !name.startsWith(CHALLENGE_PACKAGE));
   }
 
-  private static boolean exist() {
+  static boolean exist() {
     ArcContainer container = Arc.container();
     if (container == null) {
       return !indexedMixIns().isEmpty() || !indexedCustomizers().isEmpty();

@@ -1,15 +1,31 @@
 package dev.glomers.simulation;
 
+import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.network.Clock;
+import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.SimulatedNode;
 import dev.glomers.simulation.world.World;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /** The default platform, which runs nodes as objects in this JVM, on a virtual clock. */
-record SimulatedPlatform(NodeFactory nodes) implements Platform {
+final class SimulatedPlatform implements Platform {
+  private final NodeFactory nodes;
+
+  /** The caveats of each class of challenge that the factory has created, by the class's name. */
+  private final Map<String, List<Caveat>> caveatsByClass = new ConcurrentHashMap<>();
+
+  SimulatedPlatform(NodeFactory nodes) {
+    this.nodes = nodes;
+  }
+
   @Override
   public Clock clock() {
     return new Clock();
@@ -18,13 +34,42 @@ record SimulatedPlatform(NodeFactory nodes) implements Platform {
   @Override
   public ServerNode node(String id, World world) {
     return new SimulatedNode(
-        id,
-        world,
-        (bus, scheduler, storage) -> nodes.create(new Collaborators(bus, scheduler, storage)));
+        id, world, (bus, scheduler, storage) -> create(new Collaborators(bus, scheduler, storage)));
+  }
+
+  private Challenge create(Collaborators collaborators) {
+    Challenge challenge = nodes.create(collaborators);
+    Class<?> type = challenge.getClass();
+    caveatsByClass.computeIfAbsent(type.getName(), unused -> Wiring.caveatsOf(nodes, type));
+    return challenge;
   }
 
   @Override
   public List<String> faults() {
     return Faults.names();
+  }
+
+  /**
+   * Executes a run on this platform, and applies the {@link Caveats} of its nodes to the result.
+   *
+   * @throws CannotSimulateException if the run has no verdict
+   */
+  Run runWithCaveats(Supplier<Run> execution) {
+    Run run;
+    try {
+      run = execution.get();
+    } catch (CannotSimulateException e) {
+      throw caveats().explain(String.valueOf(e.getMessage()));
+    }
+    return caveats().applyTo(run);
+  }
+
+  private Caveats caveats() {
+    return new Caveats(
+        caveatsByClass.values().stream()
+            .flatMap(List::stream)
+            .distinct()
+            .sorted(Comparator.comparing(Caveat::description))
+            .toList());
   }
 }

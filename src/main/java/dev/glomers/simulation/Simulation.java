@@ -15,6 +15,7 @@ import java.util.NoSuchElementException;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -207,14 +208,19 @@ public final class Simulation {
     return test;
   }
 
-  /** Runs the test with one seed, and returns the result of all checks. */
+  /**
+   * Runs the test with one seed, and returns the result of all checks.
+   *
+   * @throws dev.glomers.simulation.world.CannotSimulateException if the run has no verdict, because
+   *     the nodes use something that the simulator does not control, such as another thread
+   */
   public Run run(long seed) {
     return run(seed, Trace.NONE);
   }
 
   /** Runs the test with one seed, and reports every event to a trace as it happens. */
   public Run run(long seed, Trace trace) {
-    return CurrentPart.callWith(part, () -> prepare(seed, trace).run());
+    return execute(() -> prepare(seed, trace).run());
   }
 
   /**
@@ -224,12 +230,21 @@ public final class Simulation {
    */
   @Deprecated
   public Run run(long seed, dev.glomers.simulation.Trace trace) {
-    return CurrentPart.callWith(part, () -> prepare(seed, trace).run());
+    return execute(() -> prepare(seed, trace).run());
   }
 
   /** Returns the same result as {@code run(seed).withoutHistory()}, without building the plan. */
   public Run runWithoutHistory(long seed) {
-    return CurrentPart.callWith(part, () -> prepare(seed, Trace.NONE).runWithoutHistory());
+    return execute(() -> prepare(seed, Trace.NONE).runWithoutHistory());
+  }
+
+  private Run execute(Supplier<Run> execution) {
+    return CurrentPart.callWith(
+        part,
+        () ->
+            platform instanceof SimulatedPlatform simulated
+                ? simulated.runWithCaveats(execution)
+                : execution.get());
   }
 
   private Execution prepare(long seed, Trace trace) {

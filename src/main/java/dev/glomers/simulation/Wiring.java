@@ -5,6 +5,8 @@ import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.injection.Container;
 import dev.glomers.simulation.injection.Injector;
+import dev.glomers.simulation.inspection.Caveat;
+import dev.glomers.simulation.inspection.Inspection;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
@@ -54,7 +56,20 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
    * @throws NoSuchElementException if there is no such challenge, or if it cannot be simulated
    */
   static NodeFactory nodeFactory(Part part) {
-    return new Wiring<>(part, Challenge.class, Injector.of(part));
+    return nodeFactory(part, List.of());
+  }
+
+  /** Does the same as {@link #nodeFactory(Part)}, with further beans that are in no index. */
+  static NodeFactory nodeFactory(Part part, List<Class<?>> beanClasses) {
+    return new Wiring<>(part, Challenge.class, Injector.ofNamedChallenge(part, beanClasses));
+  }
+
+  /** Returns the caveats of a factory's nodes, given the class of a challenge that it created. */
+  static List<Caveat> caveatsOf(NodeFactory factory, Class<?> challenge) {
+    return factory instanceof Wiring<?> wiring
+        ? wiring.injector.caveats()
+        : Inspection.of(List.of(challenge), challenge.getClassLoader())
+            .caveatsWithSharedFields(/* isUnitTest= */ true);
   }
 
   /** Returns the names of the application's challenges, in alphabetical order. */

@@ -1,5 +1,6 @@
 package dev.glomers.simulation.injection;
 
+import dev.glomers.simulation.inspection.UnsimulatedApi;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Type;
 import java.time.Duration;
@@ -20,6 +21,10 @@ final class BrowserSupport {
   static Optional<String> missingFeature(BeanGraph graph) {
     if (!graph.observers().isEmpty()) {
       return Optional.of("the observer in " + graph.observers().get(0).bean());
+    }
+    // TeaVM could not compile these calls. It has only the clock.
+    if (!Set.of(UnsimulatedApi.REAL_CLOCK).containsAll(graph.inspect().usedApis())) {
+      return Optional.of("threads, real timers or the API of CDI's container");
     }
     for (Bean bean : graph.beans()) {
       if (bean.owner().isPresent()) {

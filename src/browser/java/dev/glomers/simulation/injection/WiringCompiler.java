@@ -8,6 +8,7 @@ import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.TsoClient;
 import dev.glomers.simulation.Collaborators;
+import dev.glomers.simulation.inspection.Caveat;
 import jakarta.inject.Provider;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.teavm.model.ClassHierarchy;
 import org.teavm.model.ClassHolder;
@@ -43,17 +45,56 @@ public final class WiringCompiler {
     this.graph = graph;
   }
 
+  /** Generates the bodies of the methods of {@code BrowserWiring} that depend on the challenges. */
+  public static void generateMethods(ClassHolder wiring, ClassHierarchy hierarchy) {
+    // Resolution reads properties only for features that the browser lacks, so any part will do.
+    Settings settings = new Settings(Parts.find().matching("all").get(0));
+    Resolver resolver = new Resolver(new BeanCatalog(List.of()), settings);
+    generateCreate(wiring, hierarchy, resolver);
+    generateDescribeCaveats(wiring, hierarchy, resolver);
+  }
+
+  /** Generates the body of {@code BrowserWiring.describeCaveats(name)}. */
+  private static void generateDescribeCaveats(
+      ClassHolder wiring, ClassHierarchy hierarchy, Resolver resolver) {
+    MethodHolder method =
+        wiring.getMethod(new MethodDescriptor("describeCaveats", String.class, String.class));
+    ProgramEmitter code = ProgramEmitter.create(method, hierarchy);
+    ValueEmitter name = code.var(1, String.class);
+    for (String each : Injector.challengeNames(resolver.catalog())) {
+      String lines = describeCaveats(each, resolver);
+      if (!lines.isEmpty()) {
+        ValueEmitter candidate = code.constant(each).cast(Object.class);
+        code.when(() -> name.invokeVirtual("equals", boolean.class, candidate).isTrue())
+            .thenDo(() -> code.constant(lines).returnValue());
+      }
+    }
+    code.constant("").returnValue();
+  }
+
+  /** The browser cannot load classes, so its nodes always share their static fields. */
+  private static String describeCaveats(String name, Resolver resolver) {
+    try {
+      BeanGraph graph = new BeanGraph(resolver, Injector.challengeNamed(name, resolver));
+      return graph
+          .caveatsAnd(graph.inspect().caveatsWithSharedFields(/* isUnitTest= */ false))
+          .stream()
+          .map(Caveat::description)
+          .collect(Collectors.joining("\n"));
+    } catch (InjectionException refusedByCreate) {
+      return "";
+    }
+  }
+
   /** Generates the body of {@code BrowserWiring.create(name, part, collaborators)}. */
-  public static void generateCreateMethod(ClassHolder wiring, ClassHierarchy hierarchy) {
+  private static void generateCreate(
+      ClassHolder wiring, ClassHierarchy hierarchy, Resolver resolver) {
     MethodHolder method =
         wiring.getMethod(
             new MethodDescriptor(
                 "create", String.class, Part.class, Collaborators.class, Challenge.class));
     ProgramEmitter code = ProgramEmitter.create(method, hierarchy);
     ValueEmitter name = code.var(1, String.class);
-    // Resolution reads properties only for features that the browser lacks, so any part will do.
-    Settings settings = new Settings(Parts.find().matching("all").get(0));
-    Resolver resolver = new Resolver(new BeanCatalog(List.of()), settings);
     List<String> names = Injector.challengeNames(resolver.catalog());
     for (String each : names) {
       ValueEmitter candidate = code.constant(each).cast(Object.class);

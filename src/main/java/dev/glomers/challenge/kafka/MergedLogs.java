@@ -28,15 +28,15 @@ final class MergedLogs {
   /** Stands for "no offset". It is smaller than every real offset. */
   private static final long NO_OFFSET = -1;
 
-  /** The log that queries see for a key without entries. It is never modified. */
-  private static final KeyLog EMPTY_LOG = new KeyLog();
-
   private static final Comparator<Entry> BY_OFFSET = Comparator.comparingLong(Entry::offset);
 
   private final int nodeIndex;
   private final int nodeCount;
   private final Map<String, GossipLog> gossipLogsByIncarnation = new HashMap<>();
   private final Map<String, KeyLog> keyLogs = new HashMap<>();
+
+  /** The log that queries see for a key without entries. It is never modified. */
+  private final KeyLog emptyLog = new KeyLog();
 
   /** The appends of all keys that are visible to polls, in the order in which they became so. */
   private final List<Item> visibleAppends = new ArrayList<>();
@@ -301,6 +301,6 @@ final class MergedLogs {
   }
 
   private KeyLog keyLogOrEmpty(String key) {
-    return keyLogs.getOrDefault(key, EMPTY_LOG);
+    return keyLogs.getOrDefault(key, emptyLog);
   }
 }

@@ -42,6 +42,7 @@ final class BeanCatalog {
   private static final List<String> LIBRARY_PACKAGES =
       List.of("java.", "jakarta.", "io.quarkus.", "io.smallrye.", "dev.glomers.runtime.");
 
+  private final List<Class<?>> classes;
   private final List<Bean> beans = new ArrayList<>(BuiltInBeans.ofNode());
   private final Map<Class<?>, Bean> beansByClass = new HashMap<>();
   private final List<Observer> observers = new ArrayList<>();
@@ -49,11 +50,18 @@ final class BeanCatalog {
 
   /** Discovers the application's beans, and adds classes that are not indexed, such as a test's. */
   BeanCatalog(List<Class<?>> additionalClasses) {
-    Stream.concat(indexedBeanClasses(), additionalClasses.stream())
-        .distinct()
-        .sorted(Comparator.comparing(Class::getName))
-        .forEach(this::add);
+    this(Stream.concat(indexedBeanClasses(), additionalClasses.stream()));
+  }
+
+  private BeanCatalog(Stream<Class<?>> beanClasses) {
+    classes = beanClasses.distinct().sorted(Comparator.comparing(Class::getName)).toList();
+    classes.forEach(this::add);
     observers.sort(Comparator.comparingInt(Observer::priority));
+  }
+
+  /** Returns a catalog of the same beans, with a loader's copies of the user's classes. */
+  BeanCatalog loadedBy(IncarnationClassLoader loader) {
+    return new BeanCatalog(classes.stream().map(loader::copyOf));
   }
 
   private static Stream<Class<?>> indexedBeanClasses() {

@@ -1,6 +1,8 @@
 package dev.glomers.simulation.injection;
 
 import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.inspection.Caveat;
+import dev.glomers.simulation.inspection.Inspection;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.Initialized;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The beans and observers that the nodes of one challenge can reach, with all injection points
@@ -40,6 +43,9 @@ final class BeanGraph {
   /** The injection points that receive a {@link BuiltIn} bean. */
   private final List<Dependency.Single> builtInUses = new ArrayList<>();
 
+  /** The observers that the simulator cannot create, each with the reason. */
+  private final Map<Observer, Caveat> omittedObservers = new LinkedHashMap<>();
+
   /**
    * Resolves the graph of a challenge.
    *
@@ -53,7 +59,7 @@ final class BeanGraph {
     int observerCount;
     do {
       observerCount = observerCalls.size();
-      resolver.catalog().observers().stream().filter(this::isReachable).forEach(this::add);
+      resolver.catalog().observers().stream().filter(this::isReachable).forEach(this::addOrOmit);
     } while (observerCalls.size() > observerCount);
     observers = resolver.catalog().observers().stream().filter(observerCalls::containsKey).toList();
     new Cycles(recipes).check();
@@ -66,15 +72,39 @@ final class BeanGraph {
         && !recipes.containsKey(observer.bean())) {
       return false;
     }
+    if (!recipes.containsKey(observer.bean()) && !resolver.meetsBuildConditions(observer.bean())) {
+      return false;
+    }
     return observer.observes(Object.class, Object.class, CONTEXT_INITIALIZED)
         || observer.observes(StartupEvent.class, StartupEvent.class, Set.of(Qualifier.DEFAULT))
         || eventTypes.stream().anyMatch(observer::mayObserve);
   }
 
-  private void add(Observer observer) {
-    if (observerCalls.containsKey(observer)) {
+  /**
+   * Adds an observer, or omits it if it cannot be simulated. A startup observer belongs to every
+   * challenge, so refusing it would stop even the challenges that have nothing to do with it.
+   */
+  private void addOrOmit(Observer observer) {
+    if (observerCalls.containsKey(observer) || omittedObservers.containsKey(observer)) {
       return;
     }
+    Set<Bean> beansBefore = Set.copyOf(recipes.keySet());
+    int eventTypeCount = eventTypes.size();
+    int builtInUseCount = builtInUses.size();
+    try {
+      add(observer);
+    } catch (InjectionException e) {
+      observerCalls.remove(observer);
+      recipes.keySet().retainAll(beansBefore);
+      eventTypes.subList(eventTypeCount, eventTypes.size()).clear();
+      builtInUses.subList(builtInUseCount, builtInUses.size()).clear();
+      String description = "the observer in %s never runs, because %s";
+      omittedObservers.put(
+          observer, new Caveat(description.formatted(observer.bean(), e.problem())));
+    }
+  }
+
+  private void add(Observer observer) {
     Bean bean = observer.bean();
     Optional<Method> method = observer.method();
     Optional<Call> call = method.map(each -> resolver.call(each, bean.types()));
@@ -85,7 +115,7 @@ final class BeanGraph {
 
   private void add(Bean bean) {
     if (!recipes.containsKey(bean)) {
-      Limitations.check(bean, resolver.catalog().decorators());
+      Limitations.check(bean);
       Recipe recipe = resolver.recipe(bean);
       recipes.put(bean, recipe);
       bean.owner().ifPresent(this::add);
@@ -113,6 +143,40 @@ final class BeanGraph {
     } else {
       add(bean);
     }
+  }
+
+  /** Inspects the code that a node with these beans can reach. */
+  Inspection inspect() {
+    return Inspection.of(
+        Stream.concat(beanClasses(), Inspection.scheduledBeans().stream()).toList(), classLoader());
+  }
+
+  /** Returns the given caveats, and those about the features of CDI that the beans use. */
+  List<Caveat> caveatsAnd(List<Caveat> others) {
+    List<Caveat> caveats = new ArrayList<>(others);
+    caveats.addAll(omittedObservers.values());
+    for (Bean bean : beans()) {
+      caveats.addAll(IgnoredFeatures.of(bean, resolver.catalog().decorators()));
+    }
+    return caveats;
+  }
+
+  /** Returns the loader that can see the classes of all beans. */
+  ClassLoader classLoader() {
+    // In dev mode and in tests, the user's classes have a child of the library's loader.
+    ClassLoader library = BeanGraph.class.getClassLoader();
+    return beanClasses()
+        .map(Class::getClassLoader)
+        .filter(loader -> !library.equals(loader))
+        .findFirst()
+        .orElse(library);
+  }
+
+  private Stream<Class<?>> beanClasses() {
+    return beans().stream()
+        .map(Bean::source)
+        .filter(Class.class::isInstance)
+        .<Class<?>>map(type -> (Class<?>) type);
   }
 
   Bean challenge() {

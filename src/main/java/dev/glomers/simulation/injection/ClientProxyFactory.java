@@ -53,9 +53,18 @@ final class ClientProxyFactory {
     }
     return container.beanManager().getBeans(Object.class, Any.Literal.INSTANCE).stream()
         .map(real -> (InjectableBean<?>) real)
-        .filter(real -> real.getKind() == InjectableBean.Kind.CLASS && real.getBeanClass() == type)
+        .filter(real -> real.getKind() == InjectableBean.Kind.CLASS)
+        .filter(real -> real.getBeanClass().getName().equals(type.getName()))
         .findFirst()
-        .map(real -> new ClientProxyFactory(real.getIdentifier(), real.get(null).getClass()));
+        .map(real -> new ClientProxyFactory(real.getIdentifier(), proxyClass(real, type)));
+  }
+
+  /** Returns the proxy class that extends a bean's class, which may be an incarnation's copy. */
+  private static Class<?> proxyClass(InjectableBean<?> real, Class<?> type) {
+    Class<?> original = real.get(null).getClass();
+    return type.getClassLoader() instanceof IncarnationClassLoader loader
+        ? loader.copyOf(original)
+        : original;
   }
 
   /** Returns a new proxy that forwards each method call to the instance from the supplier. */

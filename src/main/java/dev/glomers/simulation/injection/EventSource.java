@@ -52,7 +52,7 @@ record EventSource<T>(
     return new EventSource<>(subtype, all, observers, delivery);
   }
 
-  // Limitations refuses a bean that calls the remaining methods.
+  // A challenge that calls one of the remaining methods has a caveat, which names the call.
 
   @Override
   public <U extends T> CompletionStage<U> fireAsync(U event) {

@@ -10,12 +10,19 @@ import java.util.NoSuchElementException;
 final class InjectionException extends NoSuchElementException {
   private static final long serialVersionUID = 1;
 
+  private static final String PREFIX = "glomers.challenge: ";
+
   InjectionException(String problem) {
-    super("glomers.challenge: " + problem);
+    super(PREFIX + problem);
   }
 
   private InjectionException(String message, Throwable cause) {
     super(message, cause);
+  }
+
+  /** Returns the message without the name of the property. */
+  String problem() {
+    return String.valueOf(getMessage()).replace(PREFIX, "");
   }
 
   /** Reports a feature of CDI that works only in a real node. */
@@ -38,6 +45,6 @@ final class InjectionException extends NoSuchElementException {
   static InjectionException causedBy(Throwable cause, String problem) {
     String message = String.valueOf(cause.getMessage());
     return new InjectionException(
-        message.startsWith("glomers.") ? message : "glomers.challenge: " + problem, cause);
+        message.startsWith("glomers.") ? message : PREFIX + problem, cause);
   }
 }

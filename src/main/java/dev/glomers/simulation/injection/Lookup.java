@@ -76,7 +76,7 @@ record Lookup<T>(Site site, List<Bean> candidates, Function<Bean, @Nullable Obje
     return Bean.preferred(candidates).size() > 1;
   }
 
-  // Limitations refuses a bean that calls the remaining methods.
+  // A challenge that calls one of the remaining methods has a caveat, which names the call.
 
   @Override
   public void destroy(T instance) {

@@ -112,13 +112,16 @@ record Resolver(BeanCatalog catalog, Settings settings) {
   /** Returns the beans that exist in a real node, or fails if only Quarkus's build knows that. */
   List<Bean> enabled(List<Bean> beans) {
     for (Bean bean : beans) {
-      Limitations.checkBuildConditions(bean);
       if (!bean.isEnabled() && settings.text(SELECTED_ALTERNATIVES).isPresent()) {
         throw InjectionException.unsupported(
             bean, SELECTED_ALTERNATIVES, "enable an alternative with @Priority");
       }
     }
-    return beans.stream().filter(Bean::isEnabled).toList();
+    return beans.stream().filter(Bean::isEnabled).filter(this::meetsBuildConditions).toList();
+  }
+
+  boolean meetsBuildConditions(Bean bean) {
+    return new BuildConditions(settings).areMetBy(bean);
   }
 
   private Bean choose(Site site, List<Bean> candidates) {

@@ -7,8 +7,8 @@
  * <ol>
  *   <li>{@code BeanCatalog} discovers the beans and observers of the application.
  *   <li>{@code BeanGraph} starts from the challenge and resolves every injection point that a node
- *       can reach. It refuses everything that would not behave as it does in a real node. Both
- *       steps happen once, before the first run.
+ *       can reach. It refuses an injection point that it cannot fill, and records a caveat for a
+ *       feature that it ignores. Both steps happen before the first run.
  *   <li>A {@link dev.glomers.simulation.injection.Container} instantiates the graph for one
  *       incarnation.
  * </ol>

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs the code of a world's simulated nodes, one event at a time. During an event, logging goes to
  * the node's log, and a {@link Watchdog} looks for blocking. If the event reveals a {@link
- * NodeBug}, the run ends after that event, whether or not the node catches the exception.
+ * NodeBug}, the run ends after that event, whether or not the node catches the exception. The run
+ * also ends, but without a verdict, if another thread uses a node.
  */
 public final class EventRunner {
   private final Clock clock;
@@ -27,6 +28,12 @@ public final class EventRunner {
 
   /** The first bug of the current event. The watchdog's thread may set this field too. */
   private volatile @Nullable NodeBugEvidence bug;
+
+  /** The thread that runs the events; null exactly if {@link #watchdog} is null. */
+  private @Nullable Thread loopThread;
+
+  /** Describes the first use of a node by another thread. That thread sets this field. */
+  private volatile @Nullable String useByOtherThread;
 
   EventRunner(Clock clock) {
     this.clock = clock;
@@ -44,7 +51,32 @@ public final class EventRunner {
       keepsSetUp = keptSetUp;
       if (runningNode == null) {
         tearDownUnlessKept();
+        requireSingleThread();
       }
+    }
+  }
+
+  /**
+   * Returns whether the calling thread may change the world on behalf of a node. If it may not, the
+   * run ends after the next event.
+   */
+  boolean admitsCurrentThread(String node) {
+    Thread owner = loopThread;
+    if (owner == null || owner.equals(Thread.currentThread())) {
+      return true;
+    }
+    if (useByOtherThread == null) {
+      useByOtherThread =
+          "the run has no verdict, because the thread \"%s\" used the node %s, and the simulator controls only the event loop"
+              .formatted(Thread.currentThread().getName(), node);
+    }
+    return false;
+  }
+
+  private void requireSingleThread() {
+    String use = useByOtherThread;
+    if (use != null) {
+      throw new CannotSimulateException(use);
     }
   }
 
@@ -77,6 +109,7 @@ public final class EventRunner {
     }
     runningNode = null;
     tearDownUnlessKept();
+    requireSingleThread();
     NodeBugEvidence found = bug;
     if (found != null) {
       bug = null;
@@ -98,6 +131,7 @@ public final class EventRunner {
     LogCapture.open();
     Watchdog attached = Watchdog.attach();
     watchdog = attached;
+    loopThread = Thread.currentThread();
     StallMonitor.watch(attached, wait -> report(String.valueOf(runningNode), wait));
     return attached;
   }
@@ -107,6 +141,7 @@ public final class EventRunner {
       StallMonitor.unwatch(watchdog);
       watchdog.detach();
       watchdog = null;
+      loopThread = null;
       LogCapture.close();
     }
   }

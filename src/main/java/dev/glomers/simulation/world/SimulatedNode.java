@@ -228,14 +228,23 @@ public final class SimulatedNode extends ServerNode {
       world.eventRunner().run(id(), log, event);
     }
 
+    /** A call from another thread must do nothing, because the world is not thread-safe. */
+    private boolean isOnEventLoop() {
+      return world.eventRunner().admitsCurrentThread(id());
+    }
+
     @Override
     public void send(String dest, byte[] line, int length) {
-      SimulatedNode.this.send(id(), dest, line, length);
+      if (isOnEventLoop()) {
+        SimulatedNode.this.send(id(), dest, line, length);
+      }
     }
 
     @Override
     public void recordSendReason(String reason) {
-      world.trace().because(reason);
+      if (isOnEventLoop()) {
+        world.trace().because(reason);
+      }
     }
 
     @Override
@@ -255,7 +264,7 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-      return new SimulatedTimer(delay, task);
+      return isOnEventLoop() ? new SimulatedTimer(delay, task) : () -> {};
     }
 
     /** A timer that waits while the node is paused, and never fires after the node's kill. */
@@ -295,8 +304,10 @@ public final class SimulatedNode extends ServerNode {
 
       @Override
       public void cancel() {
-        event.cancel();
-        canceled = true;
+        if (isOnEventLoop()) {
+          event.cancel();
+          canceled = true;
+        }
       }
     }
   }

@@ -14,6 +14,11 @@ import dev.glomers.simulation.Collaborators;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.Wiring;
+import io.quarkus.arc.All;
+import io.quarkus.arc.profile.IfBuildProfile;
+import io.quarkus.arc.profile.UnlessBuildProfile;
+import io.quarkus.arc.properties.IfBuildProperty;
+import io.quarkus.arc.properties.UnlessBuildProperty;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.Priority;
@@ -85,6 +90,32 @@ class InjectorTest {
   void testBeanReplacesAHelper() {
     var cluster = new TestCluster<>(1, Wiring.of(part, WithHelper.class, FakeHelper.class));
     assertThat(cluster.node(0).challenge().helper).isInstanceOf(FakeHelper.class);
+  }
+
+  interface Variant {}
+
+  static class WithVariants extends Idle {
+    @Inject @All List<Variant> variants;
+
+    @IfBuildProfile("prod")
+    static class InProduction implements Variant {}
+
+    @UnlessBuildProfile(anyOf = {"dev", "prod"})
+    static class InTests implements Variant {}
+
+    @IfBuildProperty(name = "my.variant", stringValue = "fast")
+    static class Fast implements Variant {}
+
+    @UnlessBuildProperty(name = "my.variant", stringValue = "fast")
+    static class Slow implements Variant {}
+  }
+
+  @Test
+  void buildConditionsSelectTheBeansOfAnOrdinaryBuild() {
+    Part fast = part.with(Map.of("my.variant", "fast"));
+    var wiring = Wiring.of(fast, WithVariants.class, WithVariants.class.getDeclaredClasses());
+    assertThat(new TestCluster<>(1, wiring).node(0).challenge().variants)
+        .hasExactlyElementsOfTypes(WithVariants.Fast.class, WithVariants.InProduction.class);
   }
 
   static class Configured extends Idle {

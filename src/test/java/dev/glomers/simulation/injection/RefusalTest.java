@@ -11,28 +11,18 @@ import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.Store;
 import dev.glomers.simulation.Wiring;
 import dev.glomers.simulation.injection.InjectorTest.Idle;
-import io.quarkus.arc.Arc;
-import io.quarkus.arc.Lock;
 import io.quarkus.arc.WithCaching;
-import io.quarkus.arc.profile.IfBuildProfile;
 import io.smallrye.config.ConfigMapping;
-import jakarta.decorator.Decorator;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.context.RequestScoped;
-import jakarta.enterprise.event.Event;
-import jakarta.enterprise.event.Observes;
-import jakarta.enterprise.event.ObservesAsync;
-import jakarta.enterprise.event.Reception;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.spi.BeanManager;
-import jakarta.enterprise.inject.spi.CDI;
 import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -66,18 +56,6 @@ class RefusalTest {
     static class PerRequest implements Service {}
   }
 
-  static class Conditional extends NeedsService {
-    @IfBuildProfile("dev")
-    static class InDevMode implements Service {}
-  }
-
-  static class Decorated extends NeedsService {
-    static class Inner implements Service {}
-
-    @Decorator
-    static class Outer implements Service {}
-  }
-
   static class Selected extends NeedsService {
     @Alternative
     static class ByProperty implements Service {}
@@ -87,31 +65,6 @@ class RefusalTest {
     @Inject
     @Store("my-kv")
     Provider<KvClient> kv;
-  }
-
-  static class Locked extends Idle {
-    @Lock
-    void update() {}
-  }
-
-  static class AsyncObserver extends Idle {
-    void receive(@ObservesAsync String event) {}
-  }
-
-  static class ConditionalObserver extends Idle {
-    void receive(@Observes(notifyObserver = Reception.IF_EXISTS) String event) {}
-  }
-
-  static class AsyncSender extends Idle {
-    Object send(Event<String> events) {
-      return events.fireAsync("text");
-    }
-  }
-
-  static class Handles extends Idle {
-    Object find(Instance<Service> services) {
-      return services.getHandle();
-    }
   }
 
   static class Managed extends Idle {
@@ -130,24 +83,6 @@ class RefusalTest {
     @Inject
     @ConfigMapping(prefix = "other")
     GossipConfig config;
-  }
-
-  static class UsesArc extends Idle {
-    Object container() {
-      return Arc.container();
-    }
-  }
-
-  static class UsesCdi extends Idle {
-    Object container() {
-      return CDI.current();
-    }
-  }
-
-  static class UsesAnotherThread extends Idle {
-    CompletableFuture<Integer> later() {
-      return CompletableFuture.completedFuture(1).thenApplyAsync(one -> one);
-    }
   }
 
   @Singleton
@@ -175,21 +110,11 @@ class RefusalTest {
         arguments(Unsatisfied.class, "field .*NeedsService.service needs .*Service, but"),
         arguments(Ambiguous.class, "ambiguous between .*First and .*Second"),
         arguments(Scoped.class, "PerRequest uses @RequestScoped.*; use @Singleton"),
-        arguments(Conditional.class, "InDevMode uses @IfBuildProfile"),
-        arguments(Decorated.class, "Inner uses the decorator .*Outer"),
         arguments(UnknownStore.class, "kv needs @Store\\(\"my-kv\"\\) .*KvClient"),
-        arguments(Locked.class, "Locked.update\\(\\) uses the interceptor annotation @Lock"),
-        arguments(AsyncObserver.class, "receive\\(\\) uses @ObservesAsync"),
-        arguments(ConditionalObserver.class, "uses Reception.IF_EXISTS"),
-        arguments(AsyncSender.class, "AsyncSender uses Event.fireAsync"),
-        arguments(Handles.class, "Handles uses Instance.getHandle"),
         arguments(Managed.class, "Managed.manager uses BeanManager"),
         arguments(Threaded.class, "executor uses ExecutorService.*; inject the Scheduler"),
         arguments(Caching.class, "uses @WithCaching"),
         arguments(Prefixed.class, "uses a prefix of its own"),
-        arguments(UsesArc.class, "UsesArc uses Arc.container"),
-        arguments(UsesCdi.class, "UsesCdi uses CDI.current"),
-        arguments(UsesAnotherThread.class, "uses thenApplyAsync.*; stay on the event loop"),
         arguments(SingletonCycle.class, "Partner depend on each other; inject a Provider"),
         arguments(ConstructorCycle.class, "depend on each other through a constructor"));
   }

@@ -1,0 +1,63 @@
+package dev.glomers.simulation;
+
+import dev.glomers.simulation.inspection.Caveat;
+import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.simulation.world.NodeBugEvidence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Limits the verdict on a run to what remains true despite the {@link Caveat}s of its nodes. */
+record Caveats(List<Caveat> all) {
+  /**
+   * Returns the run with a skipped check for each caveat, and without a claim about Maelstrom.
+   *
+   * @throws CannotSimulateException if the run is invalid, and a caveat may be the reason
+   */
+  Run applyTo(Run run) {
+    if (all.isEmpty()) {
+      return run;
+    }
+    // A node that blocks or returns no reply is at fault wherever it runs.
+    boolean isCertain =
+        run.anomalies().stream().anyMatch(anomaly -> anomaly.evidence() instanceof NodeBugEvidence);
+    if (!run.valid() && !isCertain && all.stream().anyMatch(Caveat::withholdsVerdict)) {
+      throw explain(
+          "the run has no verdict, because the simulator may itself have caused its anomaly ("
+              + run.anomalies().get(0).kind()
+              + ")");
+    }
+    List<SkippedCheck> skipped = new ArrayList<>();
+    for (Caveat caveat : all) {
+      skipped.add(
+          new SkippedCheck.Text("whether real processes behave the same: " + caveat.description()));
+    }
+    skipped.addAll(run.skippedChecks());
+    return new Run(
+        run.seed(),
+        run.anomalies(),
+        List.copyOf(skipped),
+        run.figures(),
+        run.latency(),
+        run.operations(),
+        run.messages(),
+        run.serverMessages(),
+        run.availability(),
+        run.effects(),
+        run.situations(),
+        run.log(),
+        run.history(),
+        run.plan(),
+        MaelstromVerdict.UNKNOWN);
+  }
+
+  /** Returns an exception that gives the reason for a missing verdict, and then the caveats. */
+  CannotSimulateException explain(String reason) {
+    String constructs =
+        all.stream().map(caveat -> "\n  " + caveat.description()).collect(Collectors.joining());
+    return new CannotSimulateException(
+        reason + ". glomers test runs the challenge as real processes." + constructs);
+  }
+}
