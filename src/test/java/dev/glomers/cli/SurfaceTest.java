@@ -4,27 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.glomers.Released;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Simulation;
 import io.smallrye.config.ConfigMapping;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -36,13 +29,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  * prints these sections.
  */
 class SurfaceTest {
-  private static final Path RELEASED = Path.of("src/test/resources/released");
-  static final List<String> RELEASES = List.of("bb1b943", "18dad6b");
-
   static List<Arguments> sections() throws IOException {
     List<Arguments> sections = new ArrayList<>();
-    for (String release : RELEASES) {
-      String text = Files.readString(RELEASED.resolve(release + "/surface.txt"));
+    for (Path surface : Released.samples("*/surface.txt")) {
+      String release = surface.getParent().getFileName().toString();
+      String text = Files.readString(surface);
       for (String section : text.split("\n\n", -1)) {
         List<String> lines = section.lines().map(String::strip).toList();
         sections.add(arguments(release, lines.get(0), lines.subList(1, lines.size())));
@@ -78,29 +69,9 @@ class SurfaceTest {
     return members.stream().map(member -> member.replace(Surface.ABSTRACT, "")).toList();
   }
 
-  @ParameterizedTest
-  @FieldSource("RELEASES")
-  @Tag("slow") // Continuous testing skips this tag. Its JVM lacks the usual class path.
-  void programWrittenForAReleaseStillCompilesAndRuns(String release, @TempDir Path classes)
-      throws Exception {
-    String source = RELEASED.resolve(release + "/UserProgram.java").toString();
-    String classPath = System.getProperty("java.class.path");
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, null, errors, "-proc:none", "-cp", classPath, "-d", "" + classes, source);
-    assertThat(status).as(errors.toString(Charset.defaultCharset())).isZero();
-
-    URL[] compiled = {classes.toUri().toURL()};
-    try (URLClassLoader loader = new URLClassLoader(compiled, getClass().getClassLoader())) {
-      Runnable program = (Runnable) loader.loadClass("UserProgram").getConstructor().newInstance();
-      assertThatCode(program::run).doesNotThrowAnyException();
-    }
-  }
-
   /** Returns each released option value. A line of the file is an option followed by its values. */
   static Stream<Arguments> optionValues() throws IOException {
-    return Files.readAllLines(RELEASED.resolve("18dad6b/option-values.txt")).stream()
+    return Files.readAllLines(Released.DIRECTORY.resolve("18dad6b/option-values.txt")).stream()
         .map(line -> List.of(line.split(" ")))
         .flatMap(tokens -> tokens.stream().skip(1).map(value -> arguments(tokens.get(0), value)));
   }

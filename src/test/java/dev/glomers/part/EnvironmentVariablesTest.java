@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.Released;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -13,14 +14,18 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EnvironmentVariablesTest {
+  static List<Path> releasedProperties() {
+    return Released.samples("*/properties.txt");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"bb1b943", "18dad6b"})
-  void everyPropertyOfAnEarlierReleaseIsAcceptedWithoutAWarning(String release) throws IOException {
-    List<String> released =
-        Files.readAllLines(Path.of("src/test/resources/released", release, "properties.txt"));
+  @MethodSource("releasedProperties")
+  void everyPropertyOfAnEarlierReleaseIsAcceptedWithoutAWarning(Path file) throws IOException {
+    List<String> released = Files.readAllLines(file);
     assertThat(Stream.concat(PropertyNames.all().stream(), LegacyProperties.names().stream()))
         .containsAll(released);
     assertThat(checkAndCaptureWarnings(released)).isEmpty();
