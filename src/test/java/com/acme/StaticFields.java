@@ -3,6 +3,7 @@ package com.acme;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
+import io.quarkus.arc.Arc;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import jakarta.inject.Inject;
@@ -90,6 +91,14 @@ public final class StaticFields {
     @Override
     Object generate() {
       return new GenerateOk(name + format.separator() + ++counter);
+    }
+  }
+
+  /** Looks up beans by their original classes, so the simulator cannot copy this class. */
+  @Named("static")
+  public static class NodeNameWithContainer extends NodeName {
+    Object container() {
+      return Arc.container();
     }
   }
 

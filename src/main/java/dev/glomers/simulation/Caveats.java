@@ -56,8 +56,10 @@ record Caveats(List<Caveat> all) {
   /** Returns an exception that gives the reason for a missing verdict, and then the caveats. */
   CannotSimulateException explain(String reason) {
     String constructs =
-        all.stream().map(caveat -> "\n  " + caveat.description()).collect(Collectors.joining());
+        all.stream().map(Caveat::description).collect(Collectors.joining(". In addition, "));
     return new CannotSimulateException(
-        reason + ". glomers test runs the challenge as real processes." + constructs);
+        reason
+            + (all.isEmpty() ? "" : ": " + constructs)
+            + ". The command glomers test runs real processes, which have no such limit.");
   }
 }

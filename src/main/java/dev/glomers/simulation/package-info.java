@@ -27,6 +27,7 @@
  *
  * <ul>
  *   <li>{@code injection}: the replacement for CDI, which gives each incarnation its own beans;
+ *   <li>{@code inspection}: the search of a challenge for static state, real time and threads;
  *   <li>{@code fault}: the catalog of faults, and the nemesis that injects them;
  *   <li>{@code world}: nodes, disks, client connections and the checks of invariants;
  *   <li>{@code service}: Maelstrom's key-value stores and timestamp oracle;

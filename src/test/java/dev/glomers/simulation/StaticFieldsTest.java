@@ -1,6 +1,7 @@
 package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.acme.StaticFields;
@@ -11,6 +12,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.world.CannotSimulateException;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,14 @@ class StaticFieldsTest {
     assertThat(run.passesMaelstrom()).isTrue();
   }
 
+  @Test
+  void anomalyOfAPartWhoseNodesMustShareAFieldIsNoVerdict() {
+    Simulation simulation = ofPart(StaticFields.NodeNameWithContainer.class);
+    assertThatThrownBy(() -> simulation.run(1))
+        .isInstanceOf(CannotSimulateException.class)
+        .hasMessageContaining("share the static field com.acme.StaticFields$NodeName.name");
+  }
+
   record Generate() {}
 
   record GenerateOk(String id) {}
@@ -73,12 +83,11 @@ class StaticFieldsTest {
     assertThat(nextId.get()).isEqualTo("1");
   }
 
-  /** Only this test runs the original classes, so no other test changes their fields. */
   @ParameterizedTest
   @MethodSource("wrongChallenges")
   void runOfAUnitTestsOwnClassNamesTheSharedField(Class<? extends Challenge> type, String field) {
     Wiring<?> wiring = Wiring.of(PART, type);
-    NodeFactory plainFactory = wiring::create;
+    NodeFactory plainFactory = node -> Wiring.of(PART, type).create(node);
     for (NodeFactory factory : List.of(wiring, plainFactory)) {
       Run run = Simulation.of(TEST, factory).run(1);
       assertThat(run.unchecked()).anyMatch(note -> note.contains("StaticFields$" + field));

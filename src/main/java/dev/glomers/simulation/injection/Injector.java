@@ -1,5 +1,6 @@
 package dev.glomers.simulation.injection;
 
+import dev.glomers.part.CurrentPart;
 import dev.glomers.part.Part;
 import dev.glomers.protocol.ApplicationMapper;
 import dev.glomers.runtime.Challenge;
@@ -58,7 +59,7 @@ public final class Injector {
   public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses) {
     BeanCatalog catalog = new BeanCatalog(beanClasses);
     Injector injector = ofNamedChallenge(part, catalog);
-    Inspection inspection = injector.graph.inspect();
+    Inspection inspection = injector.inspect(part);
     // The global container knows only the original classes.
     Optional<Supplier<Injector>> copies =
         inspection.staticFields().isEmpty()
@@ -118,10 +119,15 @@ public final class Injector {
             .orElseThrow(
                 () -> new InjectionException(challenge.getName() + " is abstract or @Vetoed"));
     Injector injector = new Injector(new Resolver(catalog, new Settings(part)), bean);
-    Inspection inspection = injector.graph.inspect();
+    Inspection inspection = injector.inspect(part);
     injector.caveats =
         injector.graph.caveatsAnd(inspection.caveatsWithSharedFields(/* isUnitTest= */ true));
     return injector;
+  }
+
+  /** An inspection runs static initializers, which must see the part's configuration. */
+  private Inspection inspect(Part part) {
+    return CurrentPart.callWith(part, graph::inspect);
   }
 
   /** Returns the ways in which this injector's nodes differ from real ones. */
