@@ -215,9 +215,11 @@ final class PromisedOutcomes {
     List<Call> txns = run.calls();
     assertThat(txns).allMatch(Call::isOk);
     assertThat(txns).filteredOn(txn -> txn.isWithin(4, 6)).map(Call::node).contains("n0", "n1");
-    // The last two transactions read all registers, each at one of the nodes.
-    Call first = txns.get(txns.size() - 2);
-    Call second = txns.get(txns.size() - 1);
+    // The last two read-only transactions read all registers, each at one of the nodes.
+    List<Call> readOnly =
+        txns.stream().filter(txn -> !txn.reply().get("txn").toString().contains("\"w\"")).toList();
+    Call first = readOnly.get(readOnly.size() - 2);
+    Call second = readOnly.get(readOnly.size() - 1);
     assertThat(first.node()).isNotEqualTo(second.node());
     assertThat(first.reply().get("txn")).isNotEmpty().isEqualTo(second.reply().get("txn"));
   }

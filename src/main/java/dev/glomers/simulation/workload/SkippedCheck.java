@@ -38,7 +38,7 @@ public sealed interface SkippedCheck {
 
   /** The skipped checks that need no further data. */
   enum Simple implements SkippedCheck {
-    NODES_WERE_DOWN("availability: some operations failed while their node was killed or paused"),
+    NODES_WERE_DOWN("availability: nodes were killed or paused"),
     FAULTS_NEVER_ENDED("liveness and convergence: the faults never ended"),
     MINORITY_NEVER_HEALED("nodes outside the core: the faults never ended for them"),
     RUN_ENDED_EARLY("the rest of the run: the failure stopped it"),
