@@ -34,6 +34,10 @@ class ExtremeRepliesTest {
 
   record EchoOk(Json echo) {}
 
+  record Generate() {}
+
+  record GenerateOk(String id) {}
+
   static Stream<Named<String>> extremeValues() {
     return Stream.of(
         Named.of("deep array", "[".repeat(990) + "]".repeat(990)),
@@ -67,6 +71,18 @@ class ExtremeRepliesTest {
         List.of(Files.readString(root.resolve("latest/history.edn")), exported.toString())) {
       assertThat(parseEdn("[" + history + "]").toString()).contains("echo_ok");
     }
+  }
+
+  @Test
+  void anomalyQuotesOnlyTheBeginningOfALongDuplicateId() {
+    GenerateOk reply = new GenerateOk("x".repeat(100_000));
+    OfficialTest test = OfficialTest.of("unique-ids").nodeCount(1).timeLimit(1).build();
+
+    Run run =
+        Simulation.of(test, node -> (cluster, on) -> on.request(Generate.class, request -> reply))
+            .run(1);
+
+    assertThat(run.anomalies()).isNotEmpty().allMatch(anomaly -> anomaly.words().length() < 2000);
   }
 
   @Test

@@ -141,7 +141,7 @@ final class OperationText {
     return String.join(" ", Arrays.stream(text.split("\n", -1)).map(String::strip).toList());
   }
 
-  private static String abbreviate(String text) {
+  static String abbreviate(String text) {
     return text.length() <= MAX_RESULT_LENGTH ? text : text.substring(0, MAX_RESULT_LENGTH) + "...";
   }
 }

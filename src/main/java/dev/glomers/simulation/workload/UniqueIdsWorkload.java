@@ -71,7 +71,8 @@ public final class UniqueIdsWorkload implements Workload, Checker {
   record DuplicateId(Json id, Operation original, Operation duplicate) implements Evidence {
     @Override
     public String summary() {
-      return "%s was issued twice: %s, and %s".formatted(id, original, duplicate);
+      return "%s was issued twice: %s, and %s"
+          .formatted(OperationText.abbreviate(id.toString()), original, duplicate);
     }
 
     @Override
