@@ -22,9 +22,14 @@ final class TimeConverter implements ITypeConverter<Duration> {
 
   private static Duration parse(String text) {
     try {
-      return DurationConverter.parseDuration(text);
+      Duration duration = DurationConverter.parseDuration(text);
+      if (duration != null) {
+        return duration;
+      }
     } catch (IllegalArgumentException e) {
-      throw new TypeConversionException("expected a duration such as 90s or 10m, but got: " + text);
+      // The library's message is about Java's syntax, so the message below replaces it.
     }
+    throw new TypeConversionException(
+        "expected a duration such as 90s or 10m, but got: '" + text + "'");
   }
 }

@@ -43,6 +43,13 @@ class BadOptionValuesTest {
     assertThat(NodesFile.read(file).names()).containsExactly("n1", "n2", "n3", "n4", "n5");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", " ", "soon"})
+  void errorForABadDurationShowsAnExample(String value) {
+    assertThatThrownBy(() -> new TimeConverter().convert(value))
+        .hasMessageContaining("expected a duration such as 90s");
+  }
+
   @Test
   void errorForABadNameInANodesFileNamesTheLine() throws IOException {
     Path file = Files.writeString(directory.resolve("nodes"), "n1\n\nn2 n3\n");
