@@ -1,5 +1,6 @@
 package dev.glomers.cli.module;
 
+import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
@@ -42,7 +43,10 @@ public record ModuleSource(Path path, boolean isGoPackage, List<String> argument
     UserError.throwUnless(
         Files.isDirectory(path) || isGoFile(),
         "--go: " + path + " is not Go source: name the directory of your main package");
-    return GoCompiler.build(path, System.err::println);
+    try (Progress progress = Progress.start(shortName())) {
+      progress.show("go build");
+      return GoCompiler.build(path, System.err::println);
+    }
   }
 
   private byte[] read() throws IOException {

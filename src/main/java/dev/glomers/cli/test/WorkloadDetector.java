@@ -94,7 +94,7 @@ public final class WorkloadDetector {
       throws IOException, InterruptedException, ExecutionException {
     List<Part> implemented;
     try (Progress progress = Progress.start(name)) {
-      progress.show("finding out which workloads it implements");
+      progress.show("detecting its workloads");
       implemented = implementedParts(program, parts);
     }
     if (implemented.isEmpty()) {
