@@ -16,7 +16,7 @@ func main() {
 	fmt.Scanln(&request, &address)
 	switch request {
 	case "listen":
-		listener, err := net.Listen("tcp", "127.0.0.1:0")
+		listener, err := net.Listen("tcp", "localhost:6060")
 		if err != nil {
 			log.Fatal(err)
 		}

@@ -30,7 +30,7 @@ final class GoStubs {
   private enum Request {
     ENVIRONMENT_VARIABLE("syscall\\.Getenv"),
     PROGRAM("os_exec\\.(LookPath|__Cmd_\\.Start)|syscall\\.StartProcess"),
-    CONNECTION("net\\.(Dial\\w*|__Dialer_\\.Dial\\w*|__Resolver_\\.[lL]ookup\\w*)"),
+    CONNECTION("net\\.(Dial\\w*|__Dialer_\\.Dial\\w*|(__Resolver_\\.)?Lookup(Host|IP\\w*))"),
     NETWORK_INTERFACES("net\\.Interface(s|Addrs|ByIndex|ByName)"),
     TIME_ZONE("time\\.loadLocation"),
     SYSTEM_CALL("syscall\\.((Raw)?Syscall6?|Socket|Pipe|Dup2?|(C|Fc|Lc)hown|Getrlimit)");

@@ -16,3 +16,10 @@ export const GUEST_ENVIRONMENT = new Map([
   // GoSystemCalls.java makes Go count several processors, but a guest has only one thread.
   ["GOMAXPROCS", "1"],
 ]);
+
+/** The files that Go reads when a node listens on "localhost", as a profiler does. */
+export const GUEST_FILES = new Map([
+  ["/etc/hosts", "127.0.0.1 localhost\n"],
+  ["/etc/nsswitch.conf", "hosts: files\n"],
+  ["/etc/resolv.conf", ""],
+]);

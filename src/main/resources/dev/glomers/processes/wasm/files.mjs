@@ -1,5 +1,6 @@
 // The files of one node, which exist only in memory. The engine never opens a file of the host.
 
+import { GUEST_DIRECTORY, GUEST_FILES } from "./environment.mjs";
 import { Errno, failUnless } from "./errno.mjs";
 
 /** @import { Guest } from "./guest.mjs" */
@@ -86,7 +87,8 @@ export class FileSystem {
   /** @param {Refusals} refusals learns of each file that the node looks for in vain */
   constructor(refusals) {
     this.#refusals = refusals;
-    this.create("/tmp", true);
+    this.create(GUEST_DIRECTORY, true);
+    GUEST_FILES.forEach((text, path) => this.create(path, false).write(Buffer.from(text), 0));
     this.create("/dev", true);
     this.#inodes.set("/dev/null", new NullDevice(++this.#createdCount, false));
     this.#inodes.set("/dev/random", new RandomDevice(++this.#createdCount, false));
