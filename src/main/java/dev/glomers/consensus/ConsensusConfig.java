@@ -10,8 +10,8 @@ import java.time.Duration;
 public interface ConsensusConfig {
   /**
    * The batching interval: how long the leader collects entries for a follower before it sends
-   * them, unless all clients are already waiting for replies. With n nodes, an interval costs at
-   * most 2(n - 1) messages. Most operations take less than one interval, and few take more than
+   * them, unless all clients are already waiting for replies. An interval costs at most two
+   * messages for each follower. Most operations take less than one interval, and few take more than
    * two. Zero turns batching off.
    */
   @WithDefault("200ms")

@@ -10,14 +10,12 @@ import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.function.ToLongFunction;
 
 /**
@@ -60,7 +58,7 @@ final class Leader {
 
   /**
    * The index of the last entry whose client gets no reply until followers have acknowledged the
-   * entry to the leader.
+   * entry to the leader. The leader asks for acknowledgements until this index is committed.
    */
   private long awaitedIndex;
 
@@ -78,7 +76,7 @@ final class Leader {
      * The log indices for whose commit the follower's clients are waiting, in ascending order. An
      * index is removed when the leader sends the follower a leaderCommit that covers it.
      */
-    final Queue<Long> awaitedCommits = new ArrayDeque<>();
+    final List<Long> awaitedCommits = new ArrayList<>();
 
     /** When the leader last sent the follower a regular batch or heartbeat. */
     Duration lastSentAt;
@@ -142,7 +140,7 @@ final class Leader {
     persistAndReplicate();
   }
 
-  /** Appends the commands that a follower has forwarded, and records who waits for them. */
+  /** Appends the commands that a follower has forwarded, and schedules their commit. */
   private void appendForwardedCommands(Progress follower, Proposal proposal) {
     long previousLastIndex = state.lastLogIndex();
     append(proposal);
@@ -266,8 +264,8 @@ final class Leader {
 
   /** Returns whether the next message would let a follower commit more of its clients' commands. */
   private boolean canCommitForwardedCommands(Progress follower) {
-    Long oldest = follower.awaitedCommits.peek();
-    return oldest != null && oldest <= commitIndexOnceReplicatedTo(follower);
+    return !follower.awaitedCommits.isEmpty()
+        && follower.awaitedCommits.get(0) <= commitIndexOnceReplicatedTo(follower);
   }
 
   /** Returns whether a follower lacks an awaited entry and is chosen to complete its quorum. */
