@@ -2,6 +2,7 @@ package dev.glomers.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.challenge.Configs;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.Collaborators;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -207,19 +207,7 @@ class ConsensusTest {
   @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void clusterServesRequestsAgainWithinTwoSecondsOfLosingItsLeader(int nodes) {
-    assertThat(countSlowFailovers(nodes, 3)).isZero();
-  }
-
-  /** An occasional split vote makes an election take longer. */
-  @ParameterizedTest
-  @ValueSource(ints = {3, 5})
-  @Tag("long")
-  void atMostTwoFailoversInAHundredTakeLongerThanTwoSeconds(int nodes) {
-    assertThat(countSlowFailovers(nodes, 100)).isLessThanOrEqualTo(2);
-  }
-
-  /** Pauses one leader after another, and counts how often no reply comes within two seconds. */
-  private int countSlowFailovers(int nodes, int failovers) {
+    int failovers = Suite.choose(3, 100);
     int slowFailovers = 0;
     TestCluster<RaftCounter> cluster = startCluster(nodes, 3);
     for (int i = 0; i < failovers; i++) {
@@ -233,18 +221,14 @@ class ConsensusTest {
       cluster.node(leader).resume();
       cluster.run(RECOVERY_TIME);
     }
-    return slowFailovers;
+    // An occasional split vote makes an election take longer.
+    assertThat(slowFailovers).isLessThanOrEqualTo(failovers / 50);
   }
 
   @Test
   void acknowledgedAddsSurviveARestartOfTheLeader() {
-    assertAcknowledgedAddsSurviveARestartOfTheLeader(0);
-  }
-
-  @Test
-  @Tag("long")
-  void acknowledgedAddsSurviveARestartOfTheLeaderWithManySeeds() {
-    IntStream.range(1, 30).forEach(this::assertAcknowledgedAddsSurviveARestartOfTheLeader);
+    IntStream.range(0, Suite.seeds(30))
+        .forEach(this::assertAcknowledgedAddsSurviveARestartOfTheLeader);
   }
 
   private void assertAcknowledgedAddsSurviveARestartOfTheLeader(int seed) {
