@@ -102,10 +102,26 @@ public final class GroupCommit {
             waitingActions.addAll(0, actions);
             scheduler.after(RETRY_DELAY, this::startNextWrite);
           } else {
-            runCallbacks(changes, actions);
-            startNextWrite();
+            runReportingExceptions(() -> runCallbacks(changes, actions));
+            runReportingExceptions(this::startNextWrite);
           }
         });
+  }
+
+  /**
+   * Runs a step, and passes any exception to the event loop, which reports it. The stage of a write
+   * would swallow the exception, and no further write would start.
+   */
+  private void runReportingExceptions(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException e) {
+      scheduler.after(
+          Duration.ZERO,
+          () -> {
+            throw e;
+          });
+    }
   }
 
   private static void runCallbacks(Changes durableChanges, List<Runnable> actions) {

@@ -1,6 +1,7 @@
 package dev.glomers.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.protocol.Json;
 import java.time.Duration;
@@ -121,5 +122,21 @@ class GroupCommitTest {
     unsaved.add(1);
     withoutStorage.whenDurable(() -> events.add("acknowledged"));
     assertThat(events).containsExactly("durable [1]", "acknowledged");
+  }
+
+  @Test
+  void failingActionIsReportedAndDoesNotStopLaterWrites() {
+    RuntimeException bug = new IllegalStateException("a bug in the action");
+    unsaved.add(1);
+    commit.whenDurable(
+        () -> {
+          throw bug;
+        });
+    makeChange(2);
+    completeWrite();
+    assertThatThrownBy(() -> scheduler.advance(Duration.ZERO)).isSameAs(bug);
+    assertThat(events).endsWith("append [2]");
+    completeWrite();
+    assertThat(events).contains("acknowledged 2");
   }
 }
