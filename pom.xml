@@ -39,7 +39,7 @@
 
     <!-- Continuous testing traces every method call, which makes a simulation slow. It therefore
          skips the tests that simulate most, as well as the integration tests. -->
-    <quarkus.test.exclude-tags>long</quarkus.test.exclude-tags>
+    <quarkus.test.exclude-tags>long,slow</quarkus.test.exclude-tags>
     <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
 
     <!-- The profile selected-tests changes these -->
@@ -69,10 +69,9 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
-      <!-- Also brings in JLine -->
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-      <version>0.10.2</version>
+      <groupId>org.jline</groupId>
+      <artifactId>jline-terminal</artifactId>
+      <version>3.29.0</version>
     </dependency>
     <dependency>
       <groupId>us.bpsm</groupId>

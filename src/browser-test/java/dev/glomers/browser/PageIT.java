@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +63,7 @@ class PageIT {
   }
 
   @Test
-  void visualizerFileIsAtMostOneMegabyte() throws IOException {
+  void visualizerFileStaysWithinItsSizeLimit() throws IOException {
     assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_700_000);
   }
 
@@ -75,6 +76,7 @@ class PageIT {
 
   @Test
   @Requires(Tool.FIREFOX)
+  @Tag("long")
   void linkCopiedInFirefoxOpensTheSameRunInChromium() {
     try (Browser firefox = Tab.launchFirefox(driver);
         Tab other = new Tab(firefox)) {
@@ -122,6 +124,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void malformedRequestShowsAnErrorAndLeavesTheRunUnchanged() {
     tab.open("part=3c" + NO_FAULTS + "&at=4");
     Object before = tab.runSnapshot();
@@ -137,6 +140,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void userCanDropAMessageWithTheKeyboardAlone() {
     tab.open("part=3c" + NO_FAULTS + "&at=3");
     tab.page.focus("#help");
@@ -145,6 +149,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void settingsDialogExplainsInvalidValuesAndAppliesValidOnes() {
     tab.open("part=3c" + NO_FAULTS + "&at=4");
     tab.page.click("#change");
@@ -164,6 +169,7 @@ class PageIT {
     "6c, n0, an interval is over",
     "txn-list-append, n0, because"
   })
+  @Tag("long")
   void valueIsTracedAcrossAPartitionForEachKindOfSolution(String part, String node, String reason) {
     tab.open("part=" + part + NO_FAULTS + "&do=3 cut n1&at=3.8");
     tab.node(node).click();
@@ -176,12 +182,14 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void visualizerExplainsThatAFollowerHasNotNoticedItsLeadersCrash() {
     tab.open("part=lin-kv" + NO_FAULTS + "&do=4 kill n0&at=4.1");
     tab.assertShows("#remark", "n1 has not noticed that n0 is no longer the leader");
   }
 
   @Test
+  @Tag("long")
   void nodeThatHasNotStartedIsLabeledNotStarted() {
     tab.open("part=3c" + NO_FAULTS + "&at=0:0");
     assertThat(tab.node("n0")).containsText("not started");
@@ -189,6 +197,7 @@ class PageIT {
 
   @ParameterizedTest
   @CsvSource({"5b, 2", "3c, 5", "4, 9", "3d, 25", "3d, 60"})
+  @Tag("long")
   void nodesDoNotOverlapOnAPhoneScreen(String part, int nodes) {
     tab.page.setViewportSize(390, 844);
     tab.open("part=" + part + NO_FAULTS + "&at=4&node-count=" + nodes);
@@ -203,6 +212,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void noTextIsCutOffOnAPhoneScreen() {
     tab.page.setViewportSize(390, 844);
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#solution=textbook");
@@ -221,6 +231,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void startPageListsThePartsInOrderAndOpensTheChosenSolution() {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     tab.assertShows("#preference [aria-current=true]", "Tuned");
@@ -240,6 +251,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void namedSolutionIsDescribedAndSurvivesSettingsAndTheOfficialTest() {
     tab.open("part=3c&glomers.solution=textbook-flooding" + NO_FAULTS + "&at=4");
     tab.assertShows("#banner", "Flooding: a node forwards");
@@ -257,6 +269,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void savedFailureOpensWithItsSolution() throws Exception {
     Path failure = directory.resolve("failure.json");
     startGlomers("simulate", "3b", "--solution=textbook-local-broadcast", "--save=" + failure)
@@ -269,6 +282,7 @@ class PageIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"textbook", "tuned"})
+  @Tag("long")
   void everyIntroductoryRunStartsPromptlyWithSentencesAndDistinctColours(String solution) {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#solution=" + solution);
     List<String> links =
@@ -295,6 +309,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void officialTestWithAThousandOperationsASecondStartsSlowly() {
     tab.open("part=5b&v=2&time-limit=1");
     tab.assertShows("#about", "1000 ops/s");
@@ -302,6 +317,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void captionDescribesARefusedCasAndShowsItsJsonOnDemand() {
     tab.open("part=4&solution=textbook" + NO_FAULTS + "&at=3");
     tab.page.evaluate(
@@ -322,6 +338,7 @@ class PageIT {
           batch       | {"size":4}              | n1 sends n2 the message 'batch' with size set to 4.
           constructor | {malformed              | n1 sends n2 the message 'constructor'.
           """)
+  @Tag("long")
   void anyMessageOfAUsersNodeGetsASentence(String type, String body, String sentence) {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     Object caption =
@@ -332,6 +349,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void rateChartHasALineForEachKindOfOperationThatIsNotHidden() {
     tab.open("part=3b" + NO_FAULTS);
     tab.assertShows("#rateLegend", "broadcast ok", "read ok");
@@ -340,6 +358,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void ratesCountTheOperationsThatEndInEachSecond() {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     Object rates =
@@ -353,6 +372,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void linkWithTooManyNodesIsRejectedWithTheLimit() {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri() + "#part=3b&node-count=100000");
     tab.assertShows("#failure", "--node-count", "1500");
@@ -367,6 +387,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void savedFailureOpensAtTheMomentWhenItsValueIsLost() throws IOException {
     String text = Files.readString(RELEASED.resolve("failure-properties.json")) + "a remark {}\r\n";
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
@@ -394,6 +415,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void testOfRealProcessesIsShownWhileItRunsAndAfterItEnds() throws IOException {
     // With a gossip interval of one hour, nodes acknowledge values but never forward them.
     Path node =

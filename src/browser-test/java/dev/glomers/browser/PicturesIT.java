@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -107,6 +108,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void logMarksTwoMessagesThatGotTheSameOffset() {
     open(
         "5b&solution=textbook-local-log",
@@ -117,6 +119,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void commitsOfTheWorkloadAppearAndALongStoredLogIsSummarized() {
     tab.page.setViewportSize(390, 844);
     tab.open("part=5b&solution=textbook&v=2&rate=50&time-limit=1&key-count=1&at=0");
@@ -141,6 +144,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void transactionIsHalfVisibleIfOneOfItsSeparatelyReplicatedWritesIsLost() {
     open("6b&solution=textbook-replicated-txn", "3.1 lose n0 n1", "3.2 ask n0 " + TWO_WRITES);
     goTo(3.3);
@@ -150,6 +154,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void atomicSolutionNeverShowsHalfATransactionWhileKeysComeAndGo() {
     tab.open(
         "part=6c&v=2&rate=50&time-limit=2&latency=50&nemesis-interval=0.5&max-writes-per-key=2");
@@ -169,6 +174,7 @@ class PicturesIT {
   record TxnOk(Json txn) {}
 
   @Test
+  @Tag("long")
   void registersOfANodeThatIsNotInspectableComeFromItsReplies(@TempDir Path directory)
       throws IOException {
     Challenge echoingNode = (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(txn.txn()));
@@ -211,6 +217,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void restartedLeaderIsNotDrawnWithItsRoleFromBeforeTheCrash() {
     open("lin-kv", "4 kill n0", "8 start n0");
     goTo(8.001);
@@ -219,6 +226,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void raftLogShowsTheBoundaryOfItsSnapshot() {
     tab.open("part=lin-kv&v=2&time-limit=4&nemesis=none&glomers.consensus.snapshot-bytes=200&at=7");
     tab.assertShows(".server:has(.leader)", "snapshot to");
@@ -227,6 +235,7 @@ class PicturesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"4&solution=textbook", "5b", "6c", "txn-list-append"})
+  @Tag("long")
   void picturesFitBesideTheClusterAndNothingIsCutOffOnAPhone(String part) {
     tab.page.setViewportSize(1280, 800);
     tab.open("part=" + part + "&v=2&rate=50&latency=20&time-limit=3&nemesis=none&at=5.9");

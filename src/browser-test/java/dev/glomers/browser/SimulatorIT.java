@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.microsoft.playwright.impl.driver.Driver;
+import dev.glomers.Suite;
 import dev.glomers.page.RunAddress;
 import dev.glomers.page.SimulatedRun;
 import dev.glomers.part.Part;
@@ -19,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -73,13 +75,18 @@ class SimulatorIT {
     addresses.add(
         SHORT_RUN
             + "3c&do=4+ask+n1+{\"type\":\"broadcast\",\"message\":[1.5,\"%C3%A9%F0%9F%8D%8E\"]}");
+    // The quick suite compares only one run of each part: the one with all faults and with disks.
+    List<String> compared =
+        Suite.choose(
+            addresses.stream().filter(address -> address.endsWith("=disk")).toList(), addresses);
     return IntStream.rangeClosed(1, Integer.getInteger("seeds", 1))
         .boxed()
-        .flatMap(seed -> addresses.stream().map(address -> address + "&seed=" + seed));
+        .flatMap(seed -> compared.stream().map(address -> address + "&seed=" + seed));
   }
 
   @ParameterizedTest
   @MethodSource("addresses")
+  @Tag("long")
   void browserBuildWritesTheSameTraceAsTheJvm(String address) throws IOException {
     List<String> lines = new ArrayList<>();
     SimulatedRun run = jvmRunAt(address);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.MapperFallback;
 import java.lang.reflect.ParameterizedType;
@@ -33,9 +32,7 @@ final class MapperUsage {
 
   static MapperUsage ofChallenges() {
     return new MapperUsage(
-        new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("dev.glomers.challenge"));
+        new ClassFileImporter().importPath("target/classes/dev/glomers/challenge"));
   }
 
   /** Returns the names of the classes that the fast binding must leave alone. */

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import org.junit.jupiter.api.Tag;
 import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the commands whose outcome depends on how the main method starts Quarkus. */
 @QuarkusMainTest
+@Tag("long")
 class ApplicationQuarkusTest {
   @Test
   @Launch({"config", "3d", "-Dglomers.gossip.guard=7ms"})

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class ConfigurationIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void filesInTheDirectoryWhereMaelstromStartsNodesAreIgnoredWithANotice() throws Exception {
     writeConfig("application.properties", "glomers.challenge=unique-ids");
     Files.writeString(workDirectory.resolve(".env"), "GLOMERS_CHALLENGE=txn\n");
@@ -48,6 +50,7 @@ class ConfigurationIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void jarRunsThePartThatTheProfileSystemPropertyNames() throws Exception {
     String jar = TARGET.resolve("quarkus-app/quarkus-run.jar").toString();
     assertEchoesQuietly(
@@ -57,6 +60,7 @@ class ConfigurationIT extends LauncherFixture {
   /** Each source replaces the echo challenge by one that cannot answer the echo workload. */
   @ParameterizedTest
   @ValueSource(strings = {"%prod key", "locations", "option"})
+  @Tag("long")
   void simulatedAndRealNodesOfATestReadTheSameSource(String source) throws Exception {
     String setting = "glomers.challenge=unique-ids";
     Map<String, String> variables = new HashMap<>();
@@ -87,6 +91,7 @@ class ConfigurationIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void systemPropertyOverridesAnEnvironmentVariable() throws Exception {
     Map<String, String> environment =
         Map.of("GLOMERS_CHALLENGE", "txn", "JAVA_TOOL_OPTIONS", "-Dglomers.challenge=unique-ids");
@@ -95,6 +100,7 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void propertiesWithHyphensAndNestedNamesAreAcceptedAsEnvironmentVariables() throws Exception {
     Map<String, String> variables =
         Map.of(
@@ -127,6 +133,7 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void misspelledEnvironmentVariableIsRejectedWithASuggestion() throws Exception {
     String name = "GLOMERS_KAFKA_REPLICATED_ACK";
     for (String[] command : new String[][] {{node("5c-kafka").toString()}, glomers("parts")}) {
@@ -141,6 +148,7 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void misspelledPropertyInAPartsFileStopsBothTheNodeAndTheSimulation() throws Exception {
     Path copy = copyBuild("copy");
     Path file = copy.resolveSibling("config/application-1-echo.properties");
@@ -157,6 +165,7 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void missingConfigurationDirectoryIsReportedInOneLine() throws Exception {
     Path standalone = Files.move(copyBuild("copy"), workDirectory.resolve("standalone"));
     Files.move(standalone.resolve("quarkus-app/config"), workDirectory.resolve("gone"));
@@ -166,6 +175,7 @@ class ConfigurationIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void quarkusProfileSelectsThePartUnlessAnArgumentDoes() throws Exception {
     Map<String, String> variable = Map.of("QUARKUS_PROFILE", "1-echo");
     assertEchoesQuietly(run(variable, INIT + ECHO, glomers("node")));
@@ -175,6 +185,7 @@ class ConfigurationIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void profileSystemPropertyOverridesTheProfileVariable() throws Exception {
     Map<String, String> variable = Map.of("QUARKUS_PROFILE", "1-echo");
     String jar = TARGET.resolve("quarkus-app/quarkus-run.jar").toString();

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,6 +53,7 @@ class ControlCharactersIT {
   }
 
   @Test
+  @Tag("long")
   void controlCharactersInAMergedSweepLineAreEscaped() throws Exception {
     Result result = glomers(Map.of(), SWEEP_LINE, List.of("merge", "-"));
     assertThat(result.status()).as(result.err()).isOne();
@@ -59,6 +61,7 @@ class ControlCharactersIT {
   }
 
   @Test
+  @Tag("long")
   void controlCharactersInASavedFailureAreEscaped() throws Exception {
     String saved = "{\"part\":\"1-echo\",\"seed\":1,\"options\":{},\"anomaly\":\"" + CLEAR + "\"}";
     Files.writeString(directory.resolve("failure.json"), saved);
@@ -67,6 +70,7 @@ class ControlCharactersIT {
   }
 
   @Test
+  @Tag("long")
   void controlCharactersInTheLogOfOurOwnNodeAreEscaped() throws Exception {
     String message = "{\"src\":\"c" + CLEAR + "\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\"}}\n";
     Result result = glomers(Map.of(), message, List.of("node", "1"));
@@ -74,6 +78,7 @@ class ControlCharactersIT {
   }
 
   @Test
+  @Tag("long")
   void coloredOutputContainsOnlyOurOwnEscapeSequences() throws Exception {
     Map<String, String> forceColors = Map.of("CLICOLOR_FORCE", "1");
     assertThat(glomers(forceColors, SWEEP_LINE, List.of("merge", "-")).out())

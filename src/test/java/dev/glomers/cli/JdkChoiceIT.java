@@ -10,6 +10,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,7 @@ class JdkChoiceIT {
   }
 
   @Test
+  @Tag("long")
   void eachJdkBehindAShimGetsItsOwnCachedClassArchive() throws Exception {
     Path first = fakeJdk("first", "25.0.1");
     Path second = fakeJdk("second", "25.0.1");
@@ -84,6 +86,7 @@ class JdkChoiceIT {
   }
 
   @Test
+  @Tag("long")
   void jdkUpgradedInPlaceGetsANewClassArchive() throws Exception {
     Path jdk = fakeJdk("jdk", "25.0.1");
     variables.put("JAVA_HOME", jdk.toString());

@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import dev.glomers.Suite;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dkill.seed=7} to vary the requests and the kills.
  */
 class KillIT {
-  private static final int ROUNDS = Integer.getInteger("kill.rounds", 5);
+  private static final int ROUNDS = Integer.getInteger("kill.rounds", Suite.choose(2, 5));
   private static final long SEED = Long.getLong("kill.seed", 1);
   private static final int KEYS = 3;
   private static final int MAX_BURST_SIZE = 200;
@@ -226,6 +228,7 @@ class KillIT {
   }
 
   @Test
+  @Tag("long")
   void acknowledgedLogMessagesKeepTheirOffsetsAfterSigkill() throws IOException {
     LogClient client = new LogClient();
     killAndRestartRepeatedly("5a-kafka", client);
@@ -237,6 +240,7 @@ class KillIT {
    * test. An {@code init} with id 0 marks the beginning of a new test.
    */
   @Test
+  @Tag("long")
   void journalInTheDefaultDirectorySurvivesAKillButNotTheStartOfAnotherTest() throws IOException {
     String read = "\"type\":\"read\",\"key\":1";
     assertThat(startAndCall(0, "c0", "\"type\":\"write\",\"key\":1,\"value\":7").type())
@@ -261,6 +265,7 @@ class KillIT {
   private record ErrorBody(int code) {}
 
   @Test
+  @Tag("long")
   void fullDiskRejectsSendsButPollsKeepWorkingAndNothingIsLost() throws IOException {
     LogClient client = new LogClient();
     int rejectedSends = 0;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class LauncherIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void launcherPrintsTheVersionOfTheBuild() throws Exception {
     assertThat(run(Map.of(), "", glomers("--version")).out())
         .startsWith("glomers " + System.getProperty("build.version"));
@@ -67,6 +69,7 @@ class LauncherIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void nodeStartsFromAPathWithSpacesAndCommas() throws Exception {
     assertEchoesQuietly(
         run(Map.of(), INIT + ECHO, copyBuild("a, b %20").resolve("nodes/1-echo").toString()));
@@ -83,6 +86,7 @@ class LauncherIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void launcherResolvesChainedLinksWithAReadlinkThatHasNoOptions() throws Exception {
     Path readlink = Files.writeString(workDirectory.resolve("readlink"), READLINK_WITHOUT_OPTIONS);
     assertThat(readlink.toFile().setExecutable(true)).isTrue();
@@ -94,6 +98,7 @@ class LauncherIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void nodeStartsFromANonAsciiPathInThePosixLocale() throws Exception {
     Map<String, String> posix = Map.of("LC_ALL", "POSIX");
     copyBuild("copy");
@@ -108,6 +113,7 @@ class LauncherIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void unusableClassArchiveIsSilentlyIgnored() throws Exception {
     Path copy = copyBuild("copy");
     Path archive = copy.resolve("quarkus-app/glomers.jsa");
@@ -121,6 +127,7 @@ class LauncherIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void launcherUsesJavaFromThePathIfJavaHomeIsEmpty() throws Exception {
     String path = Path.of(java()).getParent() + ":" + System.getenv("PATH");
     assertEchoesQuietly(
@@ -141,6 +148,7 @@ class LauncherIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void targetDirectoryWorksWhenMovedOutOfTheProject() throws Exception {
     Path standalone = Files.move(copyBuild("copy"), workDirectory.resolve("standalone"));
     assertEchoesQuietly(run(Map.of(), INIT + ECHO, standalone.resolve("nodes/1-echo").toString()));
@@ -164,6 +172,7 @@ class LauncherIT extends LauncherFixture {
     "glomers test 1 --watch --port 70000, 'from 0 to 65535, but got: 70000'",
     "nodes/1-echo surplus, unexpected argument: surplus",
   })
+  @Tag("long")
   void invalidArgumentsAreReportedInOneLine(String line, String expectedMessage) throws Exception {
     String[] command = line.split(" ", -1);
     command[0] = TARGET.resolve(command[0]).toString();

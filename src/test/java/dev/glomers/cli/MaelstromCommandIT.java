@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void maelstromInheritsTheUsersLocale() throws Exception {
     Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho \"$LC_ALL\" >> calls\n");
     glomers(Map.of("LC_ALL", "POSIX"), "maelstrom", "1");
@@ -70,6 +72,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void extraFlagsFollowTheOfficialFlags() throws Exception {
     prepareValidResults(0.98, 10, 10);
     glomers("maelstrom", "1-echo", "--", "--rate", "7");
@@ -77,6 +80,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void validRunOverAPerformanceLimitFails() throws Exception {
     prepareValidResults(0.98, 10, 10);
     Result result = glomers(Map.of("GLOMERS_PART_LIMIT_MSGS_PER_OP", "0.5"), "maelstrom", "1");
@@ -86,6 +90,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void runThatMissesAPerformanceGoalFailsOnlyWithTheGoalsOption() throws Exception {
     prepareValidResults(0.98, 10, 10);
     Map<String, String> goal = Map.of("GLOMERS_PART_GOAL_MSGS_PER_OP", "0.5");
@@ -94,6 +99,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void runWhosePartitionsDropNoMessageIsAttemptedThreeTimesAndThenLabeled() throws Exception {
     prepareValidResults(0.98, 10, 10);
     Result result = glomers("maelstrom", "2");
@@ -103,6 +109,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void runWhosePartitionsDropMessagesIsNotRepeated() throws Exception {
     prepareValidResults(0.98, 10, 4);
     Result result = glomers("maelstrom", "2");
@@ -122,6 +129,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void runWithoutResultsPrintsTheEndOfMaelstromsOutput() throws Exception {
     Result result = glomers("maelstrom", "1");
     assertThat(result.out()).contains("no result");
@@ -130,6 +138,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void errorForAMissingMaelstromSaysWhereToDownloadIt() throws Exception {
     Result result = glomers("maelstrom", "1", "--maelstrom", "nowhere");
     assertThat(result.err()).contains("0.2.4", "https://github.com/jepsen-io/maelstrom");
@@ -138,6 +147,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void serveReportsAPortInUseInOneLine() throws Exception {
     try (ServerSocket occupied = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String port = Integer.toString(occupied.getLocalPort());
@@ -148,6 +158,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void terminatingServeAlsoTerminatesMaelstrom() throws Exception {
     Files.writeString(directory.resolve("maelstrom"), "#!/bin/sh\necho $$ > pid\nexec sleep 100\n");
     Process glomers = start(Map.of(), "serve", "--maelstrom", ".", "--port", "0");

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Runs the commands that the manual prints, and compares their output with the manual's. Pages that
  * list source files need a Maven build first, so {@link OwnProjectIT} covers those pages.
  */
+@Tag("long")
 class ManualIT {
   @TempDir Path directory;
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class NodeEnvironmentIT {
    * relative to the link's own path.
    */
   @Test
+  @Tag("long")
   void symbolicLinkToABinaryIsStartedWithoutResolvingIt() throws Exception {
     Path bin = Files.createDirectories(directory.resolve("venv/bin"));
     Path link = Files.createSymbolicLink(bin.resolve("python3"), Path.of("/bin/bash"));
@@ -39,6 +41,7 @@ class NodeEnvironmentIT {
 
   @ParameterizedTest
   @CsvSource({"unset LC_ALL, ''", "export LC_ALL=, LC_ALL=", "export LC_ALL=POSIX, LC_ALL=POSIX"})
+  @Tag("long")
   void nodeInheritsTheUsersLocale(String setup, String expected) throws Exception {
     Path node = node("env | grep LC_ALL");
     assertThat(reportOf(setup + "; \"$1\" test 1 --shrink 0s --bin \"$2\"", node).strip())

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Builds one Maven project from all files that the manual lists, and runs the commands of the pages
  * that list them.
  */
+@Tag("long")
 class OwnProjectIT {
   private static final String VERSION = System.getProperty("build.version");
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +65,7 @@ class PackageIT {
   }
 
   @Test
+  @Tag("long")
   void distributionFindsAndTestsAUserDefinedPart() throws Exception {
     Files.writeString(
         Files.createDirectory(workDirectory.resolve("one's parts"))
@@ -82,6 +84,7 @@ class PackageIT {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void firstStartCreatesAClassArchiveThatTheSecondStartUses() throws Exception {
     variables.put("XDG_CACHE_HOME", workDirectory.resolve("cache").toString());
     variables.put("GLOMERS_DURABILITY", "disk");

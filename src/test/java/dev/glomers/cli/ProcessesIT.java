@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the packaged {@code glomers test} on real echo node processes, correct and faulty. */
@@ -32,6 +33,7 @@ class ProcessesIT {
   }
 
   @Test
+  @Tag("long")
   void correctNodeIsValid() throws Exception {
     Process process = start(Behavior.CORRECT, "--time-limit", "1", "--json");
     assertThat(output(process)).contains("\"test\":\"echo\"", "\"valid\":true");
@@ -48,6 +50,7 @@ class ProcessesIT {
   }
 
   @Test
+  @Tag("long")
   void nodeThatRejectsInitGivesStatus2() throws Exception {
     Process process = start(Behavior.REFUSES_INIT);
     assertThat(output(process)).contains("n0 did not accept init: not me");

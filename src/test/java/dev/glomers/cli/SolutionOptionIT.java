@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.cli.Shell.Result;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class SolutionOptionIT {
   }
 
   @Test
+  @Tag("long")
   void testPassesTheSolutionToItsNodeProcesses() throws Exception {
     Result result =
         glomers(
@@ -44,6 +46,7 @@ class SolutionOptionIT {
   }
 
   @Test
+  @Tag("long")
   void savedFailureKeepsItsSolutionUnlessTheReplayNamesAnother() throws Exception {
     glomers("simulate 3c --solution textbook-flooding --save lost.json");
 
@@ -52,6 +55,7 @@ class SolutionOptionIT {
   }
 
   @Test
+  @Tag("long")
   void allMeansThePartsThatHaveATextbookSolution() throws Exception {
     Result result = glomers("simulate all --solution textbook --time-limit 1 --rate 20");
 
@@ -69,6 +73,7 @@ class SolutionOptionIT {
         "maelstrom 3c --solution flooding | did you mean textbook-flooding?",
         "test 3c --solution textbook --bin true | give only one of them"
       })
+  @Tag("long")
   void unusableSolutionIsRefused(String arguments, String message) throws Exception {
     Result result = glomers(arguments);
 

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,6 +39,7 @@ class StandardStreamsIT extends LauncherFixture {
     "QUARKUS_BANNER_ENABLED, true",
     "QUARKUS_LOG_CONSOLE_STDERR, false",
   })
+  @Tag("long")
   void nodeWritesOnlyProtocolMessagesToStdoutInAnyEnvironment(String name, String value)
       throws Exception {
     Map<String, String> environment = Map.of(name, value, "QUARKUS_LOG_LEVEL", "DEBUG");
@@ -55,6 +57,7 @@ class StandardStreamsIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void tableAndReportAreIdenticalInEveryLocale() throws Exception {
     String[] command =
         glomers("simulate", "1", "--report", workDirectory.resolve("r.html").toString());
@@ -68,6 +71,7 @@ class StandardStreamsIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void nodeStartedWithClosedStdinExitsQuietly() throws Exception {
     Result result = run(Map.of(), "", "sh", "-c", "exec \"$0\" <&-", node("1-echo").toString());
     assertThat(result).isEqualTo(new Result(0, "", ""));
@@ -101,6 +105,7 @@ class StandardStreamsIT extends LauncherFixture {
 
   @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
+  @Tag("long")
   void unwritableStdoutIsReportedInOneLine() throws Exception {
     for (String output : List.of(">/dev/full", ">&-")) {
       String script = "exec \"$@\" " + output;
@@ -114,6 +119,7 @@ class StandardStreamsIT extends LauncherFixture {
 
   @ParameterizedTest
   @CsvSource({"1, 0", "1 --budget 1h --json, 0", "3a --nemesis kill --nemesis-interval 1, 1"})
+  @Tag("long")
   void brokenPipeOnStdoutDoesNotChangeTheExitStatus(String arguments, int status) throws Exception {
     Path err = workDirectory.resolve("err");
     Process process =
@@ -127,6 +133,7 @@ class StandardStreamsIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void sweepStoppedBySigtermReportsHowManySeedsRan() throws Exception {
     Path err = workDirectory.resolve("err");
     Process process =

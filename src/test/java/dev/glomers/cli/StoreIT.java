@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the packaged {@code test} and {@code serve} share the store of their directory. */
@@ -34,6 +35,7 @@ class StoreIT extends LauncherFixture {
   }
 
   @Test
+  @Tag("long")
   void interruptedRunBecomesTheLatestSoThatNoScriptReadsOlderResults() throws Exception {
     String interruptsGlomers = "kill -TERM $PPID; cat >/dev/null";
 

@@ -7,6 +7,7 @@ import dev.glomers.Tool;
 import dev.glomers.cli.sweep.TestText;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,11 +41,13 @@ class TerminalWidthIT {
   }
 
   @Test
+  @Tag("long")
   void variableOverridesTheTerminal() throws Exception {
     assertThat(widestLineInTerminalOf120Columns("COLUMNS=100 " + COMMAND)).isBetween(81, 100);
   }
 
   @Test
+  @Tag("long")
   void outputToAPipeHas80Columns() throws Exception {
     assertThat(widestLineInTerminalOf120Columns(COMMAND + " 2>&1 | cat")).isBetween(61, 80);
   }

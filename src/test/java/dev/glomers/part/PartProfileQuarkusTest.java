@@ -1,5 +1,6 @@
 package dev.glomers.part;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 @QuarkusTest
 @TestProfile(PartProfileQuarkusTest.Part3d.class)
+@Tag("long")
 class PartProfileQuarkusTest {
   private static final String PART_FILE = "config/application-3d-broadcast.properties";
 

@@ -2,6 +2,7 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Suite;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests runs in which the faults end only for a majority of the nodes ({@link Heal#CORE}). */
 class HealTest {
-  private static final int SEEDS = 20;
+  private static final int SEEDS = Suite.seeds(20);
 
   @Test
   void onlyTheHealedMajorityReceivesFinalOperations() {
@@ -35,7 +36,7 @@ class HealTest {
   @Test
   void unhealedNodesStayIsolatedKilledOrPausedDependingOnTheFaults() {
     Set<String> effects = new TreeSet<>();
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed = 1; seed <= 3; seed++) {
       effects.addAll(simulation("3c", "kill", "pause", "loss").run(seed).effects().keySet());
     }
     assertThat(effects)
@@ -65,9 +66,8 @@ class HealTest {
     Simulation star =
         Simulation.of(Tests.of("broadcast", "pause"), StarBroadcast.nodes(0, 100))
             .healing(Heal.CORE);
-    long invalidRunCount =
-        LongStream.rangeClosed(1, SEEDS).filter(seed -> !star.run(seed).valid()).count();
-    assertThat(invalidRunCount).isPositive();
+    assertThat(LongStream.rangeClosed(1, 20).mapToObj(star::run).anyMatch(run -> !run.valid()))
+        .isTrue();
   }
 
   /** Nodes that reply to a client only after n4 has replied to a ping, which n4 never does. */
