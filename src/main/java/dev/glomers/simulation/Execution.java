@@ -227,7 +227,7 @@ final class Execution {
     interventions.undoAll();
     nemesis.heal(healedNodes);
     if (isNetworkSlow()) {
-      world.network().endLatency();
+      world.network().minimizeLatency();
       clock.runUntil(clock.nowNanos() + world.network().nanosUntilDrained());
     }
     long recoveryNanos = Math.round(test.get(TestOption.RECOVERY) * NANOS_PER_SECOND);

@@ -7,8 +7,8 @@ import dev.glomers.simulation.workload.Workload;
  * Recognizes a test whose latency alone can make the clients of a correct node time out.
  *
  * <p>Such a latency counts as a fault, and it ends together with the other faults. The final
- * operations and the probes then run on a network without latency, so none of their failures has to
- * be excused.
+ * operations and the probes then run on a fast network, so none of their failures has to be
+ * excused.
  */
 final class SlowNetwork {
   /**

@@ -11,12 +11,14 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.ExcuseNodes.Add;
+import dev.glomers.simulation.ExcuseNodes.Heartbeat;
 import dev.glomers.simulation.ExcuseNodes.Read;
 import dev.glomers.simulation.workload.BrokenNodes.IncomingMessage;
 import dev.glomers.simulation.workload.BrokenNodes.Interceptor;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.workload.When;
 import dev.glomers.simulation.workload.transaction.TxnMessages.Txn;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -65,6 +67,19 @@ class ExcusesTest {
     assertThat(run.history().orElseThrow().operations())
         .anyMatch(operation -> operation.failedWith(ErrorCode.TIMEOUT));
     assertValid(run);
+  }
+
+  @Test
+  void nodesThatOnlyTheLatencyPacesAreValidAfterItHasEnded() {
+    NodeFactory pingPong =
+        collaborators ->
+            (cluster, on) -> {
+              new Echo().start(cluster, on);
+              on.message(Heartbeat.class, (src, ping) -> collaborators.bus().send(src, ping));
+              cluster.peers().forEach(peer -> collaborators.bus().send(peer, new Heartbeat()));
+            };
+    Simulation simulation = Simulation.of(test("echo", 2).latency(1000).build(), pingPong);
+    assertValid(simulation.recovering(Duration.ofSeconds(1)).run(1));
   }
 
   @Test

@@ -207,9 +207,13 @@ public final class Network {
     return packetCount == deliveredPacketCount + droppedPacketCount + inFlightCount;
   }
 
-  /** Removes the latency of all later messages. The packets in flight stay as slow as they are. */
-  public void endLatency() {
-    latency = LatencyDistribution.of("constant", 0);
+  /**
+   * Lowers the latency of all later messages to 1 ms. The packets in flight stay as slow as they
+   * are. With no latency at all, nodes that answer each other's messages at once would stop the
+   * virtual clock.
+   */
+  public void minimizeLatency() {
+    latency = LatencyDistribution.of("constant", 1);
   }
 
   /** Returns the time from now until every packet that is in flight is due. */
