@@ -1,4 +1,5 @@
-# Runs new seeds of all parts every night, on several machines, under more faults than the official tests have.
+# Every night, runs the long profile of the tests, and new seeds of all parts on several machines,
+# under more faults than the official tests have.
 name: nightly
 on:
   schedule:
@@ -7,6 +8,25 @@ on:
 permissions:
   contents: read
 jobs:
+  long-profile:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: actions/setup-go@v6
+        with:
+          go-version: stable
+          cache: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - run: bash .ci/run -Plong
+
   sweep:
     runs-on: ubuntu-latest
     timeout-minutes: 60

@@ -25,7 +25,7 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but the pom's version is $version"
             exit 1
           fi
-      - run: ./mvnw verify -Dpage
+      - run: ./mvnw verify -Dpage -Plong
       - uses: actions/upload-artifact@v7
         with:
           name: java
@@ -58,7 +58,7 @@ jobs:
           path: ${{ runner.temp }}
       - name: Take the page, which the package then holds
         run: mkdir target && cp "$RUNNER_TEMP/glomers.html" target/
-      - run: ./mvnw verify -Dnative
+      - run: ./mvnw verify -Dnative -Plong
       - run: mv target/glomers-*.tar.gz "glomers-${GITHUB_REF_NAME#v}-${{ matrix.platform }}.tar.gz"
       - uses: actions/upload-artifact@v7
         with:
