@@ -42,6 +42,9 @@
     <quarkus.test.exclude-tags>long,slow</quarkus.test.exclude-tags>
     <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
 
+    <!-- The files that Spotless formats. .ci/lint names only those that have changed. -->
+    <format.files>src/*/java/**/*.java</format.files>
+
     <!-- The profile selected-tests changes these -->
     <test.parallel>true</test.parallel>
     <quarkus-test.phase>test</quarkus-test.phase>
@@ -356,9 +359,7 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <includes>
-              <include>src/*/java/**/*.java</include>
-            </includes>
+            <includes>${format.files}</includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
@@ -408,9 +409,9 @@
       </properties>
     </profile>
 
-    <!-- .ci/lint runs this profile. It checks the format, and compiles all Java files once more with
-         Error Prone. That takes several times as long as javac alone, so it is no step of the
-         build, and has a directory of its own in order to run beside the tests. -->
+    <!-- .ci/lint runs this profile, and lists the files to check in lint.source and lint.tests. It
+         compiles them with Error Prone, which takes several times as long as javac alone. It is
+         therefore no step of the build, and has its own directory in order to run beside one. -->
     <profile>
       <id>lint</id>
       <properties>
@@ -426,6 +427,16 @@
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/src/browser/java</root>
+                <root>${project.basedir}/src/test/java</root>
+                <root>${project.basedir}/src/fixtures/java</root>
+                <root>${project.basedir}/src/browser-test/java</root>
+              </compileSourceRoots>
+              <!-- Of the files that are not listed, javac reads only the declarations -->
+              <implicit>none</implicit>
+              <useIncrementalCompilation>false</useIncrementalCompilation>
               <proc>none</proc>
               <compilerArgs>
                 <!-- Any warning of Error Prone or javac is a failure. The lint categories are listed
@@ -455,11 +466,7 @@
                 <!-- This is testCompile too, because src/browser needs TeaVM from the test scope -->
                 <id>lint-source</id>
                 <configuration>
-                  <compileSourceRoots>
-                    <root>${project.basedir}/src/main/java</root>
-                    <root>${project.basedir}/src/browser/java</root>
-                  </compileSourceRoots>
-                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <testIncludes>${lint.source}</testIncludes>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone} -Xep:NullAway:ERROR</arg>
                   </compilerArgs>
@@ -468,11 +475,7 @@
               <execution>
                 <id>lint-tests</id>
                 <configuration>
-                  <compileSourceRoots>
-                    <root>${project.basedir}/src/test/java</root>
-                    <root>${project.basedir}/src/fixtures/java</root>
-                    <root>${project.basedir}/src/browser-test/java</root>
-                  </compileSourceRoots>
+                  <testIncludes>${lint.tests}</testIncludes>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone} -Xep:NullAway:OFF</arg>
                   </compilerArgs>
@@ -526,6 +529,7 @@
       <properties>
         <teavm.version>0.16.0</teavm.version>
         <playwright.version>1.64.0</playwright.version>
+        <build-page>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn512m -XX:MetaspaceSize=128m -classpath %classpath dev.glomers.browser.BuildPage</build-page>
         <!-- Its sources are compiled with the tests, so that TeaVM stays out of the application -->
         <maven.test.skip>false</maven.test.skip>
       </properties>
@@ -578,6 +582,21 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <!-- TeaVM needs one core for over a minute, so it runs beside the unit tests -->
+                <id>start-page</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <async>true</async>
+                  <executable>${java.home}/bin/java</executable>
+                  <classpathScope>test</classpathScope>
+                  <commandlineArgs>${build-page}</commandlineArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Waits for that process. If it has failed, this one fails in the same way. -->
                 <id>page</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -586,7 +605,7 @@
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>-XX:TieredStopAtLevel=1 -classpath %classpath dev.glomers.browser.BuildPage</commandlineArgs>
+                  <commandlineArgs>${build-page}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

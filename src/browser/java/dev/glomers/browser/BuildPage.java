@@ -1,11 +1,15 @@
 package dev.glomers.browser;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.glomers.page.VisualizerHtml;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
 import java.io.File;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,13 +28,31 @@ import org.teavm.vm.TeaVMOptimizationLevel;
  * The build step that writes {@code target/glomers.html}. TeaVM compiles {@link Simulator} to
  * WebAssembly, from the same classes that run on the JVM. The result is embedded in the visualizer,
  * together with TeaVM's loader script and the configuration of all parts.
+ *
+ * <p>A build starts this program twice: in the background before the unit tests, and again when it
+ * needs the page. The second process waits for the first, and does nothing if that one succeeded.
  */
 public final class BuildPage {
   private static final String LOADER_SCRIPT = "/org/teavm/backend/wasm/wasm-gc-runtime.min.js";
 
+  private static final Path PAGE = Path.of("target/glomers.html");
+  private static final Path LOCK = Path.of("target/glomers.html.lock");
+
+  /** Every build writes this file before it starts this program. */
+  private static final Path VERSION = Path.of("target/classes/dev/glomers/part/version.txt");
+
   private BuildPage() {}
 
   public static void main(String... unused) throws Exception {
+    try (FileChannel channel = FileChannel.open(LOCK, CREATE, WRITE)) {
+      channel.lock();
+      if (PAGE.toFile().lastModified() <= VERSION.toFile().lastModified()) {
+        writePage();
+      }
+    }
+  }
+
+  private static void writePage() throws Exception {
     for (String use : MapperUsage.ofChallenges().describe()) {
       System.err.println(
           "[WARNING] "
@@ -45,7 +67,7 @@ public final class BuildPage {
         Objects.requireNonNull(TeaVMTool.class.getResourceAsStream(LOADER_SCRIPT))) {
       String loader = new String(in.readAllBytes(), StandardCharsets.UTF_8);
       Files.writeString(
-          Path.of("target/glomers.html"),
+          PAGE,
           VisualizerHtml.withSimulator(
               allParts, compileSimulator(), loader + "\nvar config = " + Json.of(partTableJson)));
     }

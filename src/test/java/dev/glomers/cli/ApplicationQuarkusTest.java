@@ -1,12 +1,12 @@
 package dev.glomers.cli;
 
-import org.junit.jupiter.api.Tag;
 import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the commands whose outcome depends on how the main method starts Quarkus. */

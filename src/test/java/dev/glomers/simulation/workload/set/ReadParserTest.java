@@ -114,7 +114,7 @@ class ReadParserTest {
 
   @Test
   void jepsenHistoryKeepsDuplicateAndInvalidValues() {
-    assertThat(parse("[2,1,2,'x',-1]").toJepsenValue()).containsExactly(1, 2, 2, "x", -1);
+    assertThat(parse("[2,1,2,'x',-1]").toJepsenValue()).containsExactly(1, 2, 2, "x", -1L);
     assertThat(parse("[2,1]").toJepsenValue()).containsExactly(1, 2);
   }
 
