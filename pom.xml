@@ -22,9 +22,10 @@
     <jmh.version>1.37</jmh.version>
     <commonmark.version>0.33.0</commonmark.version>
 
-    <!-- JVM options for tests, which expect messages in English. The C2 compiler is told to start
-         late and inline little, because in a short test run it would cost more than it saves. -->
-    <argLine>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000 -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
+    <!-- The quick suite ends before the JVM's optimizing compiler would pay off -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</test.jit>
+    <!-- JVM options for tests, which expect messages in English -->
+    <argLine>${test.jit} -XX:MetaspaceSize=256m -XX:+UseSerialGC -Xmn256m -Duser.language=en -Duser.country=US -Djava.util.logging.manager=org.jboss.logmanager.LogManager -Djqwik.database=target/jqwik-database -Djqwik.tries.default=${property.tries} -Dsuite.long=${suite.long}</argLine>
 
     <!-- These orders start the slowest test classes first, so that all cores finish together -->
     <surefire.runOrder>reversealphabetical</surefire.runOrder>
@@ -41,6 +42,10 @@
          skips the tests that simulate most, as well as the integration tests. -->
     <quarkus.test.exclude-tags>long,slow</quarkus.test.exclude-tags>
     <quarkus.test.exclude-pattern>.*(IT|SimulationTest|[.](Broadcast|Durability|Faults|Heal|PlantedBugs|Processes)Test)</quarkus.test.exclude-pattern>
+
+    <!-- Quarkus builds the application for each test class that it finds, even if a tag excludes
+         the class. The quick suite therefore names its one such class. -->
+    <quarkus-test.classes>**/SameAsArcQuarkusTest.java</quarkus-test.classes>
 
     <!-- The files that Spotless formats. .ci/lint names only those that have changed. -->
     <format.files>src/*/java/**/*.java</format.files>
@@ -323,7 +328,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>**/*QuarkusTest.java</include>
+                <include>${quarkus-test.classes}</include>
               </includes>
               <argLine>@{argLine} -XX:TieredStopAtLevel=1</argLine>
             </configuration>
@@ -406,6 +411,9 @@
         <excludedGroups/>
         <suite.long>true</suite.long>
         <property.tries>300</property.tries>
+        <quarkus-test.classes>**/*QuarkusTest.java</quarkus-test.classes>
+        <!-- The optimizing compiler starts late and inlines little, or it would cost more than it saves -->
+        <test.jit>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=500 -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000 -XX:Tier4BackEdgeThreshold=160000</test.jit>
       </properties>
     </profile>
 

@@ -6,12 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quarkus.test.junit.main.Launch;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the commands whose outcome depends on how the main method starts Quarkus. */
 @QuarkusMainTest
-@Tag("long")
 class ApplicationQuarkusTest {
   @Test
   @Launch({"config", "3d", "-Dglomers.gossip.guard=7ms"})

@@ -113,6 +113,7 @@ class ConfigurationIT extends LauncherFixture {
 
   @Test
   @DisabledIf(Shell.NATIVE)
+  @Tag("long")
   void invalidPropertyStopsTheNodeWithAOneLineError() throws Exception {
     Map<String, String> partByProperty =
         Map.of(

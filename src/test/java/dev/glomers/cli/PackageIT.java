@@ -41,6 +41,7 @@ class PackageIT {
 
   /** With a native executable, this test also detects missing reflection metadata and resources. */
   @Test
+  @Tag("long")
   void distributionSimulatesEveryPartAndWritesReports() throws Exception {
     assertThat(
             shell.output(
@@ -55,6 +56,13 @@ class PackageIT {
                 "r.html"))
         .contains("1-echo", "txn-list-append");
     assertThat(workDirectory).isDirectoryContaining("glob:**1-echo.html");
+  }
+
+  @Test
+  void distributionSimulatesAPartAndWritesItsReport() throws Exception {
+    assertThat(shell.output(GLOMERS, "simulate", "1", "--time-limit", "1", "--report", "r.html"))
+        .contains("1-echo", "valid");
+    assertThat(workDirectory.resolve("r.html")).isNotEmptyFile();
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.glomers.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.Suite;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import java.io.IOException;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,8 +67,15 @@ class GuidesTest {
     assertThat(guide.runWith("").anomalyKinds()).isEmpty();
   }
 
+  /** Returns all guides in the long profile, and every fifth in the quick suite. */
+  static Stream<Guide> sampledGuides() throws IOException {
+    List<Guide> all = guides();
+    int stride = Suite.choose(5, 1);
+    return IntStream.range(0, all.size()).filter(i -> i % stride == 0).mapToObj(all::get);
+  }
+
   @ParameterizedTest
-  @MethodSource("guides")
+  @MethodSource("sampledGuides")
   void suggestionComesTrue(Guide guide) {
     JsonNode suggestion = guide.suggestion();
     String promise = suggestion.get("action").asText() + " " + suggestion.get("outcome").asText();

@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.Test;
  */
 @QuarkusTest
 @TestProfile(PartProfileQuarkusTest.Part3d.class)
-@Tag("long")
 class PartProfileQuarkusTest {
   private static final String PART_FILE = "config/application-3d-broadcast.properties";
 

@@ -37,7 +37,7 @@ class PartsSimulationTest {
   @MethodSource("parts")
   void solutionPassesItsOfficialTestsWithinThePerformanceLimits(Part part) {
     for (OfficialTest test : part.tests()) {
-      Simulation simulation = Simulation.of(part, Tests.affordable(test));
+      Simulation simulation = Simulation.of(part, Tests.affordable(part, test));
       for (int seed = 0; seed < OFFICIAL_SEEDS; seed++) {
         Run run = simulation.run(seed);
         assertThat(run.anomalies()).as("seed %d", seed).isEmpty();

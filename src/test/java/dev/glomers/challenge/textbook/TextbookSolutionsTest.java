@@ -44,7 +44,7 @@ class TextbookSolutionsTest {
   @MethodSource("officialParts")
   void solutionPassesItsOfficialTestsWithinTheLimits(Part part) {
     for (OfficialTest test : part.tests()) {
-      Run run = Simulation.of(part, Tests.affordable(test)).run(1);
+      Run run = Simulation.of(part, Tests.affordable(part, test)).run(1);
 
       assertThat(run.anomalies()).isEmpty();
       assertThat(run.measured().overLimit(part.limit())).isEmpty();
