@@ -227,7 +227,11 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target>
+              <target xmlns:if="ant:if">
+                <!-- Waits for the page that the profile of that name builds in the background -->
+                <java if:set="page.jvm" classname="dev.glomers.browser.BuildPage" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                  <jvmarg line="${page.jvm}"/>
+                </java>
                 <delete file="target/${project.build.finalName}.tar.gz"/>
                 <!-- Without the class archive, which fits only this JDK and this path -->
                 <tar destfile="target/${project.build.finalName}.tar.gz" compression="gzip" longfile="posix">
@@ -537,7 +541,7 @@
       <properties>
         <teavm.version>0.16.0</teavm.version>
         <playwright.version>1.64.0</playwright.version>
-        <build-page>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmn512m -XX:MetaspaceSize=128m -classpath %classpath dev.glomers.browser.BuildPage</build-page>
+        <page.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -Xmn512m -XX:MetaspaceSize=128m</page.jvm>
         <!-- Its sources are compiled with the tests, so that TeaVM stays out of the application -->
         <maven.test.skip>false</maven.test.skip>
       </properties>
@@ -590,7 +594,8 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <!-- TeaVM needs one core for over a minute, so it runs beside the unit tests -->
+                <!-- TeaVM needs one core for over a minute, so it runs in the background, whenever
+                     the tests and the packaging leave a core idle -->
                 <id>start-page</id>
                 <phase>process-test-classes</phase>
                 <goals>
@@ -598,22 +603,9 @@
                 </goals>
                 <configuration>
                   <async>true</async>
-                  <executable>${java.home}/bin/java</executable>
+                  <executable>nice</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>${build-page}</commandlineArgs>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- Waits for that process. If it has failed, this one fails in the same way. -->
-                <id>page</id>
-                <phase>prepare-package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <commandlineArgs>${build-page}</commandlineArgs>
+                  <commandlineArgs>"${java.home}/bin/java" ${page.jvm} -classpath %classpath dev.glomers.browser.BuildPage</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -88,6 +88,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void logShowsWhichEntriesAreAcknowledgedPolledAndCommitted() {
     open(
         "5a",
@@ -129,6 +130,7 @@ class PicturesIT {
   }
 
   @Test
+  @Tag("long")
   void writesOfATransactionLightUpTogetherWhenAPartitionHeals() {
     open("6c", "3.1 cut n0 n1", "3.2 ask n0 " + TWO_WRITES, "4 mend n0 n1", "7 kill n1");
     goTo(6.9);

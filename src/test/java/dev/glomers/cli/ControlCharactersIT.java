@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Checks that a terminal escape sequence from a node or a file is printed as harmless text, on both
  * stdout and stderr.
  */
+@Tag("long")
 class ControlCharactersIT {
   private static final String ESC = "\033";
 
@@ -53,7 +54,6 @@ class ControlCharactersIT {
   }
 
   @Test
-  @Tag("long")
   void controlCharactersInAMergedSweepLineAreEscaped() throws Exception {
     Result result = glomers(Map.of(), SWEEP_LINE, List.of("merge", "-"));
     assertThat(result.status()).as(result.err()).isOne();
@@ -61,7 +61,6 @@ class ControlCharactersIT {
   }
 
   @Test
-  @Tag("long")
   void controlCharactersInASavedFailureAreEscaped() throws Exception {
     String saved = "{\"part\":\"1-echo\",\"seed\":1,\"options\":{},\"anomaly\":\"" + CLEAR + "\"}";
     Files.writeString(directory.resolve("failure.json"), saved);
@@ -70,7 +69,6 @@ class ControlCharactersIT {
   }
 
   @Test
-  @Tag("long")
   void controlCharactersInTheLogOfOurOwnNodeAreEscaped() throws Exception {
     String message = "{\"src\":\"c" + CLEAR + "\",\"dest\":\"n0\",\"body\":{\"type\":\"echo\"}}\n";
     Result result = glomers(Map.of(), message, List.of("node", "1"));
@@ -78,7 +76,6 @@ class ControlCharactersIT {
   }
 
   @Test
-  @Tag("long")
   void coloredOutputContainsOnlyOurOwnEscapeSequences() throws Exception {
     Map<String, String> forceColors = Map.of("CLICOLOR_FORCE", "1");
     assertThat(glomers(forceColors, SWEEP_LINE, List.of("merge", "-")).out())

@@ -119,6 +119,7 @@ class MaelstromCommandIT {
   }
 
   @Test
+  @Tag("long")
   void invalidRunNamesTheFailedCheckerAndTheResultsDirectory() throws Exception {
     Files.writeString(
         directory.resolve("results.edn"), "{:workload {:valid? false :lost (3)} :valid? false}");

@@ -50,7 +50,11 @@ class ProcessesTest {
             })) {
       return Simulation.of(test, platform).run(1, trace);
     } finally {
-      assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive)).isEmpty();
+      // Other test classes start other programs meanwhile.
+      assertThat(ProcessHandle.current().descendants())
+          .map(process -> process.info().commandLine().orElse(""))
+          .noneMatch(
+              line -> line.contains(EchoProgram.class.getName()) || line.endsWith("sleep 1000"));
     }
   }
 
