@@ -379,6 +379,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void linkFromAnEarlierReleaseStillOpens() throws IOException {
     tab.open(
         Files.readString(RELEASED.resolve("watch-address.txt")).strip().replaceFirst(".*#", ""));
@@ -398,6 +399,7 @@ class PageIT {
   }
 
   @Test
+  @Tag("long")
   void htmlReportShowsTheVerdictAnomaliesFiguresAndEvents() throws Exception {
     Path report = directory.resolve("report.html");
     startGlomers("simulate", "--replay", RELEASED + "/failure.json", "--report", report.toString())

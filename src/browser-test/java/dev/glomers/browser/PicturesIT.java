@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the pictures of the data against short runs whose requests the tests choose. */
 @Requires(Tool.CHROMIUM)
+@Tag("long")
 class PicturesIT {
   /** Address options for a run in which only the injected requests and faults happen. */
   private static final String NO_WORKLOAD = "&v=2&rate=0&latency=50&nemesis=none&time-limit=6";
@@ -88,7 +89,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void logShowsWhichEntriesAreAcknowledgedPolledAndCommitted() {
     open(
         "5a",
@@ -109,7 +109,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void logMarksTwoMessagesThatGotTheSameOffset() {
     open(
         "5b&solution=textbook-local-log",
@@ -120,7 +119,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void commitsOfTheWorkloadAppearAndALongStoredLogIsSummarized() {
     tab.page.setViewportSize(390, 844);
     tab.open("part=5b&solution=textbook&v=2&rate=50&time-limit=1&key-count=1&at=0");
@@ -130,7 +128,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void writesOfATransactionLightUpTogetherWhenAPartitionHeals() {
     open("6c", "3.1 cut n0 n1", "3.2 ask n0 " + TWO_WRITES, "4 mend n0 n1", "7 kill n1");
     goTo(6.9);
@@ -146,7 +143,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void transactionIsHalfVisibleIfOneOfItsSeparatelyReplicatedWritesIsLost() {
     open("6b&solution=textbook-replicated-txn", "3.1 lose n0 n1", "3.2 ask n0 " + TWO_WRITES);
     goTo(3.3);
@@ -156,7 +152,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void atomicSolutionNeverShowsHalfATransactionWhileKeysComeAndGo() {
     tab.open(
         "part=6c&v=2&rate=50&time-limit=2&latency=50&nemesis-interval=0.5&max-writes-per-key=2");
@@ -176,7 +171,6 @@ class PicturesIT {
   record TxnOk(Json txn) {}
 
   @Test
-  @Tag("long")
   void registersOfANodeThatIsNotInspectableComeFromItsReplies(@TempDir Path directory)
       throws IOException {
     Challenge echoingNode = (cluster, on) -> on.request(Txn.class, txn -> new TxnOk(txn.txn()));
@@ -219,7 +213,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void restartedLeaderIsNotDrawnWithItsRoleFromBeforeTheCrash() {
     open("lin-kv", "4 kill n0", "8 start n0");
     goTo(8.001);
@@ -228,7 +221,6 @@ class PicturesIT {
   }
 
   @Test
-  @Tag("long")
   void raftLogShowsTheBoundaryOfItsSnapshot() {
     tab.open("part=lin-kv&v=2&time-limit=4&nemesis=none&glomers.consensus.snapshot-bytes=200&at=7");
     tab.assertShows(".server:has(.leader)", "snapshot to");
@@ -237,7 +229,6 @@ class PicturesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"4&solution=textbook", "5b", "6c", "txn-list-append"})
-  @Tag("long")
   void picturesFitBesideTheClusterAndNothingIsCutOffOnAPhone(String part) {
     tab.page.setViewportSize(1280, 800);
     tab.open("part=" + part + "&v=2&rate=50&latency=20&time-limit=3&nemesis=none&at=5.9");

@@ -1,5 +1,6 @@
 package dev.glomers.challenge.textbook;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
@@ -60,6 +61,7 @@ class TextbookSolutionsTest {
 
   @ParameterizedTest
   @MethodSource("officialParts")
+  @Tag("long")
   void solutionProducesTheSameTraceWhenASeedIsRunTwice(Part part) {
     assertThat(DeterminismCheck.findDivergence(onJitteryNetwork(part), 1)).isEmpty();
   }
