@@ -213,13 +213,25 @@ class ExcusesTest {
   }
 
   @Test
-  void counterThatFailsEveryAddOtherThanZeroIsInconclusive() {
+  void counterThatServesOnlyAddsOfZeroInTheMainPhaseIsInconclusive() {
     NodeFactory stuckAtZero =
         failing(
             ExcuseNodes.LOCAL_COUNTER,
             ErrorCode.CRASH,
-            request -> request.body() instanceof Add add && add.delta() != 0);
+            request ->
+                isInMainPhase(request) && request.body() instanceof Add add && add.delta() != 0);
     assertInconclusive(run(test("g-counter", 1), stuckAtZero));
+  }
+
+  @Test
+  void counterThatServesOnlyAddsOfZeroAfterTheMainPhaseIsInvalid() {
+    NodeFactory stuck =
+        failing(
+            ExcuseNodes.LOCAL_COUNTER,
+            ErrorCode.CRASH,
+            request ->
+                !isInMainPhase(request) && request.body() instanceof Add add && add.delta() != 0);
+    assertThat(anomalyKinds(run(test("g-counter", 1), stuck))).containsExactly("unanswered");
   }
 
   // Checks that do not apply

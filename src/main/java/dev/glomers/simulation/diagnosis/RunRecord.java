@@ -40,6 +40,7 @@ public final class RunRecord {
 
   private final Run run;
   private final Transcript transcript;
+  private final List<TracedMessage> messages;
   private final List<TracedMessage> serverMessages = new ArrayList<>();
   private final List<TracedMessage> peerMessages;
   private final List<ClientCall> clientCalls = new ArrayList<>();
@@ -53,9 +54,10 @@ public final class RunRecord {
   RunRecord(Run run, Transcript transcript) {
     this.run = run;
     this.transcript = transcript;
+    this.messages = withoutSuccessfulAddProbes(transcript.messages());
     Map<RequestId, Deque<TracedMessage>> unanswered = new HashMap<>();
     Map<List<Object>, StoreCall> latestChanges = new HashMap<>();
-    for (TracedMessage message : transcript.messages()) {
+    for (TracedMessage message : messages) {
       if (message.isBetweenServers()) {
         serverMessages.add(message);
       }
@@ -81,6 +83,23 @@ public final class RunRecord {
                 clientCalls.stream().map(ClientCall::deadlineNanos))
             .filter(nanos -> nanos != TracedMessage.NEVER)
             .reduce(0L, Math::max);
+  }
+
+  /**
+   * Cuts off the end of a counter's run, unless a probe failed there. The probes raise the counter
+   * after its final reads, whereas the rules compare those reads with the state at the end.
+   */
+  private static List<TracedMessage> withoutSuccessfulAddProbes(List<TracedMessage> messages) {
+    List<TracedMessage> probes =
+        messages.stream()
+            .filter(
+                message -> message.operation().filter(sent -> !sent.isOfMaelstrom()).isPresent())
+            .filter(message -> message.hasType("add") && !message.body().get("delta").isMissing())
+            .toList();
+    boolean allSucceeded = probes.stream().allMatch(probe -> probe.operation().get().isOk());
+    return allSucceeded && !probes.isEmpty()
+        ? messages.subList(0, (int) probes.get(0).id())
+        : messages;
   }
 
   private void addClientCall(TracedMessage request) {
@@ -129,7 +148,7 @@ public final class RunRecord {
   }
 
   public List<TracedMessage> messages() {
-    return transcript.messages();
+    return messages;
   }
 
   /** Returns the time of the last message or timeout, at which the run was still in progress. */

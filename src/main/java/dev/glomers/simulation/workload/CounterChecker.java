@@ -41,7 +41,8 @@ final class CounterChecker implements Checker {
 
   @Override
   public Findings check(History history, EndState endState) {
-    List<Operation> allAdds = history.of(Add.class).toList();
+    // The probes add after the last read, so no read can reflect them.
+    List<Operation> allAdds = history.of(Add.class).filter(Operation::isOfMaelstrom).toList();
     List<Operation> adds = allAdds.stream().filter(add -> !add.isRefused()).toList();
     List<Operation> reads = successfulInCompletionOrder(history.of(Read.class));
     List<Operation> finalReads = reads.stream().filter(Operation::isFinal).toList();
@@ -88,7 +89,7 @@ final class CounterChecker implements Checker {
 
   /**
    * Makes the run inconclusive if every add of a value other than zero failed. A counter that stays
-   * at zero satisfies all rules then, and it also answers the probes, which add zero.
+   * at zero satisfies all rules then.
    */
   private static void checkSomeAddHadAnEffect(List<Operation> adds, Findings findings) {
     List<Operation> nonzeroAdds = adds.stream().filter(add -> delta(add) != 0).toList();

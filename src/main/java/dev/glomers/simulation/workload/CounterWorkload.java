@@ -78,10 +78,10 @@ public final class CounterWorkload implements Workload {
     return startedCount == 0 ? Optional.of(READ) : Optional.empty();
   }
 
-  /** Adds zero, which shows that the node still accepts adds and leaves the sum unchanged. */
+  /** Adds one, because a node may answer an add of zero without doing any work. */
   @Override
   public Optional<Record> nextProbe(int thread, int startedCount) {
-    return startedCount == 0 ? Optional.of(new Add(0)) : Optional.empty();
+    return startedCount == 0 ? Optional.of(new Add(1)) : Optional.empty();
   }
 
   @Override

@@ -97,7 +97,7 @@ class WorkloadOperationsTest {
     assertThat(describeAll(drawn)).hasSameElementsAs(expected);
     assertThat(describe(workload.nextFinalOperation(4, 0, 0).orElseThrow())).isEqualTo("read");
     assertThat(workload.nextFinalOperation(4, 1, 0)).isEmpty();
-    assertThat(describeAll(probes(workload, 4))).containsExactly("add 0");
+    assertThat(describeAll(probes(workload, 4))).containsExactly("add 1");
   }
 
   @Test
