@@ -62,6 +62,9 @@ class WorkloadOperationsTest {
     assertThat(microOperations(probes.get(last)))
         .containsExactly(
             List.of(newKeyword(writeFunction), freshKey, 1), Arrays.asList(READ, freshKey, null));
+    assertThat(microOperations(workload.nextProbe(2, last).orElseThrow()))
+        .as("a retry of the write")
+        .startsWith(List.of(newKeyword(writeFunction), freshKey, 2));
     assertThat(probes(workload, 3)).isEmpty();
     assertThat(workload.hasFinalOperations()).isFalse();
   }

@@ -7,7 +7,9 @@ import dev.glomers.simulation.workload.KeyPool;
 import dev.glomers.simulation.workload.Workload;
 import dev.glomers.simulation.workload.WorkloadContext;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,9 @@ public abstract class TransactionWorkload implements Workload {
 
   private final WorkloadContext context;
   private final Datatype datatype;
+
+  /** How often a probe has tried to write each key. */
+  private final Map<Integer, Integer> closingWriteCounts = new HashMap<>();
 
   protected TransactionWorkload(WorkloadContext context, Datatype datatype) {
     this.context = context;
@@ -65,8 +70,10 @@ public abstract class TransactionWorkload implements Workload {
     }
     if (probeCount == batchCount) {
       int ownKey = keyCount + thread;
+      // A retry writes another value, because the checkers identify a write by its key and value.
+      int value = closingWriteCounts.merge(ownKey, 1, Integer::sum);
       return Optional.of(
-          new Txn(datatype, List.of(KeyAccess.write(ownKey, 1), KeyAccess.read(ownKey))));
+          new Txn(datatype, List.of(KeyAccess.write(ownKey, value), KeyAccess.read(ownKey))));
     }
     int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
     int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keyCount);
