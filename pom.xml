@@ -433,7 +433,7 @@
         <errorprone>-Xplugin:ErrorProne -XepOpt:NullAway:AnnotatedPackages=dev.glomers -XepOpt:NullAway:ExcludedFieldAnnotations=${injected}</errorprone>
       </properties>
       <build>
-        <defaultGoal>spotless:check compiler:testCompile@lint-source compiler:testCompile@lint-tests</defaultGoal>
+        <defaultGoal>spotless:check compiler:testCompile@lint-classes compiler:testCompile@lint-source compiler:testCompile@lint-tests</defaultGoal>
         <directory>${project.basedir}/target/lint/java</directory>
         <plugins>
           <plugin>
@@ -446,8 +446,6 @@
                 <root>${project.basedir}/src/fixtures/java</root>
                 <root>${project.basedir}/src/browser-test/java</root>
               </compileSourceRoots>
-              <!-- Of the files that are not listed, javac reads only the declarations -->
-              <implicit>none</implicit>
               <useIncrementalCompilation>false</useIncrementalCompilation>
               <proc>none</proc>
               <compilerArgs>
@@ -475,7 +473,16 @@
             </configuration>
             <executions>
               <execution>
-                <!-- This is testCompile too, because src/browser needs TeaVM from the test scope -->
+                <!-- Compiles the files that the listed ones use. Error Prone would otherwise read them
+                     from their sources, and check them too. All three executions are testCompile,
+                     because src/browser needs TeaVM from the test scope. -->
+                <id>lint-classes</id>
+                <configuration>
+                  <testIncludes>${lint.source},${lint.tests}</testIncludes>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
                 <id>lint-source</id>
                 <configuration>
                   <testIncludes>${lint.source}</testIncludes>
