@@ -6,6 +6,7 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the process with status 2 when an {@link Error} kills any of its threads. Without that
@@ -34,11 +35,22 @@ final class FatalErrors implements Thread.UncaughtExceptionHandler {
         }
       };
 
+  /** Memory that the handler frees, because writing the message may allocate a little. */
+  @SuppressWarnings("unused")
+  private byte @Nullable [] reserve = new byte[256 * 1024];
+
   private FatalErrors() {}
 
   /** Applies to all threads of the JVM from now on, so tests and dev mode must not call this. */
   static void install() {
-    Thread.setDefaultUncaughtExceptionHandler(new FatalErrors());
+    FatalErrors handler = new FatalErrors();
+    try {
+      // The first call of a method links it, which needs memory. This rehearsal prints nothing.
+      handler.report(new OutOfMemoryError(), 0);
+    } catch (IOException e) {
+      // Without stderr there is no message, but the status remains.
+    }
+    Thread.setDefaultUncaughtExceptionHandler(handler);
   }
 
   @Override
@@ -52,14 +64,22 @@ final class FatalErrors implements Thread.UncaughtExceptionHandler {
     }
   }
 
+  /**
+   * Prints the error. For a full heap, prints the given number of bytes of the prepared message.
+   */
+  private void report(Error error, int messageLength) throws IOException {
+    if (error instanceof OutOfMemoryError) {
+      stderr.write(outOfMemoryMessage, 0, messageLength);
+    } else {
+      ErrorReport.print(error);
+    }
+  }
+
   /** Never returns, so the lock lets only the first of several failing threads report. */
   private synchronized void reportAndExit(Error error) {
+    reserve = null;
     try {
-      if (error instanceof OutOfMemoryError) {
-        stderr.write(outOfMemoryMessage);
-      } else {
-        ErrorReport.print(error);
-      }
+      report(error, outOfMemoryMessage.length);
       orderlyExit.start();
       orderlyExit.join(SHUTDOWN_TIMEOUT_MILLIS);
     } catch (IOException | InterruptedException e) {
