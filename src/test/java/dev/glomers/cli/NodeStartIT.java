@@ -26,7 +26,11 @@ class NodeStartIT {
   void builtInNodeCreatesNoMapper(String part, String request) throws Exception {
     Path log = directory.resolve("classes.log");
     ProcessBuilder command = new ProcessBuilder(Shell.GLOMERS, "node", part);
-    command.environment().put("_JAVA_OPTIONS", "-Xlog:class+load:file=" + log + ":none");
+    // From JDK 25 on, a node loads all classes of its archive, including those that only commands
+    // use.
+    command
+        .environment()
+        .put("_JAVA_OPTIONS", "-Xshare:off -Xlog:class+load:file=" + log + ":none");
     try (NodeProcess node = new NodeProcess(command)) {
       assertThat(node.call(request)).last().matches(reply -> !"error".equals(reply.type()));
     }
