@@ -20,7 +20,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.diagnosis.Diagnosis;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.HashSet;
@@ -87,22 +86,18 @@ class ArchitectureTest {
       """
       cli: cli.module cli.sweep cli.test limits maelstrom node page part processes processes.wasm report
           results runtime simulation
-          simulation.diagnosis simulation.fault simulation.network simulation.search simulation.workload
+          explanation simulation.fault simulation.network simulation.search simulation.workload
           simulation.world
-          simulation.diagnosis.Diagnosis
       cli.module: cli.sweep limits page part processes processes.wasm simulation simulation.fault
           simulation.workload simulation.world
-      cli.test: cli.sweep page part processes simulation simulation.diagnosis simulation.network
+      cli.test: cli.sweep page part processes simulation explanation simulation.network
           simulation.search simulation.workload
-          simulation.diagnosis.Diagnosis
-      cli.sweep: page part protocol simulation simulation.diagnosis simulation.fault
+      cli.sweep: simulation.evidence page part protocol simulation explanation simulation.fault
           simulation.logging simulation.network simulation.search simulation.workload
-          simulation.diagnosis.Diagnosis
       results: page part protocol report simulation simulation.network simulation.workload
           simulation.workload.set
-      page: limits part protocol simulation simulation.diagnosis simulation.fault simulation.network
+      page: limits part protocol simulation explanation simulation.fault simulation.network
           simulation.workload
-          simulation.diagnosis.Diagnosis
       limits: gossip part
       report: protocol simulation.network simulation.workload
       maelstrom: part processes
@@ -120,31 +115,10 @@ class ArchitectureTest {
       gossip.scheduling: gossip.logs gossip.peers runtime
       gossip.peers: gossip.logs runtime
       gossip.logs: protocol runtime
-      simulation.search: part simulation simulation.diagnosis simulation.fault simulation.network
+      simulation.search: part simulation explanation simulation.fault simulation.network
           simulation.world
           simulation.workload
-          simulation.diagnosis.Diagnosis
-      simulation.diagnosis.Diagnosis: part simulation simulation.workload simulation.diagnosis
-          simulation.diagnosis.counter simulation.diagnosis.delivery simulation.diagnosis.failure
-          simulation.diagnosis.ids simulation.diagnosis.kafka simulation.diagnosis.linkv
-          simulation.diagnosis.set simulation.diagnosis.transaction
-      simulation.diagnosis.failure: protocol simulation simulation.evidence simulation.network
-          simulation.workload simulation.diagnosis simulation.diagnosis.counter
-          simulation.diagnosis.delivery simulation.diagnosis.linkv simulation.diagnosis.transaction
-      simulation.diagnosis.transaction: protocol simulation.network simulation.workload
-          simulation.workload.transaction simulation.diagnosis simulation.diagnosis.delivery
-          simulation.diagnosis.linkv
-      simulation.diagnosis.linkv: protocol simulation simulation.network simulation.workload
-          simulation.workload.linkv simulation.diagnosis simulation.diagnosis.delivery
-      simulation.diagnosis.kafka: protocol simulation simulation.network simulation.workload
-          simulation.diagnosis simulation.diagnosis.delivery
-      simulation.diagnosis.counter: protocol simulation simulation.network simulation.workload
-          simulation.diagnosis simulation.diagnosis.delivery
-      simulation.diagnosis.ids: simulation.workload simulation.diagnosis
-      simulation.diagnosis.set: simulation.workload simulation.diagnosis simulation.diagnosis.delivery
-      simulation.diagnosis.delivery: part protocol simulation simulation.network simulation.workload
-          simulation.diagnosis
-      simulation.diagnosis: protocol simulation simulation.evidence simulation.network
+      explanation: part protocol simulation simulation.evidence simulation.network
           simulation.workload simulation.workload.transaction
       simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
           simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
@@ -163,7 +137,7 @@ class ArchitectureTest {
       simulation.world: simulation.evidence protocol runtime simulation.network simulation.service simulation.workload
           simulation.logging
       simulation.logging: part runtime
-      simulation.network: part protocol simulation.workload
+      simulation.network: simulation.evidence part protocol simulation.workload
       simulation.evidence: protocol simulation.workload
       simulation.service: protocol
       simulation.workload: part protocol runtime
@@ -197,14 +171,7 @@ class ArchitectureTest {
     assertThat(used).as("packages that are missing from ALLOWED_DEPENDENCIES").isEmpty();
   }
 
-  /**
-   * {@code Diagnosis} counts as a package of its own. It chooses among the rules in the
-   * subpackages, and those rules use all other types of its package.
-   */
   private static String packageOf(JavaClass type) {
-    if (type.getName().startsWith(Diagnosis.class.getName())) {
-      return Diagnosis.class.getName().substring(ROOT.length());
-    }
     return type.getPackageName().substring(ROOT.length());
   }
 

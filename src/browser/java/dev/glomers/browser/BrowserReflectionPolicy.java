@@ -1,10 +1,10 @@
 package dev.glomers.browser;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Tuple;
-import dev.glomers.simulation.diagnosis.Cause;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.workload.JepsenForm;
 import org.teavm.extension.introspect.IntrospectClass;
@@ -66,15 +66,15 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
 
   /**
    * Returns whether a record is known never to be JSON. That is true of the helpers of the
-   * diagnosis and of the faults, and of each variant of one of our interfaces, such as an anomaly's
-   * evidence. The only interfaces that messages implement are {@link Tuple}, {@link JepsenForm} and
-   * their subtypes.
+   * explanation and of the faults, and of each variant of one of our interfaces, such as an
+   * anomaly's evidence. The only interfaces that messages implement are {@link Tuple}, {@link
+   * JepsenForm} and their subtypes.
    */
   private boolean isInternal(IntrospectClass<?> type) {
     if (extending(Tuple.class).or(extending(JepsenForm.class)).test(type)) {
       return false;
     }
-    return type.name().startsWith(Cause.class.getPackageName())
+    return type.name().startsWith(Explanation.class.getPackageName())
         || inPackage(Faults.class.getPackageName()).test(type)
         || type.interfaces().stream().anyMatch(BrowserReflectionPolicy::isProjectClass);
   }

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.MergedSweeps;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.SweepLine;
@@ -61,6 +62,12 @@ final class MergeCommand implements Callable<Integer> {
     UserError.throwUnless(!merged.sweeps().isEmpty(), "no results in " + String.join(", ", files));
     emptyFiles.forEach(file -> warn(file + ": contains no results"));
     new SweepReport(merged.sweeps(), merged.usedSwarmTesting(), spec.commandLine()).print();
+    for (Sweep sweep : merged.sweeps()) {
+      if (!sweep.passed()) {
+        FailureReport.of(sweep, sweep.explainWithoutMessages())
+            .print(spec.commandLine(), spec.commandLine().getOut());
+      }
+    }
     merged.missingResultWarnings().forEach(this::warn);
     if (!merged.sweeps().stream().allMatch(Sweep::passed)) {
       return ExitStatus.TEST_FAILED.code();

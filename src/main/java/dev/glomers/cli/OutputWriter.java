@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.Sweep;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.page.Recording;
 import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.report.JepsenHistory;
@@ -12,7 +13,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +35,9 @@ final class OutputWriter {
   private final OutputOptions options;
   private final RunArchive archive;
   private boolean failed;
+
+  /** For each sweep that has failed, the action that writes its reports with a new explanation. */
+  private final Map<Sweep, Consumer<Explanation>> reportUpdaters = new HashMap<>();
 
   OutputWriter(OutputOptions options) {
     this(options, new RunArchive(Optional.empty()));
@@ -58,6 +65,10 @@ final class OutputWriter {
     Run run = runAndWriteTrace(suffix, reportTrace, test);
     if (options.report != null) {
       writeReport(suffix, recording.finish(run, sweep.isOfficial()).toHtmlReport());
+      if (!sweep.passes(run)) {
+        reportUpdaters.put(
+            sweep, found -> writeReport(suffix, recording.explain(found).toHtmlReport()));
+      }
     }
     writeHistory(suffix, run);
     return run;
@@ -85,8 +96,26 @@ final class OutputWriter {
       writeReport(suffix, report);
       writeHistory(suffix, run);
       archive.finish(stored, run, report);
+      if (!sweep.passes(run)) {
+        reportUpdaters.put(
+            sweep,
+            explanation -> {
+              String updated = recording.explain(explanation).toHtmlReport();
+              writeReport(suffix, updated);
+              stored.replaceReport(updated);
+            });
+      }
       return run;
     }
+  }
+
+  /**
+   * Gives the reports of a sweep's failed run the explanation that the terminal shows. A report is
+   * first written as soon as its run ends, so that it survives a Ctrl-C during shrinking.
+   */
+  void replaceExplanation(Sweep sweep, Explanation explanation) {
+    Optional.ofNullable(reportUpdaters.remove(sweep))
+        .ifPresent(updater -> updater.accept(explanation));
   }
 
   /** Streams the trace file during the run, because it can be too large to keep in memory. */

@@ -7,28 +7,27 @@ import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.test.Program;
 import dev.glomers.cli.test.ShrinkableFailure;
 import dev.glomers.cli.test.TestRunner;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.Recording;
 import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.diagnosis.Cause;
-import dev.glomers.simulation.diagnosis.Diagnosis;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
-import java.util.Optional;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the tests of one {@code glomers test} command on real processes, one run at a time, and
- * diagnoses each failure.
+ * explains each failure.
  */
 final class ProcessTestRunner {
   private static final long RANDOM_SEED_BOUND = 1_000_000;
@@ -41,7 +40,7 @@ final class ProcessTestRunner {
   /** Whether a run was invalid without a single operation, which means its nodes never started. */
   private boolean nodesFailedToStart;
 
-  private @Nullable ShrinkableFailure firstShrinkableFailure;
+  private final Map<Sweep, ShrinkableFailure> failures = new LinkedHashMap<>();
 
   /**
    * Creates a runner.
@@ -61,9 +60,9 @@ final class ProcessTestRunner {
     return nodesFailedToStart || writer.hasFailed();
   }
 
-  /** Returns the first failure that would be easier to understand in a smaller test. */
-  Optional<ShrinkableFailure> firstShrinkableFailure() {
-    return Optional.ofNullable(firstShrinkableFailure);
+  /** Returns the failed run of each sweep that did not pass, in the order of the sweeps. */
+  Map<Sweep, ShrinkableFailure> failures() {
+    return failures;
   }
 
   /**
@@ -82,8 +81,9 @@ final class ProcessTestRunner {
       Transcript transcript = new Transcript();
       Run run = runSeed(sweep, program, firstSeed + sweep.runCount(), transcript, fileSuffix);
       sweep.add(run.withoutHistory());
-      sweep.diagnose(run, transcript);
-      rememberFailure(sweep, program, run);
+      sweep.recordPeerTraffic(transcript);
+      Explainer.explain(run, transcript, sweep.limits())
+          .ifPresent(explanation -> rememberFailure(sweep, program, run, explanation));
       if (options.json) {
         out.println(SweepLine.of(sweep, run).toJson());
         out.flush();
@@ -124,19 +124,15 @@ final class ProcessTestRunner {
     return options.runToEnd || options.watch ? simulation : simulation.endingEarly(kind -> true);
   }
 
-  private void rememberFailure(Sweep sweep, Program program, Run run) {
+  private void rememberFailure(Sweep sweep, Program program, Run run, Explanation explanation) {
     nodesFailedToStart |= run.operations() == 0 && !run.valid();
-    List<Cause> causes = sweep.causes();
-    if (firstShrinkableFailure == null
-        && !causes.isEmpty()
-        && !Diagnosis.isSelfEvident(causes.get(0))) {
-      Cause cause = causes.get(0);
-      // The shrinker compares diagnoses, so its runs end as this run did. They go on past other
-      // kinds of anomalies, which may appear before the kind that the shrinker looks for.
-      TestRunner runner =
-          run.endedEarlyAt().isPresent() ? program.endingEarlyOn(cause.kind()) : program;
-      firstShrinkableFailure = new ShrinkableFailure(sweep.testCase(), runner, run, cause);
-    }
+    // The shrinker compares explanations, so its runs end as this run did. They go on past other
+    // kinds of anomalies, which may appear before the kind that the shrinker looks for.
+    TestRunner runner =
+        run.endedEarlyAt().isPresent()
+            ? program.endingEarlyOn(explanation.headline().kind())
+            : program;
+    failures.put(sweep, new ShrinkableFailure(sweep.testCase(), runner, run, explanation));
   }
 
   /** Returns a trace that logs messages to stderr, if the options request that. */

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.ResultTable;
 import dev.glomers.cli.sweep.SavedModule;
@@ -20,13 +21,13 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +35,7 @@ import picocli.CommandLine;
 
 /**
  * One execution of {@code glomers simulate}. It plans the tests, runs them one after another,
- * reports the results, and shrinks the first failure.
+ * reports the results, and shrinks and explains the failures.
  */
 final class SimulateSession {
   /** The number of seeds for which the table leaves room if a sweep has no fixed number. */
@@ -119,7 +120,8 @@ final class SimulateSession {
     stopCondition.commandStopReason().ifPresent(reason -> reportCanceled(remaining, reason));
 
     if (missingVerdict == null || !finishedTests.isEmpty()) {
-      report(stopCondition.wasInterrupted());
+      printResults();
+      explainFailures(writer, stopCondition);
     }
     if (showsOverview) {
       long inconclusiveCount = sweeps().stream().filter(Sweep::isInconclusive).count();
@@ -248,30 +250,50 @@ final class SimulateSession {
     }
   }
 
-  /** Prints the results, and diagnoses and shrinks failures unless the user interrupted us. */
-  private void report(boolean interrupted) throws IOException {
-    // A test with --faults replays a shrunk failure, which was analyzed when it was saved.
-    boolean analyzesFailures = !interrupted && !testOptions.isGiven(TestOption.FAULTS);
+  private void printResults() {
     if (!options.json) {
-      if (analyzesFailures) {
-        finishedTests.forEach(SimulatedTest::diagnoseFailure);
-      }
       boolean showsCoverage = options.sweep.swarm || options.sweep.untilCovered;
       SweepReport report = new SweepReport(sweeps(), showsCoverage, command);
       if (overview == null) {
         report.print();
       } else {
-        report.printWithoutTable();
+        report.printNotes();
       }
     }
-    Optional<SimulatedTest> firstInvalid =
-        finishedTests.stream().filter(test -> test.sweep().invalidCount() > 0).findFirst();
-    if (analyzesFailures && firstInvalid.isPresent()) {
-      PrintWriter out = options.json ? command.getErr() : command.getOut();
-      firstInvalid
-          .get()
-          .shrinkAndSave(
-              options.failure.shrinkBudget, options.failure.saveFile, nodes.toSaved(), out);
+  }
+
+  /**
+   * Prints one explanation for each test that did not pass. The tests share the time for shrinking,
+   * and only the first is saved in the file that the user has named.
+   */
+  private void explainFailures(OutputWriter writer, StopCondition stopCondition)
+      throws IOException {
+    long deadlineNanos = System.nanoTime() + options.failure.shrinkBudget.toNanos();
+    // A test with --faults is itself the result of shrinking.
+    BooleanSupplier mayShrink =
+        () ->
+            !testOptions.isGiven(TestOption.FAULTS)
+                && !stopCondition.wasInterrupted()
+                && System.nanoTime() - deadlineNanos < 0;
+    Path saveFile = options.failure.saveFile;
+    for (SimulatedTest test : finishedTests) {
+      Sweep sweep = test.sweep();
+      if (sweep.passed()) {
+        continue;
+      }
+      Optional<FailureReport> shrunk =
+          mayShrink.getAsBoolean()
+              ? test.shrinkAndSave(mayShrink, saveFile, nodes.toSaved())
+              : Optional.empty();
+      saveFile = shrunk.isPresent() ? null : saveFile;
+      FailureReport report =
+          shrunk.orElseGet(
+              () ->
+                  stopCondition.wasInterrupted()
+                      ? FailureReport.of(sweep, sweep.explainWithoutMessages())
+                      : test.explain());
+      report.print(command, options.json ? command.getErr() : command.getOut());
+      writer.replaceExplanation(sweep, report.explanation());
     }
   }
 

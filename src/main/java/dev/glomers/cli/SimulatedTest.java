@@ -1,17 +1,17 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.AnomalyPrinter;
-import dev.glomers.cli.sweep.CommandLayout;
-import dev.glomers.cli.sweep.Layout;
+import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.SavedFailure;
 import dev.glomers.cli.sweep.SavedModule;
 import dev.glomers.cli.sweep.Sweep;
 import dev.glomers.cli.sweep.TestText;
-import dev.glomers.report.TextTimeline;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.SourceFiles;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
@@ -19,13 +19,12 @@ import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * One test of {@code glomers simulate}, with the means to run any of its seeds.
  *
  * <p>During a sweep, runs keep neither their messages nor their history, which would slow down
- * every seed. Simulations are deterministic, so the methods that diagnose, shrink or write a run
+ * every seed. Simulations are deterministic, so the methods that explain, shrink or write a run
  * simply run the sweep's {@linkplain Sweep#representativeSeed representative seed} again.
  *
  * @param sweep the results of the seeds that have run so far
@@ -45,9 +44,6 @@ record SimulatedTest(
     Sweep sweep, LongFunction<Simulation> simulationOfSeed, boolean checksDeterminism) {
   /** The last seed that is tried in search of a run whose faults have an effect. */
   private static final int MAX_SEED_TO_TRY = 20;
-
-  /** A shrunk run is printed event by event only if it has at most this many lines. */
-  private static final int MAX_TIMELINE_LINES = 40;
 
   /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
   Run run(long seed) {
@@ -125,18 +121,6 @@ record SimulatedTest(
     return lines;
   }
 
-  /** If the sweep did not pass, reruns the representative seed and stores the diagnosed causes. */
-  void diagnoseFailure() {
-    if (!sweep.passed()) {
-      long seed = sweep.representativeSeed();
-      Transcript transcript = new Transcript();
-      try (Progress progress = Progress.start(sweep.testCase().name())) {
-        progress.show("looking for the cause in seed " + seed);
-        sweep.diagnose(simulationOfSeed.apply(seed).run(seed, transcript), transcript);
-      }
-    }
-  }
-
   /** If no fault had an effect, reruns a seed to learn whether the nodes need each other at all. */
   void explainFaultsWithoutEffect() {
     if (sweep.passed() && sweep.faultsHadNoEffect()) {
@@ -147,71 +131,65 @@ record SimulatedTest(
     }
   }
 
+  /** Reruns the representative seed of a sweep that did not pass, and explains it as it ran. */
+  FailureReport explain() {
+    long seed = sweep.representativeSeed();
+    return FailureReport.of(sweep, explain(simulationOfSeed.apply(seed)));
+  }
+
+  private Explanation explain(Simulation simulation) {
+    long seed = sweep.representativeSeed();
+    try (Progress progress = Progress.start(sweep.testCase().name())) {
+      progress.show("explaining seed " + seed);
+      // A seed that failed only the determinism check passes when it runs alone.
+      return Explainer.explain(simulation, seed, sweep.limits())
+          .orElseGet(sweep::explainWithoutMessages)
+          .withSourceText(SourceFiles::read);
+    }
+  }
+
   /**
-   * Shrinks the first invalid run, prints the result, and saves it for {@code --replay}.
+   * Shrinks the representative seed, explains the small run, and saves it for {@code --replay}.
+   * Returns empty if the seed has no anomaly that could be shrunk.
    *
    * @param saveFile the file to write, or null for a new temporary file
    * @param module the module that the nodes run, if any
    */
-  void shrinkAndSave(
-      Duration budget, @Nullable Path saveFile, Optional<SavedModule> module, PrintWriter out)
+  Optional<FailureReport> shrinkAndSave(
+      BooleanSupplier shouldContinue, @Nullable Path saveFile, Optional<SavedModule> module)
       throws IOException {
-    if (budget.isZero()) {
-      return;
+    String kind = sweep.gravestAnomaly().map(Anomaly::kind).orElse("");
+    // A blocked node's anomaly already names the line, and each further run may wait for seconds.
+    if (kind.isEmpty() || (kind.equals("blocked") && saveFile == null)) {
+      return Optional.empty();
     }
     long seed = sweep.representativeSeed();
     Simulation simulation = simulationOfSeed.apply(seed);
-    Run original = simulation.run(seed);
-    if (original.valid()) {
-      return; // The seed failed only the determinism check, which the shrinker does not repeat.
-    }
-    if (saveFile == null && original.anomalies().get(0).kind().equals("blocked")) {
-      return; // The report already names the line, and each further run may wait for seconds.
-    }
-    long deadlineNanos = System.nanoTime() + budget.toNanos();
-    Shrinker.Failure shrunk;
+    Optional<Shrinker.Failure> result;
     try (Progress progress = Progress.start(sweep.testCase().name())) {
-      progress.show("shrinking seed %d for at most %d s".formatted(seed, budget.toSeconds()));
-      shrunk = Shrinker.shrink(simulation, original, () -> System.nanoTime() - deadlineNanos < 0);
+      progress.show("shrinking seed " + seed + " (--shrink 0s skips this)");
+      result = Shrinker.shrink(simulation, seed, shouldContinue);
     }
-    out.printf("%n%s, seed %d, shrunk%n", sweep.testCase().name(), seed);
-    Layout layout = Layout.current();
-    layout
-        .paragraph("  from ", TestText.describeSize(simulation.test(), original))
-        .forEach(out::println);
-    layout
-        .paragraph("  to   ", TestText.describeSize(shrunk.test(), shrunk.run()))
-        .forEach(out::println);
-    AnomalyPrinter.print(shrunk.anomaly(), out);
-    printTimeline(simulation.testing(shrunk.test()), seed, out);
+    if (result.isEmpty()) {
+      return Optional.empty();
+    }
+    Shrinker.Failure shrunk = result.get();
     SavedFailure saved = SavedFailure.of(sweep.testCase().part(), shrunk);
-    save(module.map(saved::withModule).orElse(saved), saveFile, out);
-    out.flush();
+    Path file = save(module.map(saved::withModule).orElse(saved), saveFile);
+    String replay = "--replay " + TestText.shellQuote(file.toString());
+    return Optional.of(
+        new FailureReport(
+            sweep.describeSeed() + ", " + TestText.describeShrunk(shrunk.test(), shrunk.run()),
+            explain(simulation.testing(shrunk.test())),
+            "glomers simulate " + replay,
+            "glomers watch " + replay));
   }
 
-  private static void printTimeline(Simulation simulation, long seed, PrintWriter out) {
-    TextTimeline timeline = new TextTimeline();
-    simulation.run(seed, timeline);
-    List<String> lines = timeline.lines();
-    if (lines.size() <= MAX_TIMELINE_LINES) {
-      out.println();
-      lines.forEach(line -> Layout.current().item("  " + line).forEach(out::println));
-      out.println();
-    }
-  }
-
-  private static void save(SavedFailure failure, @Nullable Path saveFile, PrintWriter out)
-      throws IOException {
+  private static Path save(SavedFailure failure, @Nullable Path saveFile) throws IOException {
     Path file =
         saveFile == null
             ? Files.createTempFile("glomers-" + failure.part() + "-", ".json")
             : saveFile;
-    Files.writeString(file, failure.toJson() + "\n");
-    String quotedFile = TestText.shellQuote(file.toString());
-    Layout layout = Layout.current();
-    CommandLayout.labeled("to reproduce:", "glomers simulate --replay " + quotedFile, layout)
-        .forEach(out::println);
-    CommandLayout.labeled("to visualize:", "glomers watch --replay " + quotedFile, layout)
-        .forEach(out::println);
+    return Files.writeString(file, failure.toJson() + "\n");
   }
 }

@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.ResultTable;
 import dev.glomers.cli.sweep.Sweep;
@@ -10,6 +11,8 @@ import dev.glomers.cli.sweep.UserError;
 import dev.glomers.cli.test.ChallengeGuide;
 import dev.glomers.cli.test.ShrinkableFailure;
 import dev.glomers.cli.test.WorkloadDetector;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.SourceFiles;
 import dev.glomers.page.LiveRun;
 import dev.glomers.page.VisualizerHtml;
 import dev.glomers.page.VisualizerServer;
@@ -23,6 +26,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -147,13 +151,13 @@ final class TestCommand implements Callable<Integer> {
       if (overview.isEmpty()) {
         report.print();
       } else {
-        report.printWithoutTable();
-      }
-      if (isChallenge) {
-        ChallengeGuide.printProgress(challengeParts, sweeps, out);
+        report.printNotes();
       }
     }
-    shrinkFirstFailure(runner, out);
+    explainFailures(runner, writer, out);
+    if (isChallenge && !processOptions.json) {
+      ChallengeGuide.printProgress(challengeParts, sweeps, out);
+    }
     suggestSimulator(sweeps, out);
     out.flush();
     archive.printLocation();
@@ -240,16 +244,25 @@ final class TestCommand implements Callable<Integer> {
         .forEach(out::println);
   }
 
-  private void shrinkFirstFailure(ProcessTestRunner runner, PrintWriter out)
+  /** Prints one explanation for each failed test. Shrinking is slow, so only one test is shrunk. */
+  private void explainFailures(ProcessTestRunner runner, OutputWriter writer, PrintWriter out)
       throws InterruptedException, ExecutionException {
     Duration defaultBudget =
         processOptions.json || processOptions.watch ? Duration.ZERO : DEFAULT_SHRINK_BUDGET;
     Duration budget = shrinkBudget == null ? defaultBudget : shrinkBudget;
     // A test with --faults is itself the result of shrinking.
-    boolean alreadyShrunk = testOptions.isGiven(TestOption.FAULTS);
-    Optional<ShrinkableFailure> failure = runner.firstShrinkableFailure();
-    if (failure.isPresent() && !budget.isZero() && !alreadyShrunk) {
-      failure.get().shrinkAndPrint(budget, target::replayCommand, out);
+    boolean mayShrink = !budget.isZero() && !testOptions.isGiven(TestOption.FAULTS);
+    for (Map.Entry<Sweep, ShrinkableFailure> entry : runner.failures().entrySet()) {
+      ShrinkableFailure failure = entry.getValue();
+      Optional<FailureReport> shrunk = Optional.empty();
+      if (mayShrink && failure.isWorthShrinking()) {
+        shrunk = failure.shrink(budget, target::replayCommand);
+        mayShrink = false;
+      }
+      Explanation whole = failure.explanation().withSourceText(SourceFiles::read);
+      FailureReport report = shrunk.orElse(FailureReport.of(entry.getKey(), whole));
+      report.print(spec.commandLine(), out);
+      writer.replaceExplanation(entry.getKey(), report.explanation());
     }
   }
 }

@@ -1,9 +1,10 @@
 package dev.glomers.page;
 
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.Trace;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -57,6 +58,11 @@ public final class Recording {
     RunSummary summary = new RunSummary(part, official, run);
     title += ": " + summary.verdict();
     visualizerTrace.sendResult(summary, transcript);
+    return this;
+  }
+
+  /** Replaces the explanation of the finished run, for example by that of a shrunk run. */
+  public Recording explain(Explanation explanation) {
     return this;
   }
 

@@ -1,12 +1,13 @@
 package dev.glomers.page;
 
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Row;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.diagnosis.Cause;
-import dev.glomers.simulation.diagnosis.Diagnosis;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.ArrayList;
@@ -50,8 +51,11 @@ record RunSummary(Part part, boolean official, Run run) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
     fields.put("sentences", remarks());
-    List<Cause> causes = Diagnosis.findCauses(run, transcript, applicableLimits());
-    fields.put("causes", causes.stream().map(RunSummary::toJsonFields).toList());
+    fields.put(
+        "causes",
+        Explainer.explain(run, transcript, applicableLimits()).stream()
+            .map(RunSummary::toJsonFields)
+            .toList());
     fields.put(
         "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
     operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
@@ -64,12 +68,12 @@ record RunSummary(Part part, boolean official, Run run) {
     return fields;
   }
 
-  private static Map<String, Object> toJsonFields(Cause cause) {
+  private static Map<String, Object> toJsonFields(Explanation explanation) {
     Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("kind", cause.kind());
-    fields.put("what", cause.observation());
-    fields.put("remedy", cause.isProven() ? cause.remedy() : "The run does not prove why.");
-    fields.put("evidence", cause.evidence());
+    fields.put("kind", explanation.headline().kind());
+    fields.put("what", explanation.headline().sentence());
+    fields.put("remedy", explanation.hint());
+    fields.put("evidence", explanation.rows().stream().map(Row::text).toList());
     return fields;
   }
 

@@ -1,5 +1,6 @@
 package dev.glomers.page;
 
+import dev.glomers.explanation.Transcript;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -8,7 +9,6 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.LatencyDistribution;
 import java.util.List;
 import java.util.Map;

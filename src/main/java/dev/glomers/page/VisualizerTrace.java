@@ -1,12 +1,13 @@
 package dev.glomers.page;
 
+import dev.glomers.explanation.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.network.KvAccess;
+import dev.glomers.simulation.network.LibraryLog;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.RegisterVersion;
 import dev.glomers.simulation.network.Trace;
@@ -25,7 +26,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,13 +42,6 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link PictureEvents} adds the events that serve only the pictures of the data.
  */
 final class VisualizerTrace implements Trace {
-  /**
-   * Matches the lines in which Maelstrom's Go library logs each message. The visualizer shows the
-   * messages themselves, and these lines would bury the node's own log.
-   */
-  private static final Pattern LOGGED_MESSAGE =
-      Pattern.compile("\\S+: [\\d/]+ [\\d:.]+ (Received|Sent) \\{");
-
   /** The length at which log lines and descriptions of operations are truncated. */
   private static final int MAX_TEXT_LENGTH = 300;
 
@@ -343,7 +336,7 @@ final class VisualizerTrace implements Trace {
 
   @Override
   public void logged(long timeNanos, String node, String line) {
-    if (isBelowSizeLimit() && !LOGGED_MESSAGE.matcher(line).lookingAt()) {
+    if (isBelowSizeLimit() && !LibraryLog.repeatsMessage(line)) {
       sendEvent("logged", timeNanos, node, truncate(line));
     }
   }

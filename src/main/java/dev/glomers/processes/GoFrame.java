@@ -1,5 +1,6 @@
 package dev.glomers.processes;
 
+import dev.glomers.simulation.evidence.SourceLine;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,13 +14,12 @@ import java.util.regex.Pattern;
  * </pre>
  *
  * @param function the function with the path of its package, and without its arguments
- * @param location the file's name and the line, such as {@code store.go:45}
  */
-record GoFrame(String function, String location) {
+record GoFrame(String function, SourceLine line) {
   /** The prefix of the functions in Maelstrom's Go library. */
   static final String LIBRARY = "github.com/jepsen-io/maelstrom/demo/go.";
 
-  private static final Pattern LOCATION = Pattern.compile("\t(?:.*/)?([^/]+\\.go:\\d+).*");
+  private static final Pattern LOCATION = Pattern.compile("\t(.+\\.go):(\\d{1,9}).*");
 
   /** The packages, apart from Maelstrom's library, in which a node's goroutines spend time. */
   private static final Pattern STANDARD_FUNCTION =
@@ -32,7 +32,10 @@ record GoFrame(String function, String location) {
     Matcher location = LOCATION.matcher(secondLine);
     int arguments = firstLine.lastIndexOf('(');
     return arguments > 0 && firstLine.endsWith(")") && location.matches()
-        ? Optional.of(new GoFrame(firstLine.substring(0, arguments), location.group(1)))
+        ? Optional.of(
+            new GoFrame(
+                firstLine.substring(0, arguments),
+                new SourceLine(location.group(1), Integer.parseInt(location.group(2)))))
         : Optional.empty();
   }
 
@@ -45,6 +48,6 @@ record GoFrame(String function, String location) {
   String describe() {
     // The compiler adds "-fm" and more to the name of a method that is passed as a function.
     String name = function.substring(function.lastIndexOf('/') + 1).replaceAll("-fm.*", "");
-    return StdoutLine.abbreviate(name + " at " + location);
+    return StdoutLine.abbreviate(name + " at " + line);
   }
 }

@@ -2,6 +2,8 @@ package dev.glomers.processes;
 
 import static dev.glomers.processes.GoFrame.LIBRARY;
 
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import java.util.ArrayList;
@@ -26,26 +28,22 @@ import java.util.regex.Pattern;
 final class GoroutineDump {
   private static final String FIRST_LINE = "SIGQUIT: quit";
 
-  private static final Pattern HEADER = Pattern.compile("goroutine (\\d{1,18}) .*?\\[(.*)]:");
-  private static final Pattern PARENT = Pattern.compile("created by .* in goroutine (\\d{1,18})");
-
+  private static final Pattern HEADER = Pattern.compile("goroutine \\d+ .*?\\[(.*)]:");
   private static final int MAX_FRAMES = 2;
   private static final int MAX_STACKS = 100_000;
 
   /** The stack that is being read. */
   private static final class Goroutine {
-    final long id;
+
     final String state;
-    final List<String> ownFrames = new ArrayList<>();
+    final List<SourceLine> ownFrames = new ArrayList<>();
 
     /** The functions of Go and of Maelstrom's library that the program's own code has called. */
     final List<String> calledFunctions = new ArrayList<>();
 
-    long parentId;
     boolean isHandler;
 
-    Goroutine(long id, String state) {
-      this.id = id;
+    Goroutine(String state) {
       this.state = state;
     }
 
@@ -78,7 +76,6 @@ final class GoroutineDump {
 
   private final List<Goroutine> goroutines = new ArrayList<>();
   private boolean hasBegun;
-  private boolean usesLibrary;
 
   private String previousLine = "";
 
@@ -90,7 +87,7 @@ final class GoroutineDump {
     }
     Matcher header = HEADER.matcher(line);
     if (header.matches()) {
-      goroutines.add(new Goroutine(Long.parseLong(header.group(1)), header.group(2)));
+      goroutines.add(new Goroutine(header.group(1)));
     } else if (!goroutines.isEmpty()) {
       addLine(goroutines.get(goroutines.size() - 1), line);
     }
@@ -98,21 +95,16 @@ final class GoroutineDump {
   }
 
   private void addLine(Goroutine goroutine, String line) {
-    Matcher parent = PARENT.matcher(line);
-    if (parent.matches()) {
-      goroutine.parentId = Long.parseLong(parent.group(1));
-    }
     GoFrame.parse(previousLine, line).ifPresent(frame -> addFrame(goroutine, frame));
     previousLine = line;
   }
 
   private void addFrame(Goroutine goroutine, GoFrame frame) {
-    usesLibrary |= frame.function().equals(LIBRARY + "(*Node).Run");
     goroutine.isHandler |= frame.function().equals(LIBRARY + "(*Node).handleMessage");
     if (!frame.isOwnCode() && goroutine.ownFrames.isEmpty()) {
       goroutine.calledFunctions.add(frame.function());
     } else if (frame.isOwnCode() && goroutine.ownFrames.size() < MAX_FRAMES) {
-      goroutine.ownFrames.add(frame.describe());
+      goroutine.ownFrames.add(frame.line());
     }
   }
 
@@ -132,12 +124,10 @@ final class GoroutineDump {
             .map(
                 goroutine ->
                     new ThreadDump.Stack(
-                        goroutine.id,
-                        goroutine.parentId,
                         goroutine.isHandler,
                         goroutine.activity(),
-                        List.copyOf(goroutine.ownFrames)))
+                        new Origin(Origin.NO_CAUSE, List.copyOf(goroutine.ownFrames))))
             .toList();
-    return Optional.of(new ThreadDump(usesLibrary, stacks));
+    return Optional.of(new ThreadDump(stacks));
   }
 }

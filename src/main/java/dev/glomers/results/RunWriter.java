@@ -98,6 +98,11 @@ public final class RunWriter implements AutoCloseable {
     return hasResults;
   }
 
+  /** Writes the report again. This is possible after {@link #close} too. */
+  public void replaceReport(String htmlReport) {
+    write(REPORT, Stream.of(htmlReport));
+  }
+
   /** Formats an entry of the history as a line of {@code history.txt}. */
   private static String toTextLine(Map<Keyword, ?> entry) {
     return Stream.of("process", "type", "f", "value", "error")

@@ -117,6 +117,11 @@ final class Execution {
         });
   }
 
+  /** Makes the nodes report which of their code sends each message. */
+  void recordOrigins() {
+    world.recordOrigins();
+  }
+
   /** Makes the run end early once an anomaly of one of the selected kinds is certain. */
   void endEarlyOn(Predicate<String> isFatalKind) {
     Predicate<String> isWatchedKind = kind -> isFatalKind.test(kind) && !mayBeCausedBySeqKv(kind);

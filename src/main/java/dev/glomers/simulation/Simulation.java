@@ -53,6 +53,7 @@ public final class Simulation {
   private @Nullable Part part;
 
   private boolean recordsCoverage;
+  private boolean recordsOrigins;
   private List<Intervention> interventions = List.of();
 
   /** Is given, at the start of each run, a callback that applies interventions to that run. */
@@ -148,6 +149,14 @@ public final class Simulation {
    */
   public Simulation marking() {
     return modifiedCopy(copy -> copy.recordsCoverage = true);
+  }
+
+  /**
+   * Returns a copy whose nodes report the source line that sends each message to {@link
+   * Trace#writes}. That makes a run slower, but never changes it.
+   */
+  public Simulation withOrigins() {
+    return modifiedCopy(copy -> copy.recordsOrigins = true);
   }
 
   /**
@@ -252,6 +261,9 @@ public final class Simulation {
     Execution execution = new Execution(testWithExtraModels(), platform, coverage, seed, trace);
     // Events with equal times run in the order of scheduling, so the stop has to come first.
     stopTimeNanos.ifPresent(execution::stopAfter);
+    if (recordsOrigins) {
+      execution.recordOrigins();
+    }
     if (endsRunEarly != null) {
       execution.endEarlyOn(endsRunEarly);
     }
@@ -286,6 +298,7 @@ public final class Simulation {
     copy.extraConsistencyModels = extraConsistencyModels;
     copy.part = part;
     copy.recordsCoverage = recordsCoverage;
+    copy.recordsOrigins = recordsOrigins;
     copy.interventions = interventions;
     copy.director = director;
     copy.stopTimeNanos = stopTimeNanos;

@@ -2,6 +2,8 @@ package dev.glomers.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import dev.glomers.simulation.network.ThreadDump.Stack;
@@ -57,12 +59,12 @@ class GoroutineDumpTest {
         \t/go/pkg/mod/maelstrom/node.go:127 +0x4bb
         """
             .formatted(LIBRARY);
-    List<String> frames =
-        List.of("store.(*Set).Add at set.go:58", "main.(*server).broadcast at main.go:30");
-
-    assertThat(parse(stacks))
-        .contains(
-            new ThreadDump(true, List.of(new Stack(5, 1, true, Activity.WAITS_FOR_LOCK, frames))));
+    List<SourceLine> lines =
+        List.of(
+            new SourceLine("/home/me/my node/store/set.go", 58),
+            new SourceLine("/home/me/my node/main.go", 30));
+    Stack stack = new Stack(true, Activity.WAITS_FOR_LOCK, new Origin(Origin.NO_CAUSE, lines));
+    assertThat(parse(stacks)).contains(new ThreadDump(List.of(stack)));
   }
 
   @ParameterizedTest
@@ -84,11 +86,6 @@ class GoroutineDumpTest {
     assertThat(parse(stack(state, calledFunction)).orElseThrow().stacks())
         .extracting(Stack::activity)
         .containsExactly(activity);
-  }
-
-  @Test
-  void handlersOfAProgramWithoutTheLibraryAreUnknown() {
-    assertThat(parse(stack("sleep", "time.Sleep")).orElseThrow().identifiesHandlers()).isFalse();
   }
 
   @Test

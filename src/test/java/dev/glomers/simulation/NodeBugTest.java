@@ -3,11 +3,11 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Stages;
-import dev.glomers.simulation.diagnosis.Diagnosis;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.Violation;
 import io.smallrye.mutiny.Uni;
@@ -129,9 +129,9 @@ class NodeBugTest {
     Run run = simulation.run(1, transcript);
     assertThat(run.anomalies()).extracting(Anomaly::kind).containsExactly("blocked");
     assertThat(simulation.runWithoutHistory(1).anomalies()).isEqualTo(run.anomalies());
-    assertThat(Diagnosis.findCauses(run, transcript, run.measured()))
-        .singleElement()
-        .satisfies(cause -> assertThat(cause.observation()).contains(THIS_FILE));
+    assertThat(
+            Explainer.explain(run, transcript, run.measured()).orElseThrow().headline().sentence())
+        .contains(THIS_FILE);
   }
 
   @Test

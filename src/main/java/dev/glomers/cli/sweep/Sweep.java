@@ -1,19 +1,21 @@
 package dev.glomers.cli.sweep;
 
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.PeerTraffic;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.page.Recording;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.diagnosis.Cause;
-import dev.glomers.simulation.diagnosis.Diagnosis;
-import dev.glomers.simulation.diagnosis.PeerTraffic;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * whole runs, so its memory does not grow with the number of seeds.
  */
 public final class Sweep {
-  private static final int MAX_KEPT_INVALID_RUNS = 3;
 
   private final TestCase testCase;
   private final LongFunction<String> replayCommand;
@@ -38,7 +39,7 @@ public final class Sweep {
   private final Figures limits;
 
   private long runCount;
-  private long invalidCount;
+
   private long inconclusiveCount;
 
   /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
@@ -50,8 +51,7 @@ public final class Sweep {
   /** The run with the lowest seed; null until a run is added. */
   private @Nullable Run firstRun;
 
-  /** The invalid runs with the lowest seeds, keyed by seed. */
-  private final TreeMap<Long, Run> keptInvalidRuns = new TreeMap<>();
+  private final InvalidSeeds invalidSeeds = new InvalidSeeds();
 
   /** Whether Maelstrom's own checkers are known to accept every run so far. */
   private boolean passesMaelstrom = true;
@@ -65,7 +65,6 @@ public final class Sweep {
   /** Maps each coverage point that the nodes declare to whether any run has reached it. */
   private final Map<String, Boolean> coveragePoints = new TreeMap<>();
 
-  private List<Cause> causes = List.of();
   private PeerTraffic peerTraffic = PeerTraffic.UNKNOWN;
 
   /**
@@ -94,11 +93,7 @@ public final class Sweep {
       }
     }
     if (!run.valid()) {
-      invalidCount++;
-      keptInvalidRuns.put(run.seed(), run);
-      if (keptInvalidRuns.size() > MAX_KEPT_INVALID_RUNS) {
-        keptInvalidRuns.pollLastEntry();
-      }
+      invalidSeeds.add(run);
     }
     if (run.inconclusive()) {
       inconclusiveCount++;
@@ -110,17 +105,6 @@ public final class Sweep {
     skippedChecks.addAll(run.skippedChecks());
     run.situations()
         .forEach((name, reached) -> coveragePoints.merge(name, reached, Boolean::logicalOr));
-  }
-
-  /**
-   * Diagnoses why a run did not pass, and stores the result as this sweep's {@link #causes}.
-   *
-   * @param run a run that has kept its history
-   * @param transcript the messages and events of that run
-   */
-  public void diagnose(Run run, Transcript transcript) {
-    causes = Diagnosis.findCauses(run, transcript, limits);
-    recordPeerTraffic(transcript);
   }
 
   /** Returns whether the runs had faults, none of which had an effect. */
@@ -135,9 +119,9 @@ public final class Sweep {
     }
   }
 
-  /** Returns the causes that the last call of {@link #diagnose} found; empty before any call. */
-  public List<Cause> causes() {
-    return causes;
+  /** Returns the performance limits that apply to the runs. */
+  public Figures limits() {
+    return limits;
   }
 
   public TestCase testCase() {
@@ -155,7 +139,7 @@ public final class Sweep {
 
   /** Returns the number of runs that had an anomaly. */
   public long invalidCount() {
-    return invalidCount;
+    return invalidSeeds.count();
   }
 
   /** Returns the number of runs that had an anomaly or exceeded a performance limit. */
@@ -187,14 +171,32 @@ public final class Sweep {
   }
 
   /**
-   * Returns the seed that reports explain and that output files show: the lowest invalid seed, or
-   * else the lowest seed that exceeded a limit, or else the lowest seed.
+   * Returns the seed that reports explain and that output files show: the lowest seed with the
+   * gravest kind of anomaly, or else the lowest seed that exceeded a limit, or else the lowest
+   * seed.
    */
   public long representativeSeed() {
-    if (!keptInvalidRuns.isEmpty()) {
-      return keptInvalidRuns.firstKey();
-    }
-    return firstFailedSeed == null ? firstRun().seed() : firstFailedSeed;
+    return invalidSeeds
+        .gravest()
+        .map(InvalidSeeds.Group::lowestSeed)
+        .orElseGet(() -> firstFailedSeed == null ? firstRun().seed() : firstFailedSeed);
+  }
+
+  /** Names the test and the representative seed, such as {@code 3c-broadcast, seed 7}. */
+  public String describeSeed() {
+    return testCase.name() + ", seed " + representativeSeed();
+  }
+
+  /** Returns the gravest anomaly of the representative seed, unless all runs were valid. */
+  public Optional<Anomaly> gravestAnomaly() {
+    return invalidSeeds.gravest().map(InvalidSeeds.Group::anomaly);
+  }
+
+  /** Explains the failure as far as that is possible without running a seed again. */
+  public Explanation explainWithoutMessages() {
+    return gravestAnomaly()
+        .map(Explainer::withoutMessages)
+        .orElseGet(() -> Explainer.withoutMessages(exceededLimits(worstFigures)));
   }
 
   /** Returns the shell command that reproduces the run of a seed. */
@@ -225,13 +227,14 @@ public final class Sweep {
     return Objects.requireNonNull(firstRun);
   }
 
-  List<Run> keptInvalidRuns() {
-    return List.copyOf(keptInvalidRuns.values());
+  /** Returns the invalid seeds by the kind of their gravest anomaly, gravest first. */
+  List<InvalidSeeds.Group> invalidGroups() {
+    return invalidSeeds.groups();
   }
 
   /** Returns whether a run is invalid although Maelstrom's own checkers would accept all runs. */
   boolean failsOnlyOurChecks() {
-    return invalidCount > 0 && passesMaelstrom;
+    return invalidCount() > 0 && passesMaelstrom;
   }
 
   /** Returns the reasons, other than anomalies, for which Maelstrom would reject a run. */
@@ -253,8 +256,8 @@ public final class Sweep {
   }
 
   private String verdict() {
-    if (invalidCount > 0) {
-      return withSeedCount("invalid", invalidCount);
+    if (invalidCount() > 0) {
+      return withSeedCount("invalid", invalidCount());
     }
     if (!passed()) {
       return withSeedCount("over the limit", failedCount);

@@ -10,17 +10,19 @@ import java.util.stream.Collectors;
 public final class TestText {
   private TestText() {}
 
-  /** Describes the size of a run in one line. The run must have kept its {@link Plan}. */
-  public static String describeSize(OfficialTest test, Run run) {
+  /** Says how small a shrunk run is. The run must have kept its {@link Plan}. */
+  public static String describeShrunk(OfficialTest test, Run run) {
     Plan plan = run.plan().orElseThrow();
-    return "%s for %d s: nodes %d, clients %d, faults %d, operations %d"
+    return "shrunk to %s, %s and %s"
         .formatted(
-            test.workload(),
-            test.timeLimit(),
-            test.nodeCount(),
-            test.clients(),
-            plan.faults().size(),
-            plan.operations().size());
+            count(test.nodeCount(), "node"),
+            count(plan.operations().size(), "operation"),
+            count(plan.faults().size(), "fault"));
+  }
+
+  /** Returns a count with a noun whose plural ends in "s". */
+  static String count(long count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   /** Returns a node's arguments for the end of a command, after " --", or "" if there are none. */

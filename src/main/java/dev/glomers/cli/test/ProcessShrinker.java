@@ -1,13 +1,14 @@
 package dev.glomers.cli.test;
 
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Gravity;
+import dev.glomers.explanation.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.diagnosis.Cause;
-import dev.glomers.simulation.diagnosis.Diagnosis;
-import dev.glomers.simulation.diagnosis.Transcript;
 import dev.glomers.simulation.workload.History;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,7 +24,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /**
  * Shrinks a failure of real processes, which cannot be replayed deterministically.
@@ -33,8 +33,8 @@ import java.util.stream.Stream;
  *
  * <ol>
  *   <li>Run many very small tests concurrently, and take the smallest that reproduces the failure.
- *       A test reproduces the failure if two of three runs are diagnosed with the same kind of
- *       anomaly and the same remedy as the original run.
+ *       A test reproduces the failure if two of three runs have the same kind of anomaly as the
+ *       original run, and keep its facts.
  *   <li>Repeatedly remove operations, faults and nodes from that test while it still reproduces the
  *       failure.
  *   <li>Run the result several times with the original recovery time, and report how often it
@@ -76,34 +76,34 @@ public final class ProcessShrinker {
           "late-answer");
 
   /** A run of a smaller test that failed in the same way as the original run. */
-  public record Reproduction(OfficialTest test, Run run, Cause cause) {}
+  public record Reproduction(OfficialTest test, Run run, Explanation explanation) {}
 
   private record Candidate(OfficialTest test, long seed) {}
 
   private final TestRunner program;
   private final OfficialTest original;
-  private final Cause originalCause;
+  private final Explanation originalExplanation;
   private final TestPool pool;
 
   private ProcessShrinker(
-      TestRunner program, OfficialTest original, Cause originalCause, TestPool pool) {
+      TestRunner program, OfficialTest original, Explanation originalExplanation, TestPool pool) {
     this.program = program;
     this.original = original;
-    this.originalCause = originalCause;
+    this.originalExplanation = originalExplanation;
     this.pool = pool;
   }
 
   /**
-   * Searches for the smallest test that fails with the given cause.
+   * Searches for the smallest test that fails as an explanation describes.
    *
    * @return the confirmation runs of that test that failed, at most {@link #CONFIRMATION_RUNS};
    *     empty if no smaller test reproduced the failure
    */
   public static List<Reproduction> shrink(
-      TestRunner program, OfficialTest test, long seed, Cause cause, Duration budget)
+      TestRunner program, OfficialTest test, long seed, Explanation explanation, Duration budget)
       throws InterruptedException, ExecutionException {
     try (TestPool pool = new TestPool()) {
-      return new ProcessShrinker(program, test, cause, pool).search(seed, budget);
+      return new ProcessShrinker(program, test, explanation, pool).search(seed, budget);
     }
   }
 
@@ -142,7 +142,7 @@ public final class ProcessShrinker {
     OfficialTest.Builder test = original.but();
     test.with(
         TestOption.RECOVERY, Math.min(SHORT_RECOVERY_SECONDS, original.get(TestOption.RECOVERY)));
-    if (!KINDS_FOUND_AFTER_RECOVERY.contains(originalCause.kind())) {
+    if (!KINDS_FOUND_AFTER_RECOVERY.contains(originalExplanation.headline().kind())) {
       test.with(TestOption.HEAL, "none");
     }
     if (original.workload().equals("kafka") || original.workload().startsWith("txn")) {
@@ -238,11 +238,11 @@ public final class ProcessShrinker {
     History history = failure.run.history().orElseThrow();
     // A history begins with the planned operations in the plan's order, so the indices correspond.
     List<Integer> numbers = List.copyOf(failure.run.plan().orElseThrow().operations());
-    return history.clues().stream()
-        .filter(clue -> clue.kind().equals(failure.cause.kind()))
-        .flatMap(clue -> Stream.of(clue.originOperation(), clue.conflictingOperation()))
+    return Gravity.gravestOf(failure.run).evidence().operations().stream()
         .filter(operation -> !operation.isFinal())
-        .map(operation -> numbers.get(history.operations().indexOf(operation)))
+        .map(operation -> history.operations().indexOf(operation))
+        .filter(index -> index >= 0 && index < numbers.size())
+        .map(numbers::get)
         .toList();
   }
 
@@ -306,7 +306,7 @@ public final class ProcessShrinker {
     return failsAgain ? first : runOnce(candidate);
   }
 
-  /** Runs the candidate, and returns the run if it fails with the same cause as the original. */
+  /** Runs the candidate, and returns the run if it shows the same bug as the original. */
   private Optional<Reproduction> runOnce(Candidate candidate) throws IOException {
     Transcript transcript = new Transcript();
     Run run;
@@ -316,25 +316,18 @@ public final class ProcessShrinker {
       // The workload rejects the candidate's options, for example its number of clients.
       return Optional.empty();
     }
-    return Diagnosis.findCauses(run, transcript, Figures.NONE).stream()
-        .filter(this::matchesOriginalCause)
-        .findFirst()
-        .map(cause -> new Reproduction(candidate.test, run, cause));
-  }
-
-  /**
-   * Compares the mistakes too, because one kind of anomaly can result from several different bugs.
-   */
-  private boolean matchesOriginalCause(Cause cause) {
-    return normalizedKind(cause).equals(normalizedKind(originalCause))
-        && cause.mistake() == originalCause.mistake();
+    return Explainer.explain(run, transcript, Figures.NONE)
+        .filter(found -> normalizedKind(found).equals(normalizedKind(originalExplanation)))
+        .filter(found -> found.keepsFactsOf(originalExplanation))
+        .map(found -> new Reproduction(candidate.test, run, found));
   }
 
   /**
    * Treats the anomaly kinds {@code missing} and {@code lost} as equal. Which of the two a checker
    * reports for a value depends only on which node happens to be read last.
    */
-  private static String normalizedKind(Cause cause) {
-    return cause.kind().equals("missing") ? "lost" : cause.kind();
+  private static String normalizedKind(Explanation explanation) {
+    String kind = explanation.headline().kind();
+    return kind.equals("missing") ? "lost" : kind;
   }
 }

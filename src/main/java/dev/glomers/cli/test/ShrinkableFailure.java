@@ -1,29 +1,29 @@
 package dev.glomers.cli.test;
 
-import dev.glomers.cli.sweep.CausePrinter;
-import dev.glomers.cli.sweep.CommandLayout;
-import dev.glomers.cli.sweep.Layout;
+import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.Progress;
 import dev.glomers.cli.sweep.TestCase;
 import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.test.ProcessShrinker.Reproduction;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.diagnosis.Cause;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 
 /**
- * A failed run of a user's program that would be easier to understand in a smaller test.
+ * A failed run of a user's program, with the means to look for a smaller test that fails too.
  *
  * @param run the failed run, with its history and its plan
- * @param cause the diagnosis that a smaller test must reproduce
+ * @param explanation the anomaly and the facts that a smaller test must reproduce
  */
-public record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Cause cause) {
+public record ShrinkableFailure(
+    TestCase testCase, TestRunner program, Run run, Explanation explanation) {
+
   /** Builds the shell command that reproduces a run. */
   public interface ReplayCommand {
     /**
@@ -34,42 +34,38 @@ public record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, 
     String format(Part part, String options, long seed);
   }
 
-  /** Searches for a smaller test that fails in the same way, and prints the result. */
-  public void shrinkAndPrint(Duration budget, ReplayCommand replayCommand, PrintWriter out)
+  /**
+   * Returns whether a smaller test could make the explanation clearer. A crash or a violation of
+   * the protocol is clear at once, and the limits apply only to the whole test.
+   */
+  public boolean isWorthShrinking() {
+    return !run.valid() && !explanation.headline().isCause();
+  }
+
+  /** Searches for a smaller test that fails in the same way, and returns the report on it. */
+  public Optional<FailureReport> shrink(Duration budget, ReplayCommand replayCommand)
       throws InterruptedException, ExecutionException {
-    Layout layout = Layout.current();
-    String announcement =
-        "Looking for a smaller failing test for about %d s (--shrink 0s skips this)"
-            .formatted(budget.toSeconds());
-    out.println();
-    layout.paragraph("", announcement).forEach(out::println);
-    out.flush();
     List<Reproduction> reproductions;
     try (Progress progress = Progress.start(testCase.name())) {
-      progress.show("shrinking");
-      reproductions = ProcessShrinker.shrink(program, testCase.test(), run.seed(), cause, budget);
+      progress.show(
+          "shrinking for about %d s (--shrink 0s skips this)".formatted(budget.toSeconds()));
+      reproductions =
+          ProcessShrinker.shrink(program, testCase.test(), run.seed(), explanation, budget);
     }
     if (reproductions.isEmpty()) {
-      out.println("  none of the smaller tests reproduced the failure reliably");
-      return;
+      return Optional.empty();
     }
     Reproduction shrunk = reproductions.get(0);
-    layout.paragraph("  from ", TestText.describeSize(testCase.test(), run)).forEach(out::println);
-    layout
-        .paragraph("  to   ", TestText.describeSize(shrunk.test(), shrunk.run()))
-        .forEach(out::println);
-    out.printf(
-        "  which fails in %d of %d runs:%n%n",
-        reproductions.size(), ProcessShrinker.CONFIRMATION_RUNS);
-    layout.paragraph("  ", shrunk.cause().observation()).forEach(out::println);
-    out.println();
-    if (!shrunk.cause().evidence().isEmpty()) {
-      CausePrinter.printEvidence(shrunk.cause(), out);
-      out.println();
-    }
+    String title =
+        "%s, %s; fails %d of %d runs"
+            .formatted(
+                testCase.name(),
+                TestText.describeShrunk(shrunk.test(), shrunk.run()),
+                reproductions.size(),
+                ProcessShrinker.CONFIRMATION_RUNS);
     String options = optionsDifferingFromPart(shrunk.test()) + " --shrink 0s";
     String command = replayCommand.format(testCase.part(), options, shrunk.run().seed());
-    CommandLayout.labeled("to reproduce:", command, layout).forEach(out::println);
+    return Optional.of(new FailureReport(title, shrunk.explanation(), command, ""));
   }
 
   /** Returns the options that turn the part's official tests into this test, each after a space. */

@@ -24,6 +24,11 @@ public sealed interface ProtocolViolation extends Evidence {
     return List.of();
   }
 
+  /** Returns the lines of the node's own code that the node has named, such as those of a panic. */
+  default List<SourceLine> sourceLines() {
+    return List.of();
+  }
+
   /** The node's process exited although nobody had killed it. */
   record Exited(String node, int exitStatus, StderrExcerpt stderr) implements ProtocolViolation {
     @Override

@@ -62,6 +62,12 @@ public interface Trace {
    */
   default void because(String reason) {}
 
+  /**
+   * Reports which code of a node wrote a line to its output. If the line is a valid message, {@link
+   * #sent} follows at once. Only a simulation {@code withOrigins()} reports this event.
+   */
+  default void writes(long timeNanos, String node, Origin origin) {}
+
   /** Reports that a packet has entered the network. */
   default void sent(long timeNanos, Packet packet) {}
 

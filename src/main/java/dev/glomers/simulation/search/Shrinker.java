@@ -1,5 +1,10 @@
 package dev.glomers.simulation.search;
 
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Gravity;
+import dev.glomers.explanation.Transcript;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
@@ -18,9 +23,10 @@ import java.util.stream.Stream;
  * Reduces a failing run to a smaller one that fails in the same way.
  *
  * <p>The shrinker reruns the seed with a shorter time limit, with fewer nodes, faults, operations
- * and clients, and with simpler latencies. It keeps each change after which the run still has an
- * anomaly of the original kind, and stops when no change succeeds. Faults and operations are
- * removed by delta debugging.
+ * and clients, and with simpler latencies. It keeps each change after which the run still shows the
+ * same bug, and stops when no change succeeds. A run shows the same bug if its gravest anomaly is
+ * of the original kind, and all kinds of facts that explained the original still hold. Faults and
+ * operations are removed by delta debugging.
  *
  * @see <a href="https://doi.org/10.1109/32.988498">Zeller and Hildebrandt, Simplifying and
  *     Isolating Failure-Inducing Input (2002), figure 3</a>
@@ -30,38 +36,51 @@ public final class Shrinker {
   private final long seed;
 
   private final BooleanSupplier shouldContinue;
+  private final Explanation original;
   private Failure smallest;
 
   /**
    * A failing run, together with the test that reproduces it.
    *
    * @param test lists explicitly the faults and operations that took place in the run
-   * @param anomaly the run's first anomaly of the kind that the shrinker preserves. A smaller run
-   *     may have anomalies of other kinds before it.
+   * @param anomaly the run's gravest anomaly
+   * @param explanation the explanation of the run, without source lines
    */
-  public record Failure(OfficialTest test, Run run, Anomaly anomaly) {
-    static Failure of(OfficialTest test, Run run, Anomaly anomaly) {
-      return new Failure(run.plan().orElseThrow().applyTo(test), run, anomaly);
+  public record Failure(OfficialTest test, Run run, Anomaly anomaly, Explanation explanation) {
+    static Failure of(OfficialTest test, Run run, Transcript transcript) {
+      return new Failure(
+          run.plan().orElseThrow().applyTo(test),
+          run,
+          Gravity.gravestOf(run),
+          Explainer.explain(run, transcript, Figures.NONE).orElseThrow());
     }
   }
 
-  private Shrinker(Simulation simulation, Run failed, BooleanSupplier shouldContinue) {
+  private Shrinker(
+      Simulation simulation, long seed, BooleanSupplier shouldContinue, Failure failure) {
     this.simulation = simulation;
+    this.seed = seed;
     this.shouldContinue = shouldContinue;
-    seed = failed.seed();
-    smallest = Failure.of(simulation.test(), failed, failed.anomalies().get(0));
+    original = failure.explanation();
+    smallest = failure;
   }
 
   /**
-   * Finds a small run of the same seed that has an anomaly of the same kind as a failed run's first
-   * anomaly.
+   * Finds a small run of a seed that shows the same bug as the seed's whole run. Returns empty if
+   * the whole run is valid.
    *
-   * @param failed an invalid run of the simulation, which must have its {@link Run#plan}
    * @param shouldContinue is polled from several threads. Once it returns false, the smallest
    *     failure found so far is the result.
    */
-  public static Failure shrink(Simulation simulation, Run failed, BooleanSupplier shouldContinue) {
-    return new Shrinker(simulation, failed, shouldContinue).shrink();
+  public static Optional<Failure> shrink(
+      Simulation simulation, long seed, BooleanSupplier shouldContinue) {
+    Transcript transcript = new Transcript();
+    Run run = simulation.run(seed, transcript);
+    if (run.valid()) {
+      return Optional.empty();
+    }
+    Failure whole = Failure.of(simulation.test(), run, transcript);
+    return Optional.of(new Shrinker(simulation, seed, shouldContinue, whole).shrink());
   }
 
   private Failure shrink() {
@@ -166,14 +185,16 @@ public final class Shrinker {
     return smaller.isPresent();
   }
 
-  /** Runs a candidate test, and returns its failure if it has the original kind of anomaly. */
+  /** Runs a candidate test, and returns its failure if it shows the original bug. */
   private Optional<Failure> reproduce(OfficialTest candidate) {
     try {
-      Run run = simulation.testing(candidate).run(seed);
-      return run.anomalies().stream()
-          .filter(anomaly -> anomaly.kind().equals(smallest.anomaly().kind()))
-          .findFirst()
-          .map(anomaly -> Failure.of(candidate, run, anomaly));
+      Transcript transcript = new Transcript();
+      Run run = simulation.testing(candidate).run(seed, transcript);
+      if (run.valid() || !Gravity.gravestOf(run).kind().equals(original.headline().kind())) {
+        return Optional.empty();
+      }
+      return Optional.of(Failure.of(candidate, run, transcript))
+          .filter(failure -> failure.explanation().keepsFactsOf(original));
     } catch (IllegalArgumentException | CannotSimulateException e) {
       // The workload rejects the candidate's settings, such as its number of clients, or the
       // candidate's run has no verdict.

@@ -30,6 +30,11 @@ public interface Evidence {
     return OptionalLong.empty();
   }
 
+  /** Returns the key that the anomaly is about, if the workload has keys and it is about one. */
+  default OptionalLong subjectKey() {
+    return OptionalLong.empty();
+  }
+
   /** Returns the summary, followed by the details on indented lines. */
   default String description() {
     StringBuilder text = new StringBuilder(summary());

@@ -3,6 +3,8 @@ package dev.glomers.simulation.workload;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,6 +93,38 @@ public final class History {
   /** Stores the checker's clues, so that the diagnosis and the visualizer can find them. */
   public void setClues(List<Clue> clues) {
     this.clues = clues;
+  }
+
+  /** Returns the value that took longest to reach all nodes, if the workload measures that. */
+  public Optional<Evidence> slowestValue() {
+    return clues.stream()
+        .filter(clue -> clue.kind().equals(Clue.SLOWEST))
+        .findFirst()
+        .map(
+            clue ->
+                new SlowestValue(
+                    clue.value(), clue.originOperation(), clue.conflictingOperation()));
+  }
+
+  private record SlowestValue(long value, Operation add, Operation lastRead) implements Evidence {
+    @Override
+    public String summary() {
+      return "%d was the slowest value: %s still lacked it %d ms after it was sent"
+          .formatted(
+              value,
+              lastRead.node(),
+              (lastRead.invokedAtNanos() - add.invokedAtNanos()) / 1_000_000);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(add, lastRead);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(value);
+    }
   }
 
   /** Records that a client has invoked an operation, and returns the pending operation. */

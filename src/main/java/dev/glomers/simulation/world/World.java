@@ -39,6 +39,7 @@ public final class World {
   private final List<String> runtimeLogLines = new ArrayList<>();
   private final List<String> challengeLogLines = new ArrayList<>();
   private int nextClientNumber;
+  private boolean recordsOrigins;
 
   /**
    * Creates a world for the nodes with the given IDs. {@link Servers} creates the nodes themselves.
@@ -84,6 +85,15 @@ public final class World {
 
   public Trace trace() {
     return trace;
+  }
+
+  /** Asks the nodes, before they start, to report {@link Trace#writes} for all their output. */
+  public void recordOrigins() {
+    recordsOrigins = true;
+  }
+
+  public boolean recordsOrigins() {
+    return recordsOrigins;
   }
 
   public ActiveFaults faults() {

@@ -80,7 +80,7 @@ class SavedFailureTest {
     Simulation simulation =
         Simulation.of(
             OfficialTest.of("echo").nodeCount(2).timeLimit(1).build(), node -> new BrokenEcho());
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, simulation.run(1), () -> true);
+    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
     Anomaly sideEffect = shrunk.run().anomalies().get(0);
 
     SavedFailure saved = SavedFailure.of(Parts.find().get("1-echo"), shrunk);

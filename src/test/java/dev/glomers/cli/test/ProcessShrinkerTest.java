@@ -2,15 +2,13 @@ package dev.glomers.cli.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.corpus.BroadcastBug;
+import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.diagnosis.BeginnerNode;
-import dev.glomers.simulation.diagnosis.BroadcastBug;
-import dev.glomers.simulation.diagnosis.Bug;
-import dev.glomers.simulation.diagnosis.Cause;
-import dev.glomers.simulation.diagnosis.Diagnosis;
-import dev.glomers.simulation.diagnosis.Transcript;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -26,21 +24,17 @@ class ProcessShrinkerTest {
           .build();
 
   /**
-   * Diagnoses the failure of nodes with one bug, and then tries to shrink it.
+   * Explains the failure of nodes with one bug, and then tries to shrink it.
    *
    * @param originalBug the bug of the nodes in the original failed run
    * @param bugWhileShrinking the bug of the nodes in all runs of the shrinker
    */
   private static List<ProcessShrinker.Reproduction> shrink(Bug originalBug, Bug bugWhileShrinking)
       throws Exception {
-    Transcript transcript = new Transcript();
-    Cause cause =
-        Diagnosis.findCauses(
-                BeginnerNode.run(originalBug, TEST, 1, transcript), transcript, Figures.NONE)
-            .get(0);
-    TestRunner nodes =
-        (test, seed, trace) -> BeginnerNode.run(bugWhileShrinking, test, seed, trace);
-    return ProcessShrinker.shrink(nodes, TEST, 1, cause, Duration.ofHours(1));
+    Explanation explanation =
+        Explainer.explain(originalBug.simulation(TEST), 1, Figures.NONE).orElseThrow();
+    TestRunner nodes = (test, seed, trace) -> bugWhileShrinking.simulation(test).run(seed, trace);
+    return ProcessShrinker.shrink(nodes, TEST, 1, explanation, Duration.ofHours(1));
   }
 
   @Test

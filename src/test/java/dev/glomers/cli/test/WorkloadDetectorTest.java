@@ -2,12 +2,11 @@ package dev.glomers.cli.test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.explanation.corpus.CounterBug;
+import dev.glomers.explanation.corpus.TransactionBug;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.simulation.diagnosis.BeginnerNode;
-import dev.glomers.simulation.diagnosis.Bug;
-import dev.glomers.simulation.diagnosis.CounterBug;
-import dev.glomers.simulation.diagnosis.TransactionBug;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import java.util.List;
@@ -23,9 +22,11 @@ class WorkloadDetectorTest {
     TestRunner nodes =
         (test, seed, trace) ->
             probedWorkloads.add(test.workload())
-                ? BeginnerNode.run(CounterBug.COUNTER_TRUSTS_STALE_READS, test, seed, Trace.NONE)
+                ? CounterBug.COUNTER_TRUSTS_STALE_READS
+                    .simulation(test)
+                    .run(seed, Trace.NONE)
                     .with(new Anomaly("no-init", "late"))
-                : BeginnerNode.run(CounterBug.COUNTER_TRUSTS_STALE_READS, test, seed, trace);
+                : CounterBug.COUNTER_TRUSTS_STALE_READS.simulation(test).run(seed, trace);
     assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("4"))).hasSize(1);
   }
 
@@ -40,7 +41,7 @@ class WorkloadDetectorTest {
   }
 
   private static List<String> partsImplementedBy(Bug bug) throws Exception {
-    TestRunner nodes = (test, seed, trace) -> BeginnerNode.run(bug, test, seed, trace);
+    TestRunner nodes = (test, seed, trace) -> bug.simulation(test).run(seed, trace);
     return WorkloadDetector.implementedParts(nodes, Parts.find().matching("all")).stream()
         .map(Part::name)
         .toList();

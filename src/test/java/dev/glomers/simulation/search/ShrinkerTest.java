@@ -27,7 +27,7 @@ class ShrinkerTest {
     Simulation simulation =
         Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS, "pause", "duplication");
     Run failed = simulation.run(1);
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, failed, () -> true);
+    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
     assertThat(Runs.anomalyKinds(shrunk.run())).contains(failed.anomalies().get(0).kind());
     assertThat(shrunk.run().plan().orElseThrow().faults()).isEmpty();
     assertThat(shrunk.run().plan().orElseThrow().operations()).hasSizeLessThanOrEqualTo(2);
@@ -39,8 +39,8 @@ class ShrinkerTest {
   void shrinkingReturnsTheOriginalRunIfItIsStoppedImmediately() {
     Simulation simulation = Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS);
     Run failed = simulation.run(1);
-    Shrinker.Failure result = Shrinker.shrink(simulation, failed, () -> false);
-    assertThat(result.run()).isSameAs(failed);
+    Shrinker.Failure result = Shrinker.shrink(simulation, 1, () -> false).orElseThrow();
+    assertThat(result.run().anomalies()).isEqualTo(failed.anomalies());
     assertThat(result.run().plan().orElseThrow().operations())
         .hasSameSizeAs(failed.plan().orElseThrow().operations());
   }

@@ -1,0 +1,121 @@
+package dev.glomers.explanation;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Writes JSON briefly, such as {@code cas key=3 from=[…,12] to=[…,12,13]}. Where a list or an
+ * object is too long, the text keeps the parts that have the anomaly's key or value.
+ */
+final class BodyText {
+  private static final String ELLIPSIS = "…";
+
+  /** The fields that the protocol itself needs, and that are therefore no payload. */
+  private static final Set<String> HEADER_FIELDS = Set.of("type", "msg_id", "in_reply_to");
+
+  /** A value always gets this many characters, even if the whole text then exceeds its length. */
+  private static final int MIN_VALUE_LENGTH = 9;
+
+  private final Subject subject;
+
+  BodyText(Subject subject) {
+    this.subject = subject;
+  }
+
+  /** Returns the names of a body's fields, apart from the type and the IDs. */
+  static List<String> payloadFields(JsonTree body) {
+    return body.fieldNames().stream().filter(name -> !HEADER_FIELDS.contains(name)).toList();
+  }
+
+  /** Returns the type and the payload of a message in about the given number of characters. */
+  String describe(RecordedMessage message, int length) {
+    JsonTree body = message.body();
+    if (message.isError()) {
+      return cut(("error " + body.get("code") + " " + body.get("text").text()).strip(), length);
+    }
+    List<String> names = new ArrayList<>(payloadFields(body));
+    // Go sorts the fields by name, which would put "from" before "key".
+    names.sort(Comparator.comparing(name -> !name.equals("key")));
+    if (message.isToService()) {
+      names.remove("create_if_not_exists");
+    }
+    String text = "";
+    for (int valueLength = length; valueLength >= MIN_VALUE_LENGTH; valueLength--) {
+      text = message.type();
+      for (String name : names) {
+        text += " " + name + "=" + describe(body.get(name), valueLength);
+      }
+      if (text.length() <= length) {
+        break;
+      }
+    }
+    return cut(text, 2 * length);
+  }
+
+  /** Returns a value in about the given number of characters. */
+  String describe(JsonTree value, int length) {
+    List<JsonTree> elements = value.elements();
+    // A value with more elements than characters cannot fit, however long its text would be.
+    if (elements.size() <= length && value.toString().length() <= length) {
+      return value.toString();
+    }
+    if (elements.isEmpty()) {
+      return value.isString() ? cut(value.toString(), length) : value.toString();
+    }
+    int center = indexOfMostRelevant(value);
+    int from = center;
+    int to = center + 1;
+    String text = describeElement(value, center, Math.max(MIN_VALUE_LENGTH, length - 6));
+    while (value.isArray() && to - from < elements.size()) {
+      boolean growsLeft = from > 0 && (to == elements.size() || center - from < to - center);
+      String next = elements.get(growsLeft ? from - 1 : to).toString();
+      if (text.length() + next.length() + "[…,,…]".length() >= length) {
+        break;
+      }
+      text = growsLeft ? next + "," + text : text + "," + next;
+      from -= growsLeft ? 1 : 0;
+      to += growsLeft ? 0 : 1;
+    }
+    text = (from > 0 ? ELLIPSIS + "," : "") + text + (to < elements.size() ? "," + ELLIPSIS : "");
+    return value.isArray() ? "[" + text + "]" : "{" + text + "}";
+  }
+
+  private String describeElement(JsonTree container, int index, int length) {
+    String name = container.isObject() ? cut(container.fieldNames().get(index), length) + ":" : "";
+    return name
+        + describe(container.get(index), Math.max(MIN_VALUE_LENGTH, length - name.length()));
+  }
+
+  /**
+   * Returns the index of the last element that ranks highest. Logs grow at their ends, so the last
+   * element matters most if none has the key or the value.
+   */
+  private int indexOfMostRelevant(JsonTree container) {
+    return IntStream.range(0, container.elements().size())
+        .boxed()
+        .max(Comparator.comparing((Integer index) -> rank(container, index)).thenComparing(i -> i))
+        .orElseThrow();
+  }
+
+  private int rank(JsonTree container, int index) {
+    List<JsonTree> element = List.of(container.get(index));
+    boolean hasValue = subject.value().stream().anyMatch(value -> Subject.contains(element, value));
+    boolean hasKey = subject.key().stream().anyMatch(key -> Subject.contains(element, key));
+    boolean isNamedByKey =
+        container.isObject()
+            && subject.key().stream()
+                .anyMatch(key -> Subject.appearsIn(container.fieldNames().get(index), key));
+    return (isNamedByKey ? 4 : 0) + (hasValue ? 2 : 0) + (hasKey ? 1 : 0);
+  }
+
+  static String cut(String text, int length) {
+    if (text.length() <= length) {
+      return text;
+    }
+    int end = Character.isLowSurrogate(text.charAt(length - 1)) ? length - 2 : length - 1;
+    return text.substring(0, end) + ELLIPSIS;
+  }
+}

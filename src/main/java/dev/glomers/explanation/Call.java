@@ -1,0 +1,69 @@
+package dev.glomers.explanation;
+
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.simulation.workload.Operation;
+import java.util.Optional;
+
+/**
+ * A client's request together with the node's reply. Most operations consist of one call, but a
+ * poll of the Kafka workload also commits the offsets that it receives.
+ */
+record Call(RecordedMessage request) {
+  String node() {
+    return request.dest();
+  }
+
+  String type() {
+    return request.type();
+  }
+
+  Optional<RecordedMessage> reply() {
+    return request.reply();
+  }
+
+  /** Returns whether the client gave up. A call that was pending when the run ended did not. */
+  boolean timedOut() {
+    return request
+        .operation()
+        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
+        .filter(operation -> replyNanos() > operation.completedAtNanos())
+        .isPresent();
+  }
+
+  /** Returns when the client stopped waiting, or {@link RecordedMessage#NEVER} if it never did. */
+  long endNanos() {
+    return timedOut() ? request.operation().orElseThrow().completedAtNanos() : replyNanos();
+  }
+
+  private long replyNanos() {
+    return reply().map(RecordedMessage::sentNanos).orElse(RecordedMessage.NEVER);
+  }
+
+  /** Returns whether the call belongs to the main phase, which ends at the test's time limit. */
+  boolean isOfMainPhase() {
+    return request.operation().filter(operation -> !operation.isFinal()).isPresent();
+  }
+
+  boolean belongsTo(Operation operation) {
+    return request.operation().filter(operation::equals).isPresent();
+  }
+
+  /** Returns whether a message was sent before the reply, or before the client gave up. */
+  boolean endsAfter(RecordedMessage message) {
+    return timedOut() || reply().isEmpty()
+        ? message.sentNanos() <= endNanos()
+        : message.id() < reply().get().id();
+  }
+
+  /** Returns whether a message was sent while the client was waiting. */
+  boolean spans(RecordedMessage message) {
+    return message.id() > request.id() && endsAfter(message);
+  }
+
+  /** Returns whether a message reached this call's node before the call ended. */
+  boolean endsAfterArrivalOf(RecordedMessage message) {
+    return message.dest().equals(node())
+        && message.hasArrived()
+        && reply().map(message::arrivedBefore).orElse(message.arrivedNanos() <= endNanos());
+  }
+}

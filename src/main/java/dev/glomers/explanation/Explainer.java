@@ -1,0 +1,206 @@
+package dev.glomers.explanation;
+
+import dev.glomers.explanation.Explanation.CitedLine;
+import dev.glomers.explanation.Explanation.Headline;
+import dev.glomers.explanation.Explanation.Wait;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.transaction.Cycle;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Explains why a run is invalid or exceeds a limit.
+ *
+ * <pre>{@code
+ * Optional<Explanation> explanation = Explainer.explain(simulation, seed, part.limit());
+ * }</pre>
+ */
+public final class Explainer {
+  /** The {@linkplain Headline#kind kind} of a valid run that exceeds a performance limit. */
+  public static final String LIMIT = "limit";
+
+  private static final int MAX_LOG_LINES = 3;
+  private static final int MAX_LOG_LINE_LENGTH = 200;
+
+  private Explainer() {}
+
+  /** Runs a seed again with source lines, and explains it. Returns empty if the run passes. */
+  public static Optional<Explanation> explain(Simulation simulation, long seed, Figures limits) {
+    Transcript transcript = new Transcript();
+    return explain(simulation.withOrigins().run(seed, transcript), transcript, limits);
+  }
+
+  /**
+   * Explains a finished run. Returns empty if the run is valid and within the limits.
+   *
+   * @param run a run that has kept its history
+   * @param transcript the messages of that run
+   */
+  public static Optional<Explanation> explain(Run run, Transcript transcript, Figures limits) {
+    if (!run.valid()) {
+      return Optional.of(explain(Gravity.gravestOf(run), new RecordedRun(run, transcript)));
+    }
+    List<String> exceeded = run.measured().overLimit(limits);
+    return exceeded.isEmpty()
+        ? Optional.empty()
+        : Optional.of(explainLimits(exceeded, limits, new RecordedRun(run, transcript)));
+  }
+
+  /** Returns an explanation that has only an anomaly, because the run's messages are not known. */
+  public static Explanation withoutMessages(Anomaly anomaly) {
+    return withoutMessages(headlineOf(anomaly));
+  }
+
+  /** Does the same for the descriptions of the limits that a valid run has exceeded. */
+  public static Explanation withoutMessages(List<String> exceededLimits) {
+    return withoutMessages(headlineOf(exceededLimits, List.of()));
+  }
+
+  private static Explanation withoutMessages(Headline headline) {
+    return new Explanation(headline, List.of(), List.of(), List.of(), List.of(), List.of(), "");
+  }
+
+  private static Headline headlineOf(List<String> exceededLimits, List<String> details) {
+    return new Headline(LIMIT, /* isCause= */ false, String.join("; ", exceededLimits), details);
+  }
+
+  private static Explanation explain(Anomaly anomaly, RecordedRun run) {
+    Focus focus = new Focus(run, Gravity.of(anomaly), anomaly.evidence());
+    ValuePath path = new ValuePath(focus);
+    List<Fact> facts =
+        Stream.of(
+                new ReplyFacts(focus).findAll(),
+                new StoreFacts(focus).findAll(),
+                new ValueFacts(focus, path).findAll(),
+                new TrafficFacts(focus).findAll())
+            .flatMap(found -> found)
+            .sorted(Comparator.comparing(Fact::kind))
+            .toList();
+    Waits waits = new Waits(focus);
+    List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
+    findTrigger(focus).ifPresent(leads::add);
+    List<Row> rows = Timeline.rows(focus, Slice.select(focus, path, facts, leads), facts);
+    List<Wait> blocked = waits.describe();
+    return new Explanation(
+        headlineOf(anomaly),
+        rows,
+        facts,
+        blocked,
+        lastLogLines(focus),
+        citedLines(linesOfViolation(focus), blocked, rows),
+        Hints.choose(focus, anomaly.kind(), facts, waits));
+  }
+
+  private static Headline headlineOf(Anomaly anomaly) {
+    Evidence evidence = anomaly.evidence();
+    boolean isCause =
+        Gravity.of(anomaly) == Gravity.BROKEN_PROTOCOL
+            || evidence instanceof ProtocolViolation.Silenced;
+    // The details of other anomalies only repeat their operations, which the rows show.
+    boolean needsDetails = isCause || evidence instanceof Cycle || evidence.operations().isEmpty();
+    return new Headline(
+        anomaly.kind(), isCause, evidence.summary(), needsDetails ? evidence.details() : List.of());
+  }
+
+  /**
+   * Finds the message that a node was probably handling when it crashed or broke the protocol: the
+   * last one whose type the node's own words name, or else the last one that it received.
+   */
+  private static Optional<RecordedMessage> findTrigger(Focus focus) {
+    if (focus.violator().isEmpty() || !focus.evidence().operations().isEmpty()) {
+      return Optional.empty();
+    }
+    List<RecordedMessage> received =
+        focus.run().messages().stream()
+            .filter(message -> message.dest().equals(focus.violator().get()))
+            .filter(message -> message.hasArrived() && message.arrivedNanos() <= focus.endNanos())
+            .sorted(Comparator.comparingLong(RecordedMessage::arrivedNanos))
+            .toList();
+    String words = focus.evidence().summary();
+    return received.stream()
+        .filter(message -> words.contains('"' + message.type() + '"'))
+        .reduce((earlier, later) -> later)
+        .or(() -> received.stream().reduce((earlier, later) -> later));
+  }
+
+  private static List<SourceLine> linesOfViolation(Focus focus) {
+    if (!(focus.evidence() instanceof ProtocolViolation violation)) {
+      return List.of();
+    }
+    List<SourceLine> lines = new ArrayList<>(violation.sourceLines());
+    lines.addAll(focus.run().transcript().stackOfRejectedOutput(violation.node()));
+    return lines;
+  }
+
+  /** Returns what the failing node logged last, unless the anomaly already quotes its stderr. */
+  private static List<String> lastLogLines(Focus focus) {
+    List<Transcript.LogEntry> entries =
+        focus.run().transcript().log().stream()
+            .filter(entry -> focus.failingNode().filter(entry.node()::equals).isPresent())
+            .filter(entry -> entry.timeNanos() <= focus.endNanos() && focus.violator().isEmpty())
+            .toList();
+    return entries.stream()
+        .skip(Math.max(0, entries.size() - MAX_LOG_LINES))
+        .map(
+            entry ->
+                Phrases.time(entry.timeNanos())
+                    + "  "
+                    + BodyText.cut(
+                        entry.text().lines().findFirst().orElse(""), MAX_LOG_LINE_LENGTH))
+        .toList();
+  }
+
+  private static List<CitedLine> citedLines(
+      List<SourceLine> ofViolation, List<Wait> waits, List<Row> rows) {
+    List<SourceLine> lines = new ArrayList<>(ofViolation);
+    waits.forEach(wait -> lines.addAll(wait.stack()));
+    for (Row row : rows) {
+      if (row instanceof Row.Message message) {
+        lines.addAll(message.stack());
+      }
+    }
+    return lines.stream()
+        .distinct()
+        .sorted(Comparator.comparing(SourceLine::path).thenComparing(SourceLine::number))
+        .map(line -> new CitedLine(line, ""))
+        .toList();
+  }
+
+  /** Shows the commonest messages if there are too many, and else the path of the slowest value. */
+  private static Explanation explainLimits(List<String> exceeded, Figures limits, RecordedRun run) {
+    boolean hasTooManyMessages =
+        run.run().serverMessagesPerOperation()
+            >= limits.find(Figure.MSGS_PER_OP).orElse(Double.MAX_VALUE);
+    Optional<Evidence> slowest =
+        run.run()
+            .history()
+            .flatMap(history -> history.slowestValue())
+            .filter(unused -> !hasTooManyMessages);
+    Focus focus = new Focus(run, Gravity.MISSING_DATA, slowest.orElse(new Evidence.Text("")));
+    List<Fact> facts =
+        hasTooManyMessages && run.transcript().isComplete()
+            ? List.of(TrafficFacts.countByType(run))
+            : List.of();
+    List<Row> rows =
+        Timeline.rows(focus, Slice.select(focus, new ValuePath(focus), facts, List.of()), facts);
+    List<String> details = slowest.map(Evidence::summary).stream().toList();
+    return new Explanation(
+        headlineOf(exceeded, details),
+        rows,
+        facts,
+        List.of(),
+        List.of(),
+        citedLines(List.of(), List.of(), rows),
+        hasTooManyMessages ? Hints.TOO_MANY_MESSAGES : Hints.TOO_SLOW);
+  }
+}

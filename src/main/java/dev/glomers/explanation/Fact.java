@@ -1,0 +1,106 @@
+package dev.glomers.explanation;
+
+import java.util.List;
+
+/**
+ * A statement that has been checked on the recorded run.
+ *
+ * @param messageIds the IDs of the messages that the sentence speaks of
+ * @param contextIds the IDs of further messages that a reader needs in order to confirm it
+ * @param quotation lines that a node wrote, such as a stack trace; usually empty
+ */
+public record Fact(
+    Kind kind,
+    String sentence,
+    List<Long> messageIds,
+    List<Long> contextIds,
+    List<String> quotation) {
+
+  /** The kinds of facts. The first kind that holds and that has a hint supplies the hint. */
+  public enum Kind {
+    /** A node wrote an exception or a panic to its stderr, and kept running. */
+    LOGGED_ERROR,
+
+    /** A reply has an {@code in_reply_to} that names no request of its receiver. */
+    MISADDRESSED_REPLY,
+
+    /** A reply contains an integer that a double cannot hold exactly. */
+    HUGE_NUMBER,
+
+    /** The nodes sent hundreds of messages for each operation, most of them of one type. */
+    FLOOD,
+
+    /** The nodes sent no message to each other or to a store. */
+    NO_COMMUNICATION,
+
+    /** A store or the nodes refused every request of one type. */
+    ALL_REFUSED,
+
+    /** A node acknowledged a request, and was killed before the failing operation. */
+    KILLED,
+
+    /** A node replied with a value that it had not received from anyone. */
+    VALUE_CHOSEN_LOCALLY,
+
+    /** A write without cas replaced a value that its sender had not read. */
+    OVERWRITE,
+
+    /** A store refused a cas, and the sender did not write that key again in time. */
+    REFUSAL_NOT_RETRIED,
+
+    /** A write or a cas replaced a value with one that holds less. */
+    LOSSY_WRITE,
+
+    /** A store answered from an outdated copy. */
+    STALE_REPLY,
+
+    /** A node's error reply has the same code as an error that it had just received. */
+    ERROR_PASSED_ON,
+
+    /** A write was refused with a definite error, and a later reply contains its value. */
+    REFUSED_VALUE_RETURNED,
+
+    /** A node received the same request twice, because the first reply did not arrive in time. */
+    DELIVERED_TWICE,
+
+    /** The network dropped every message that had the value for the failing node. */
+    VALUE_DROPPED,
+
+    /** The network dropped a message, and no copy of it arrived later. */
+    DROPPED_FOR_GOOD,
+
+    /** Servers answered none of the requests of one type that a node sent to them. */
+    PEER_NEVER_REPLIES,
+
+    /** A node stopped replying to one type of request, or never replied to it. */
+    UNANSWERED,
+
+    /** No message with the value was addressed to the failing node. */
+    VALUE_NOT_SENT,
+
+    /** The failing node had received the value before it replied without that value. */
+    VALUE_RECEIVED,
+
+    /** A node replied without receiving anything from a store or a peer after the request. */
+    ANSWERED_ALONE,
+
+    /** The messages between servers, counted by type. */
+    TRAFFIC
+  }
+
+  static Fact of(Kind kind, String sentence, RecordedMessage... messages) {
+    return new Fact(kind, sentence, idsOf(List.of(messages)), List.of(), List.of());
+  }
+
+  Fact withContext(List<RecordedMessage> context) {
+    return new Fact(kind, sentence, messageIds, idsOf(context), quotation);
+  }
+
+  Fact quoting(List<String> lines) {
+    return new Fact(kind, sentence, messageIds, contextIds, lines);
+  }
+
+  private static List<Long> idsOf(List<RecordedMessage> messages) {
+    return messages.stream().map(RecordedMessage::id).toList();
+  }
+}

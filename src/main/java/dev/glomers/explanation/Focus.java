@@ -1,0 +1,184 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.simulation.workload.Operation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The part of a run that an anomaly is about: its clients' calls, its value, and the messages up to
+ * its end. Facts look no further than that end, so a longer run has the same explanation.
+ */
+final class Focus {
+  /** The most operations of an anomaly that are shown. A cycle can have many more. */
+  private static final int MAX_OPERATIONS = 4;
+
+  /** A run with at most this many calls in its main phase is so small that all of them matter. */
+  private static final int MAX_CALLS_OF_SMALL_RUN = 5;
+
+  private final RecordedRun run;
+  private final Gravity gravity;
+  private final Evidence evidence;
+  private final List<Call> calls = new ArrayList<>();
+  private final List<Call> supportingCalls;
+  private final Optional<Call> failingCall;
+  private final List<RecordedMessage> serverMessages;
+  private final Subject subject;
+
+  Focus(RecordedRun run, Gravity gravity, Evidence evidence) {
+    this.run = run;
+    this.gravity = gravity;
+    this.evidence = evidence;
+    evidence.operations().stream().distinct().limit(MAX_OPERATIONS).forEach(this::addCallsOf);
+    if (calls.isEmpty()) {
+      addUnansweredSetUpCall();
+    }
+    failingCall =
+        calls.stream()
+            .max(Comparator.comparingLong(Call::endNanos).thenComparingLong(Focus::lastMessageId));
+    serverMessages = run.serverMessages().stream().filter(this::precedesEnd).toList();
+    List<Call> mainCalls =
+        run.calls().stream()
+            .filter(call -> call.isOfMainPhase() && precedesEnd(call.request()))
+            .toList();
+    boolean isSmall = mainCalls.size() <= MAX_CALLS_OF_SMALL_RUN;
+    supportingCalls = mainCalls.stream().filter(call -> isSmall && !calls.contains(call)).toList();
+    OptionalLong value = evidence.subjectValue();
+    subject = new Subject(evidence.subjectKey(), value.isPresent() ? value : findOnlyInput());
+  }
+
+  /**
+   * Adds the calls of an operation. Of several calls, a failed operation needs only the last, and a
+   * successful one only those that contain the anomaly's value, if any does.
+   */
+  private void addCallsOf(Operation operation) {
+    List<Call> own = run.calls().stream().filter(call -> call.belongsTo(operation)).toList();
+    if (own.size() > 1 && !gravity.isAboutData()) {
+      calls.add(own.get(own.size() - 1));
+    } else {
+      calls.addAll(own);
+    }
+  }
+
+  /** A failure of {@code init} or {@code topology} has a call, but no operation. */
+  private void addUnansweredSetUpCall() {
+    run.calls().stream()
+        .filter(call -> call.request().operation().isEmpty())
+        .filter(call -> violator().filter(call.node()::equals).isPresent())
+        .filter(call -> call.reply().filter(reply -> !reply.isError()).isEmpty())
+        .findFirst()
+        .ifPresent(calls::add);
+  }
+
+  private static long lastMessageId(Call call) {
+    return call.reply().orElse(call.request()).id();
+  }
+
+  /**
+   * Returns the only number that the clients of a small run have sent. An anomaly such as a wrong
+   * sum names no value, but it can then be about no other.
+   */
+  private OptionalLong findOnlyInput() {
+    List<Long> inputs =
+        supportingCalls.stream()
+            .flatMap(call -> call.request().payload().stream())
+            .flatMap(field -> field.descendants().stream())
+            .flatMap(part -> part.integer().stream())
+            .toList();
+    return gravity.isAboutData() && inputs.size() == 1
+        ? OptionalLong.of(inputs.get(0))
+        : OptionalLong.empty();
+  }
+
+  private boolean precedesEnd(RecordedMessage message) {
+    return failingCall.map(call -> call.endsAfter(message)).orElse(true);
+  }
+
+  RecordedRun run() {
+    return run;
+  }
+
+  Gravity gravity() {
+    return gravity;
+  }
+
+  Evidence evidence() {
+    return evidence;
+  }
+
+  Subject subject() {
+    return subject;
+  }
+
+  /** Returns the calls of the anomaly's operations. */
+  List<Call> calls() {
+    return calls;
+  }
+
+  /** Returns the other calls of the main phase if the run is small, and otherwise none. */
+  List<Call> supportingCalls() {
+    return supportingCalls;
+  }
+
+  /** Returns the anomaly's call that ended last, and so completed the anomaly. */
+  Optional<Call> failingCall() {
+    return failingCall;
+  }
+
+  /** Returns the node that broke the protocol, if the anomaly is such a violation. */
+  Optional<String> violator() {
+    return evidence instanceof ProtocolViolation violation
+        ? Optional.of(violation.node())
+        : Optional.empty();
+  }
+
+  /** Returns the node at which the anomaly showed. */
+  Optional<String> failingNode() {
+    return violator().or(() -> failingCall.map(Call::node));
+  }
+
+  /** Returns when the anomaly was complete, or {@link RecordedMessage#NEVER} if that is unknown. */
+  long endNanos() {
+    if (evidence instanceof ProtocolViolation.Silenced silenced) {
+      return silenced.timeNanos();
+    }
+    return failingCall.map(Call::endNanos).orElse(RecordedMessage.NEVER);
+  }
+
+  /**
+   * Returns whether the transcript has all messages up to the anomaly's end. Otherwise no fact can
+   * say that a message was never sent.
+   */
+  boolean isFullyRecorded() {
+    List<RecordedMessage> messages = run.messages();
+    return run.transcript().isComplete()
+        || (calls.size() >= Math.min(MAX_OPERATIONS, evidence.operations().size())
+            && !precedesEnd(messages.get(messages.size() - 1)));
+  }
+
+  /** Returns the messages between servers that were sent before the anomaly's end. */
+  List<RecordedMessage> serverMessages() {
+    return serverMessages;
+  }
+
+  /**
+   * Returns the messages that a call's node exchanged with other servers during the call. They may
+   * belong to other requests.
+   */
+  List<RecordedMessage> messagesDuring(Call call) {
+    return serverMessages.stream()
+        .filter(message -> message.involves(call.node()) && call.spans(message))
+        .toList();
+  }
+
+  /** Returns whether the node had no other client's request to serve during a call. */
+  boolean isOnlyOpenCall(Call call) {
+    return run.calls().stream()
+        .filter(other -> other.node().equals(call.node()) && !other.equals(call))
+        .noneMatch(other -> call.spans(other.request()) || other.spans(call.request()));
+  }
+}

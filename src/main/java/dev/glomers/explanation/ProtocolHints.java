@@ -1,0 +1,171 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.evidence.LineDefect;
+import dev.glomers.simulation.evidence.MalformedReplyException;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.workload.Evidence;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The hints for crashes and for violations of Maelstrom's protocol. */
+final class ProtocolHints {
+  /** A hint that applies if the stderr of an exited process contains the pattern. */
+  private record StderrHint(Pattern pattern, String text) {
+    StderrHint(String regex, String text) {
+      this(Pattern.compile(regex), text);
+    }
+  }
+
+  /** Error messages of Go, Rust, Node.js and their Maelstrom libraries. The first match applies. */
+  private static final List<StderrHint> STDERR_HINTS =
+      List.of(
+          new StderrHint(
+              "concurrent map",
+              "Go's library runs handlers at the same time: guard the map with a mutex, also while"
+                  + " it is read or sent."),
+          new StderrHint(
+              "nil pointer dereference",
+              "A pointer on the cited line is nil. Check that it is set before the first message"
+                  + " arrives, and that a lookup or a call has not failed."),
+          new StderrHint(
+              "index out of range|slice bounds out of range",
+              "Check the index on the cited line against the length, also for an empty list."),
+          new StderrHint("nil map", "Create the map with make before you write to it."),
+          new StderrHint(
+              "interface conversion",
+              "In Go, JSON numbers arrive as float64, lists as []any and missing fields as nil:"
+                  + " decode the body into a struct."),
+          new StderrHint(
+              "KeyDoesNotExist|key does not exist",
+              "A key does not exist until it is written. Treat that error as an empty value."),
+          new StderrHint(
+              "PreconditionFailed",
+              "A cas fails whenever another write was quicker. Read again and repeat it."),
+          new StderrHint(
+              "context deadline exceeded",
+              "A timeout is normal when messages can be lost. Retry or carry on instead of"
+                  + " exiting."),
+          new StderrHint(
+              "No handler for(?!.*in_reply_to).*_ok\"",
+              "That message has no in_reply_to, so it is no reply. Check whether a handler passes"
+                  + " on a body whose type it has already changed for its reply."),
+          new StderrHint(
+              "No handler for.*_ok\"",
+              "That is the reply to a message without a msg_id: send the message with RPC instead"
+                  + " of Send, or do not reply to it."),
+          new StderrHint(
+              "No handler for",
+              "The node needs a handler for the body's type. In Go, a struct needs json tags to"
+                  + " have a field type."),
+          new StderrHint(
+              "unknown variant|missing field",
+              "The node's types must fit every message that it receives, including replies and"
+                  + " errors."),
+          new StderrHint(
+              "No such file|Cannot find module",
+              "A node starts in the directory for temporary files: name files by absolute paths."));
+
+  private static final String SOURCE_HINT =
+      "src must be the node_id from init: send nothing before init has arrived.";
+
+  private ProtocolHints() {}
+
+  /** Returns the hint for a violation of the protocol, and nothing for other evidence. */
+  static Optional<String> forEvidence(Evidence evidence, RecordedRun run) {
+    if (!(evidence instanceof ProtocolViolation violation)) {
+      return Optional.empty();
+    }
+    // A node that has sent a message can read and write, so its silence has another reason.
+    boolean isStuckInInit =
+        violation instanceof ProtocolViolation.InitTimedOut timeout
+            && timeout.unterminatedLine().isEmpty()
+            && run.messages().stream().anyMatch(message -> message.src().equals(timeout.node()));
+    return Optional.of(hintFor(violation)).filter(hint -> !isStuckInInit && !hint.isEmpty());
+  }
+
+  /** Returns the hint, or an empty text if the violation is only a consequence of another one. */
+  private static String hintFor(ProtocolViolation violation) {
+    if (violation instanceof ProtocolViolation.Silenced silenced) {
+      return hintFor(silenced.violation());
+    } else if (violation instanceof ProtocolViolation.Exited exited) {
+      return hintForExit(exited);
+    } else if (violation instanceof ProtocolViolation.InvalidLine line) {
+      return hintForLine(line.defect().kind());
+    } else if (violation instanceof ProtocolViolation.UnknownSource) {
+      return SOURCE_HINT;
+    } else if (violation instanceof ProtocolViolation.UnknownDestination) {
+      return "dest must be one of the node_ids from init, which begin at n0, the src of a request,"
+          + " or a store such as seq-kv.";
+    } else if (violation instanceof ProtocolViolation.TextAfterMessage) {
+      return "Write a message and its newline in one step, under a lock.";
+    } else if (violation instanceof ProtocolViolation.SecondReply reply) {
+      return reply.requestType().equals("init")
+          ? "Reply to init once. Go's library does it for you, so a handler of init must not reply."
+          : "Reply to each request once.";
+    } else if (violation instanceof ProtocolViolation.LateReply) {
+      return "Reply before the client's timeout, or not at all.";
+    } else if (violation instanceof ProtocolViolation.ClosedStdout) {
+      return "Keep stdout open as long as the node runs.";
+    } else if (violation instanceof ProtocolViolation.NotReadingStdin) {
+      return "Keep reading stdin while handlers wait.";
+    } else if (violation instanceof ProtocolViolation.InitTimedOut timeout) {
+      return timeout.unterminatedLine().isEmpty()
+          ? "Does the node flush stdout after each line? Does it read stdin line by line, rather"
+              + " than to its end, and reply to init with init_ok?"
+          : "End each message with a newline.";
+    } else if (violation instanceof ProtocolViolation.MalformedReply reply) {
+      return hintForReply(reply.failure().defect());
+    } else if (violation instanceof ProtocolViolation.SetUpFailed setUp
+        && setUp.failure() instanceof MalformedReplyException malformed) {
+      return hintForReply(malformed.defect());
+    }
+    return "";
+  }
+
+  private static String hintForExit(ProtocolViolation.Exited exited) {
+    String stderr =
+        exited.stderr().headline() + "\n" + String.join("\n", exited.stderr().context());
+    for (StderrHint hint : STDERR_HINTS) {
+      if (hint.pattern().matcher(stderr).find()) {
+        return hint.text();
+      }
+    }
+    return exited.exitStatus() == 0
+        ? "A node must go on reading stdin, line by line, until it is stopped."
+        : "--log-stderr shows everything that the node wrote to stderr.";
+  }
+
+  private static String hintForLine(LineDefect.Kind defect) {
+    return switch (defect) {
+      case TOO_LONG, TOO_COMPLEX -> "Send less data in one message.";
+      case EMPTY -> "End each message with one newline, not two.";
+      case BYTE_ORDER_MARK -> "Write UTF-8 without a byte-order mark.";
+      case NOT_AN_OBJECT -> "stdout is for messages only: write logs to stderr.";
+      case TRUNCATED ->
+          "Write each message on one line, without indentation, and under a lock if several threads"
+              + " write.";
+      case BAD_SYNTAX ->
+          "Write messages with a JSON library, and under a lock if several threads write.";
+      case BAD_SOURCE -> SOURCE_HINT;
+      case BAD_ENVELOPE ->
+          "A message has src, dest and body, in lower case, and everything else belongs in the"
+              + " body. If dest is missing, check where the node gets the receiver's id.";
+    };
+  }
+
+  private static String hintForReply(MalformedReplyException.Defect defect) {
+    return switch (defect) {
+      case WRONG_TYPE ->
+          "The field type, in lower case, must be the request's type with _ok at the end. In Go, a"
+              + " struct needs json tags.";
+      case UNKNOWN_FIELD ->
+          "Leave that field out, or check its spelling: build a new body for the reply instead of"
+              + " changing the request's.";
+      case MISSING_FIELD ->
+          "The reply needs this field, even if it is 0 or empty (in Go: a capital letter, a json"
+              + " tag, no omitempty).";
+      case WRONG_VALUE -> "Give the field the form that Maelstrom's workload documents.";
+    };
+  }
+}

@@ -1,0 +1,132 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.network.Packet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A finished run with its messages linked to each other: each reply to its request by their IDs,
+ * and each message of a simulated node to the message that caused it. All lists are in the order of
+ * sending.
+ */
+final class RecordedRun {
+  /**
+   * Identifies a request. Some nodes use one {@code msg_id} for requests to several peers, and a
+   * store also answers a request without a {@code msg_id}.
+   */
+  private record RequestId(String sender, String receiver, @Nullable Long msgId) {
+    static RequestId of(String sender, String receiver, @Nullable Long msgId) {
+      // Any node may reply to a client, for example the leader to which its request was forwarded.
+      return new RequestId(sender, Packet.isClient(sender) ? "" : receiver, msgId);
+    }
+  }
+
+  private final Run run;
+  private final Transcript transcript;
+  private final List<RecordedMessage> serverMessages = new ArrayList<>();
+  private final List<Call> calls = new ArrayList<>();
+
+  /** The requests with each ID. Only a node that reuses or omits IDs has more than one. */
+  private final Map<RequestId, List<RecordedMessage>> requestsById = new HashMap<>();
+
+  RecordedRun(Run run, Transcript transcript) {
+    this.run = run;
+    this.transcript = transcript;
+    for (RecordedMessage message : messages()) {
+      if (message.isBetweenServers()) {
+        serverMessages.add(message);
+      }
+      if (!linkToRequest(message) && (message.msgId() != null || message.isToService())) {
+        addRequest(message);
+      }
+    }
+  }
+
+  /** Links a reply to its request, and returns whether the message is a reply. */
+  private boolean linkToRequest(RecordedMessage reply) {
+    List<RecordedMessage> requests =
+        requestsById.get(RequestId.of(reply.dest(), reply.src(), reply.inReplyTo()));
+    if (requests == null) {
+      return false;
+    }
+    // The last request stays in the list, so that a second reply to it is recognized too.
+    while (requests.size() > 1
+        && (requests.get(0).reply().isPresent() || !requests.get(0).hasArrived())) {
+      requests.remove(0);
+    }
+    reply.linkTo(requests.get(0));
+    return true;
+  }
+
+  private void addRequest(RecordedMessage request) {
+    RequestId id = RequestId.of(request.src(), request.dest(), request.msgId());
+    // A node may forward a client's request in the client's name. That copy is no new call.
+    if (request.isFromClient() && !requestsById.containsKey(id)) {
+      calls.add(new Call(request));
+    }
+    requestsById.computeIfAbsent(id, unused -> new ArrayList<>(1)).add(request);
+  }
+
+  Run run() {
+    return run;
+  }
+
+  Transcript transcript() {
+    return transcript;
+  }
+
+  List<RecordedMessage> messages() {
+    return transcript.messages();
+  }
+
+  /** Returns the message with an ID, unless the ID is negative or was not recorded. */
+  Optional<RecordedMessage> message(long id) {
+    return id >= 0 && id < messages().size()
+        ? Optional.of(messages().get((int) id))
+        : Optional.empty();
+  }
+
+  /** Returns the messages that have no client at either end. */
+  List<RecordedMessage> serverMessages() {
+    return serverMessages;
+  }
+
+  /** Returns the clients' calls, including {@code init} and {@code topology}. */
+  List<Call> calls() {
+    return calls;
+  }
+
+  /**
+   * Returns the message that led to a message: the request of a reply, or else the message that the
+   * sending code was handling.
+   */
+  Optional<RecordedMessage> causeOf(RecordedMessage message) {
+    return message.request().or(() -> message(message.origin().causeId()));
+  }
+
+  /** Returns the chain of causes of a message, from the direct cause to the first one. */
+  List<RecordedMessage> causesOf(RecordedMessage message) {
+    List<RecordedMessage> causes = new ArrayList<>();
+    Optional<RecordedMessage> cause = causeOf(message);
+    while (cause.isPresent()) {
+      causes.add(cause.get());
+      cause = causeOf(cause.get());
+    }
+    return causes;
+  }
+
+  /** Returns whether the nodes have reported which of their code sent their messages. */
+  boolean hasOrigins() {
+    return messages().stream().anyMatch(message -> message(message.origin().causeId()).isPresent());
+  }
+
+  /** Returns whether the run had more than one node. */
+  boolean hasSeveralNodes() {
+    return calls.stream().anyMatch(call -> !call.node().equals(calls.get(0).node()));
+  }
+}

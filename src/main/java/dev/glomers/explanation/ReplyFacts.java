@@ -1,0 +1,191 @@
+package dev.glomers.explanation;
+
+import dev.glomers.explanation.Fact.Kind;
+import dev.glomers.simulation.network.Packet;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Checks the facts about requests that got no reply, or an error, or a misaddressed reply. */
+final class ReplyFacts {
+  private final Focus focus;
+
+  ReplyFacts(Focus focus) {
+    this.focus = focus;
+  }
+
+  Stream<Fact> findAll() {
+    List<Optional<Fact>> facts = new ArrayList<>(List.of(findLoggedError()));
+    if (focus.isFullyRecorded()) {
+      facts.add(findMisaddressedReply());
+      facts.add(findAllRefused());
+    }
+    if (!focus.gravity().isAboutData() && focus.failingCall().isPresent()) {
+      facts.add(findErrorPassedOn(focus.failingCall().get()));
+      if (focus.run().transcript().isComplete()) {
+        facts.add(findPeerThatNeverReplies(focus.failingCall().get()));
+        facts.add(findUnansweredCalls());
+      }
+    }
+    return facts.stream().flatMap(Optional::stream);
+  }
+
+  /** Finds the first exception on any node's stderr, unless the anomaly itself quotes it. */
+  private Optional<Fact> findLoggedError() {
+    String quoted = focus.evidence().description();
+    return focus.run().transcript().errors().stream()
+        .filter(error -> error.timeNanos() <= focus.endNanos())
+        .findFirst()
+        .filter(error -> !quoted.contains(error.text()))
+        .map(
+            error ->
+                Fact.of(
+                        Kind.LOGGED_ERROR,
+                        "%s wrote to its stderr at %s: %s"
+                            .formatted(error.node(), Phrases.time(error.timeNanos()), error.text()))
+                    .quoting(error.frames()));
+  }
+
+  /** Finds a reply of a node that answers no request, while some request stays unanswered. */
+  private Optional<Fact> findMisaddressedReply() {
+    return focus.run().messages().stream()
+        .takeWhile(message -> message.sentNanos() <= focus.endNanos())
+        .filter(message -> Packet.isNode(message.src()) && message.request().isEmpty())
+        .filter(message -> Packet.isClient(message.dest()) || isReplyToNumberedRequest(message))
+        .findFirst()
+        .map(
+            reply -> {
+              JsonTree id = reply.body().get("in_reply_to");
+              String sentence =
+                  id.isMissing()
+                      ? "This %s of %s has no in_reply_to.".formatted(reply.type(), reply.src())
+                      : "This %s has in_reply_to %s, but %s had sent %s no request with that msg_id."
+                          .formatted(
+                              reply.type(),
+                              BodyText.cut(id.toString(), 20),
+                              reply.dest(),
+                              reply.src());
+              return Fact.of(Kind.MISADDRESSED_REPLY, sentence, reply);
+            });
+  }
+
+  /** Go's library puts 0 in the reply to a message without an ID, which harms nobody. */
+  private static boolean isReplyToNumberedRequest(RecordedMessage message) {
+    Long id = message.inReplyTo();
+    return id != null && id != 0;
+  }
+
+  /** Finds a type of request between servers that was refused whenever it was answered. */
+  private Optional<Fact> findAllRefused() {
+    Map<String, List<RecordedMessage>> repliesByRequestType = new LinkedHashMap<>();
+    for (RecordedMessage reply : focus.serverMessages()) {
+      reply
+          .request()
+          .ifPresent(
+              request ->
+                  repliesByRequestType
+                      .computeIfAbsent(
+                          describeReceiver(request) + request.type(), unused -> new ArrayList<>())
+                      .add(reply));
+    }
+    return repliesByRequestType.values().stream()
+        .filter(replies -> replies.stream().allMatch(RecordedMessage::isError))
+        // A read fails until the key is written, so the refused writes say more.
+        .filter(
+            replies -> replies.get(0).access().filter(read -> read.type().equals("read")).isEmpty())
+        .findFirst()
+        .map(
+            replies -> {
+              RecordedMessage request = replies.get(0).request().orElseThrow();
+              String sentence =
+                  "Until then, %s had refused %s and accepted none."
+                      .formatted(
+                          describeReceiver(request),
+                          Phrases.count(replies.size(), request.type() + " request"));
+              return Fact.of(Kind.ALL_REFUSED, sentence, replies.get(0))
+                  .withContext(List.of(request));
+            });
+  }
+
+  private static String describeReceiver(RecordedMessage request) {
+    return request.isToService() ? request.dest() : "the nodes";
+  }
+
+  private Optional<Fact> findErrorPassedOn(Call failing) {
+    if (!failing.request().wasRefused()) {
+      return Optional.empty();
+    }
+    String code = failing.reply().orElseThrow().body().get("code").toString();
+    return focus.messagesDuring(failing).stream()
+        .filter(message -> message.isError() && failing.endsAfterArrivalOf(message))
+        .filter(error -> error.body().get("code").toString().equals(code))
+        .reduce((earlier, later) -> later)
+        .map(
+            error ->
+                Fact.of(
+                        Kind.ERROR_PASSED_ON,
+                        "%s replied with error %s after it had received an error with that code from %s."
+                            .formatted(failing.node(), code, error.src()),
+                        error)
+                    .withContext(error.exchange()));
+  }
+
+  /** Finds a type of request that the waiting node sent, and that no server ever answered. */
+  private Optional<Fact> findPeerThatNeverReplies(Call failing) {
+    if (failing.reply().isPresent() && !failing.timedOut()) {
+      return Optional.empty();
+    }
+    Map<String, RecordedMessage> firstByType = new LinkedHashMap<>();
+    focus.messagesDuring(failing).stream()
+        .filter(message -> message.src().equals(failing.node()))
+        .filter(message -> message.isRequest() && message.hasArrived())
+        .forEachOrdered(request -> firstByType.putIfAbsent(request.type(), request));
+    for (RecordedMessage first : firstByType.values()) {
+      List<RecordedMessage> received =
+          focus.run().serverMessages().stream()
+              .filter(message -> message.dest().equals(first.dest()) && message.hasArrived())
+              .filter(message -> message.isRequest() && message.type().equals(first.type()))
+              .toList();
+      if (received.stream().allMatch(request -> request.reply().isEmpty())) {
+        String sentence =
+            "%s received %s from other servers, and replied to none."
+                .formatted(first.dest(), Phrases.count(received.size(), first.type() + " request"));
+        return Optional.of(Fact.of(Kind.PEER_NEVER_REPLIES, sentence, first));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Finds the earliest request after which a node never again replied to a request of its type. */
+  private Optional<Fact> findUnansweredCalls() {
+    Map<String, List<Call>> sinceLastReply = new LinkedHashMap<>();
+    for (Call call : focus.run().calls()) {
+      List<Call> unanswered =
+          sinceLastReply.computeIfAbsent(
+              call.node() + " " + call.type(), unused -> new ArrayList<>());
+      if (call.reply().isPresent()) {
+        unanswered.clear();
+      } else if (call.request().hasArrived()) {
+        unanswered.add(call);
+      }
+    }
+    return sinceLastReply.values().stream()
+        .filter(calls -> !calls.isEmpty() && calls.get(0).timedOut())
+        .min(Comparator.comparingLong(calls -> calls.get(0).request().id()))
+        .map(
+            calls -> {
+              Call first = calls.get(0);
+              String sentence =
+                  "From %s on, %s received %s from clients and replied to none."
+                      .formatted(
+                          Phrases.time(first.request().sentNanos()),
+                          first.node(),
+                          Phrases.count(calls.size(), first.type() + " request"));
+              return Fact.of(Kind.UNANSWERED, sentence, first.request());
+            });
+  }
+}

@@ -1,0 +1,70 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.evidence.SourceLine;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** One step of an explanation: a line in the terminal, or an arrow or a band in the diagram. */
+public sealed interface Row {
+  /** Returns the time since the start of the run. For a message, this is the time of sending. */
+  long timeNanos();
+
+  /** Describes the row without its time and its source lines. */
+  String text();
+
+  /**
+   * A message.
+   *
+   * @param id the message's ID in the run's trace
+   * @param label the type and the fields, shortened around the value that the anomaly is about
+   * @param mishap what went wrong with the message, such as {@code DROPPED} or {@code NO REPLY};
+   *     usually empty
+   * @param hasArrived whether the receiver got the message
+   * @param isCaused whether IDs, goroutines or stages tie this message between servers to a
+   *     client's request among the rows
+   * @param stack the lines that sent the message, innermost first; empty if they are unknown
+   * @param factNumbers the numbers of the facts that are about this message
+   */
+  record Message(
+      long timeNanos,
+      long id,
+      String src,
+      String dest,
+      String label,
+      String mishap,
+      boolean hasArrived,
+      boolean isCaused,
+      List<SourceLine> stack,
+      List<Integer> factNumbers)
+      implements Row {
+    @Override
+    public String text() {
+      return src + " → " + dest + " " + label + marks(mishap, factNumbers);
+    }
+
+    /** Returns the mishap and the numbers of the facts, each after a space. */
+    static String marks(String mishap, List<Integer> factNumbers) {
+      StringBuilder marks = new StringBuilder(mishap.isEmpty() ? "" : " " + mishap);
+      factNumbers.forEach(number -> marks.append(" (").append(number).append(')'));
+      return marks.toString();
+    }
+  }
+
+  /**
+   * The start or the end of a fault of the network.
+   *
+   * @param blockedSenders maps each receiver to the senders that a partition keeps from reaching
+   *     it; empty for other faults
+   */
+  record FaultEdge(
+      long timeNanos,
+      String fault,
+      boolean isStart,
+      String text,
+      Map<String, Set<String>> blockedSenders)
+      implements Row {}
+
+  /** A kill, restart, pause or resumption of a node, with a text such as {@code n0 is killed}. */
+  record NodeEvent(long timeNanos, String node, String text) implements Row {}
+}

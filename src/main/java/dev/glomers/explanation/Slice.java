@@ -1,0 +1,185 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.evidence.SourceLine;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Selects the few messages of a run that led to an anomaly. The anomaly's own calls and the
+ * messages that facts cite always appear. Further messages are added in the order of their
+ * importance while there is room, and a message that keeps repeating appears only twice.
+ */
+final class Slice {
+  private static final int MAX_MESSAGES = 14;
+  private static final int MAX_REPETITIONS = 2;
+
+  /** The most direct causes of a message that are shown, besides the request that began them. */
+  private static final int MAX_CAUSES = 2;
+
+  /** The most messages that stand for the background traffic of a slice without other traffic. */
+  private static final int MAX_BACKGROUND_MESSAGES = 3;
+
+  /** The messages of one shape differ only in their payloads. */
+  private record Shape(String src, String dest, String type, List<SourceLine> stack) {
+    static Shape of(RecordedMessage message) {
+      return new Shape(message.src(), message.dest(), message.type(), message.origin().stack());
+    }
+  }
+
+  private final Focus focus;
+  private final RecordedRun run;
+  private final Set<RecordedMessage> selected =
+      new TreeSet<>(Comparator.comparingLong(RecordedMessage::id));
+  private final Map<Shape, Integer> countsByShape = new HashMap<>();
+
+  private Slice(Focus focus) {
+    this.focus = focus;
+    run = focus.run();
+  }
+
+  /**
+   * Returns the selected messages in the order of sending.
+   *
+   * @param leads further messages that must appear, with the messages that they caused
+   */
+  static List<RecordedMessage> select(
+      Focus focus, ValuePath path, List<Fact> facts, List<RecordedMessage> leads) {
+    Slice slice = new Slice(focus);
+    List<RecordedMessage> cited =
+        facts.stream()
+            .flatMap(fact -> Stream.concat(fact.messageIds().stream(), fact.contextIds().stream()))
+            .flatMap(id -> focus.run().message(id).stream())
+            .toList();
+    focus.calls().forEach(call -> call.request().exchange().forEach(slice::add));
+    cited.forEach(slice::add);
+    leads.forEach(slice::add);
+
+    focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
+    path.hops().forEach(hop -> slice.offer(List.of(hop)));
+    List.copyOf(slice.selected).forEach(slice::offerCauses);
+    slice.offerEffects(leads);
+    slice.offerBackground();
+    return List.copyOf(slice.selected);
+  }
+
+  private void add(RecordedMessage message) {
+    if (selected.add(message)) {
+      countsByShape.merge(Shape.of(message), 1, Integer::sum);
+    }
+  }
+
+  /** Adds some messages that belong together, if all fit and the first is not a mere repetition. */
+  private void offer(List<RecordedMessage> messages) {
+    List<RecordedMessage> added =
+        messages.stream().filter(message -> !selected.contains(message)).toList();
+    boolean isRepetition =
+        !added.isEmpty()
+            && added.get(0).isBetweenServers()
+            && countsByShape.getOrDefault(Shape.of(added.get(0)), 0) >= MAX_REPETITIONS;
+    if (!isRepetition && selected.size() + added.size() <= MAX_MESSAGES) {
+      added.forEach(this::add);
+    }
+  }
+
+  /** Offers the client's call that led to a message, and the message's most direct causes. */
+  private void offerCauses(RecordedMessage message) {
+    List<RecordedMessage> causes = run.causesOf(message);
+    causes.stream()
+        .filter(cause -> cause.operation().isPresent())
+        .forEach(request -> offer(request.exchange()));
+    causes.stream()
+        .limit(MAX_CAUSES)
+        .filter(RecordedMessage::isBetweenServers)
+        .forEach(cause -> offer(List.of(cause)));
+  }
+
+  /** Offers what the nodes did for each selected request of a client, the failing call first. */
+  private void offerEffects(List<RecordedMessage> leads) {
+    List<Call> calls = new ArrayList<>(focus.failingCall().stream().toList());
+    calls.addAll(focus.calls());
+    run.calls().stream().filter(call -> selected.contains(call.request())).forEach(calls::add);
+    boolean hasOrigins = run.hasOrigins();
+    for (Call call : calls.stream().distinct().toList()) {
+      offerExchanges(hasOrigins ? effectsOf(call.request()) : companionsOf(call));
+    }
+    leads.forEach(lead -> offerExchanges(effectsOf(lead)));
+  }
+
+  /**
+   * Offers messages with their replies. Those about another key than the anomaly's are left out.
+   */
+  private void offerExchanges(Collection<RecordedMessage> messages) {
+    List<RecordedMessage> sharingKey =
+        messages.stream().filter(focus.subject()::sharesKeyWith).toList();
+    for (RecordedMessage message : sharingKey.isEmpty() ? messages : sharingKey) {
+      if (selected.size() < MAX_MESSAGES) {
+        offer(message.exchange());
+      }
+    }
+  }
+
+  /** Returns the messages between servers that a message caused, directly or not. */
+  private List<RecordedMessage> effectsOf(RecordedMessage cause) {
+    Set<RecordedMessage> causes = new HashSet<>(List.of(cause));
+    List<RecordedMessage> effects = new ArrayList<>();
+    for (RecordedMessage message : focus.serverMessages()) {
+      if (run.causeOf(message).filter(causes::contains).isPresent()) {
+        causes.add(message);
+        effects.add(message);
+      }
+    }
+    return effects;
+  }
+
+  /**
+   * Returns the messages that a real process sent during a call, and that may concern the call: all
+   * of them if no other call was open, and otherwise those that contain all numbers of the request.
+   * Nothing ties these messages to the call, so their rows are not marked as caused.
+   */
+  private List<RecordedMessage> companionsOf(Call call) {
+    boolean isOnlyCall = focus.isOnlyOpenCall(call);
+    List<Long> numbers =
+        call.request().payload().stream()
+            .flatMap(field -> field.descendants().stream())
+            .flatMap(part -> part.integer().stream())
+            .toList();
+    return focus.messagesDuring(call).stream()
+        .filter(message -> message.src().equals(call.node()) && message.request().isEmpty())
+        .filter(message -> isOnlyCall || containsAll(message, numbers))
+        .toList();
+  }
+
+  private static boolean containsAll(RecordedMessage message, List<Long> numbers) {
+    List<JsonTree> payload = message.payload();
+    return !numbers.isEmpty()
+        && numbers.stream().allMatch(number -> Subject.contains(payload, number));
+  }
+
+  /**
+   * If no message between servers has been selected, offers the last message of each type that the
+   * anomaly's nodes exchanged. The reader then sees what the nodes' timers were doing.
+   */
+  private void offerBackground() {
+    if (selected.stream().anyMatch(RecordedMessage::isBetweenServers)
+        || focus.gravity() == Gravity.BROKEN_PROTOCOL) {
+      return;
+    }
+    Map<String, RecordedMessage> lastByType = new LinkedHashMap<>();
+    for (RecordedMessage message : focus.serverMessages()) {
+      if (message.request().isEmpty()
+          && focus.calls().stream().anyMatch(call -> message.involves(call.node()))) {
+        lastByType.put(message.type(), message);
+      }
+    }
+    offerExchanges(lastByType.values().stream().limit(MAX_BACKGROUND_MESSAGES).toList());
+  }
+}

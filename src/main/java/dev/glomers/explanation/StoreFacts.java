@@ -1,0 +1,313 @@
+package dev.glomers.explanation;
+
+import dev.glomers.explanation.Fact.Kind;
+import dev.glomers.simulation.network.KvAccess;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Checks the facts about the key-value stores, from the stores' own reports on their calls. */
+final class StoreFacts {
+  private static final int MAX_VALUE_LENGTH = 24;
+
+  private final Focus focus;
+  private final BodyText bodyText;
+
+  /** The calls that concern the anomaly's key, or all calls if the anomaly has no key. */
+  private final List<StoreCall> calls;
+
+  /** The same calls, by their node and {@linkplain StoreCall#location location}. */
+  private final Map<String, List<StoreCall>> callsBySenderAndLocation = new HashMap<>();
+
+  /** The locations that any node has read. */
+  private final Set<String> readLocations = new HashSet<>();
+
+  StoreFacts(Focus focus) {
+    this.focus = focus;
+    bodyText = new BodyText(focus.subject());
+    List<StoreCall> all = StoreCall.among(focus.serverMessages());
+    Set<String> locations = new HashSet<>();
+    for (StoreCall call : all) {
+      if (!locations.contains(call.location()) && isNamedByKey(call)) {
+        locations.add(call.location());
+      }
+    }
+    // A node that keeps all its keys in one value names none of them to the store.
+    calls =
+        all.stream()
+            .filter(call -> locations.isEmpty() || locations.contains(call.location()))
+            .toList();
+    for (StoreCall call : calls) {
+      callsBySenderAndLocation
+          .computeIfAbsent(call.node() + " " + call.location(), unused -> new ArrayList<>())
+          .add(call);
+      if (call.isRead()) {
+        readLocations.add(call.location());
+      }
+    }
+  }
+
+  private boolean isNamedByKey(StoreCall call) {
+    return focus.subject().key().stream()
+        .anyMatch(key -> Subject.appearsIn(call.access().key().toString(), key));
+  }
+
+  Stream<Fact> findAll() {
+    if (!focus.gravity().isAboutData()) {
+      return Stream.empty();
+    }
+    return Stream.of(
+            findOverwrite().or(this::findLossyWrite), findRefusalNotRetried(), findStaleReply())
+        .flatMap(Optional::stream);
+  }
+
+  /** Returns the calls that a call's node made for the same key, including the call itself. */
+  private List<StoreCall> siblingsOf(StoreCall call) {
+    return Objects.requireNonNull(
+        callsBySenderAndLocation.get(call.node() + " " + call.location()));
+  }
+
+  /**
+   * Returns the first call that meets a condition and is about the anomaly's value. Without such a
+   * call, returns the first call that meets the condition.
+   */
+  private Optional<StoreCall> findBest(Predicate<StoreCall> condition) {
+    return calls.stream()
+        .filter(this::isAboutValue)
+        .filter(condition)
+        .findFirst()
+        .or(() -> calls.stream().filter(condition).findFirst());
+  }
+
+  /** Returns whether a call tries to write the anomaly's value, or replaces it. */
+  private boolean isAboutValue(StoreCall call) {
+    return !call.isRead()
+        && Stream.concat(Stream.of(call), call.previousWrite().stream())
+            .anyMatch(write -> focus.subject().isCarriedBy(write.request()));
+  }
+
+  private Optional<Fact> findOverwrite() {
+    return findBest(this::replacesUnreadValue)
+        .map(
+            write -> {
+              StoreCall replaced = write.previousWrite().orElseThrow();
+              String sentence =
+                  "%s wrote %s to %s without cas, over the %s that %s had written. %s had not read that value."
+                      .formatted(
+                          write.node(),
+                          describe(write.result()),
+                          describeKey(write),
+                          describe(replaced.result()),
+                          replaced.node(),
+                          write.node());
+              return Fact.of(Kind.OVERWRITE, sentence, write.request())
+                  .withContext(contextOfReplacement(write));
+            });
+  }
+
+  private boolean replacesUnreadValue(StoreCall write) {
+    if (!write.access().type().equals("write") || write.previousWrite().isEmpty()) {
+      return false;
+    }
+    StoreCall replaced = write.previousWrite().get();
+    List<StoreCall> reads = readsBefore(write);
+    if (reads.stream().anyMatch(read -> hasSameResult(read, replaced))) {
+      return false;
+    }
+    if (replaced.node().equals(write.node())) {
+      // A node knows its own value, unless two of its handlers began with the same older value.
+      int count = reads.size();
+      return count >= 2
+          && hasSameResult(reads.get(count - 1), reads.get(count - 2))
+          && reads.get(count - 1).reply().id() < replaced.reply().id();
+    }
+    // Writing a key that nobody reads is a common way to make seq-kv catch up, and loses nothing.
+    return readLocations.contains(write.location());
+  }
+
+  private static boolean hasSameResult(StoreCall first, StoreCall second) {
+    return Objects.equals(first.access().result(), second.access().result());
+  }
+
+  /** Returns the reads of a write's key whose replies its sender had when it sent the write. */
+  private List<StoreCall> readsBefore(StoreCall write) {
+    return siblingsOf(write).stream()
+        .filter(call -> call.isRead() && call.reply().arrivedBefore(write.request()))
+        .toList();
+  }
+
+  /** Returns the replaced write, and the read on which the new write may be based. */
+  private List<RecordedMessage> contextOfReplacement(StoreCall write) {
+    List<RecordedMessage> context = new ArrayList<>();
+    context.add(write.previousWrite().orElseThrow().request());
+    List<StoreCall> reads = readsBefore(write);
+    if (!reads.isEmpty()) {
+      context.addAll(reads.get(reads.size() - 1).reply().exchange());
+    }
+    return context;
+  }
+
+  private Optional<Fact> findLossyWrite() {
+    return findBest(write -> write.isAcceptedWrite() && findLoss(write).isPresent())
+        .map(
+            write -> {
+              String sentence =
+                  "The %s of %s replaced %s in %s with %s, which %s."
+                      .formatted(
+                          write.access().type(),
+                          write.node(),
+                          describe(write.previousWrite().orElseThrow().result()),
+                          describeKey(write),
+                          describe(write.result()),
+                          findLoss(write).orElseThrow());
+              return Fact.of(Kind.LOSSY_WRITE, sentence, write.request())
+                  .withContext(contextOfReplacement(write));
+            });
+  }
+
+  private Optional<String> findLoss(StoreCall write) {
+    return write
+        .previousWrite()
+        .filter(unused -> readLocations.contains(write.location()))
+        .flatMap(previous -> findLoss(previous.result(), write.result()));
+  }
+
+  /** Says what a new value lacks of an old one: an element, a field, or part of a number. */
+  private Optional<String> findLoss(JsonTree oldTree, JsonTree newTree) {
+    JsonTree before = oldTree.unquoted();
+    JsonTree after = newTree.unquoted();
+    if (before.isArray()) {
+      Set<String> kept = new HashSet<>();
+      after.elements().forEach(element -> kept.add(element.toString()));
+      return before.elements().stream()
+          .filter(element -> !kept.contains(element.toString()))
+          .findFirst()
+          .map(element -> "lacks " + describe(element));
+    }
+    for (String name : before.fieldNames()) {
+      Optional<String> loss =
+          after.get(name).isMissing()
+              ? Optional.of("lacks the field " + BodyText.cut(name, MAX_VALUE_LENGTH))
+              : findLoss(before.get(name), after.get(name));
+      if (loss.isPresent()) {
+        return loss;
+      }
+    }
+    return before
+        .integer()
+        .filter(old -> after.integer().filter(number -> number < old).isPresent())
+        .map(old -> "is less than " + old);
+  }
+
+  private Optional<Fact> findRefusalNotRetried() {
+    if (!focus.isFullyRecorded()) {
+      return Optional.empty();
+    }
+    return findBest(call -> call.isRefusedWrite() && findReplyWithoutRetry(call).isPresent())
+        .map(
+            refused -> {
+              RecordedMessage reply = findReplyWithoutRetry(refused).orElseThrow();
+              String sentence =
+                  "%s refused a cas of %s, and %s did not write that key again before the %s at %s."
+                      .formatted(
+                          refused.access().service(),
+                          refused.node(),
+                          refused.node(),
+                          reply.type(),
+                          Phrases.time(reply.sentNanos()));
+              return Fact.of(Kind.REFUSAL_NOT_RETRIED, sentence, refused.reply())
+                  .withContext(List.of(refused.request(), reply));
+            });
+  }
+
+  /**
+   * Returns the successful reply to a client that a node sent after a refusal and before its next
+   * write of the key. Only calls that were open during the whole cas count, or else the failing
+   * call, and a cas that would have changed nothing needs no retry.
+   */
+  private Optional<RecordedMessage> findReplyWithoutRetry(StoreCall refused) {
+    JsonTree body = refused.request().body();
+    if (body.get("from").toString().equals(body.get("to").toString())) {
+      return Optional.empty();
+    }
+    long nextWriteId =
+        siblingsOf(refused).stream()
+            .filter(call -> !call.isRead() && refused.reply().arrivedBefore(call.request()))
+            .mapToLong(call -> call.request().id())
+            .min()
+            .orElse(Long.MAX_VALUE);
+    Stream<Call> open =
+        focus.run().calls().stream()
+            .filter(call -> call.node().equals(refused.node()) && call.spans(refused.request()))
+            .filter(call -> focus.subject().sharesKeyWith(call.request()));
+    return Stream.concat(open, focus.failingCall().stream())
+        .flatMap(call -> call.reply().stream())
+        .filter(reply -> !reply.isError() && refused.reply().arrivedBefore(reply))
+        .filter(reply -> reply.id() < nextWriteId)
+        .findFirst();
+  }
+
+  /**
+   * Finds a stale reply among the last replies for each key that the failing node had received. A
+   * store's stale replies are too common to mention the others.
+   */
+  private Optional<Fact> findStaleReply() {
+    if (focus.failingCall().isEmpty()) {
+      return Optional.empty();
+    }
+    Call failing = focus.failingCall().get();
+    Map<String, StoreCall> lastByLocation = new HashMap<>();
+    List<StoreCall> received =
+        calls.stream().filter(call -> failing.endsAfterArrivalOf(call.reply())).toList();
+    received.forEach(call -> lastByLocation.put(call.location(), call));
+    Optional<StoreCall> repeatedByNode =
+        received.stream()
+            .filter(call -> failing.spans(call.request()) && call.access().isStale())
+            .filter(call -> hasPayload(failing, call.result()))
+            .findFirst();
+    return repeatedByNode
+        .or(
+            () ->
+                received.stream()
+                    .filter(call -> call.equals(lastByLocation.get(call.location())))
+                    .filter(call -> call.access().isStale())
+                    .findFirst())
+        .map(this::describeStaleReply);
+  }
+
+  private static boolean hasPayload(Call call, JsonTree value) {
+    return call.reply().stream()
+        .flatMap(reply -> reply.payload().stream())
+        .anyMatch(field -> field.toString().equals(value.toString()));
+  }
+
+  private Fact describeStaleReply(StoreCall call) {
+    KvAccess access = call.access();
+    String sentence =
+        "%s answered the %s of %s from an outdated copy: %s already held %s."
+            .formatted(
+                access.service(),
+                access.type(),
+                call.node(),
+                describeKey(call),
+                describe(JsonTree.of(access.newest())));
+    List<RecordedMessage> context = new ArrayList<>(List.of(call.request()));
+    call.previousWrite().ifPresent(write -> context.add(write.request()));
+    return Fact.of(Kind.STALE_REPLY, sentence, call.reply()).withContext(context);
+  }
+
+  private String describeKey(StoreCall call) {
+    return "key " + describe(JsonTree.of(call.access().key()));
+  }
+
+  private String describe(JsonTree value) {
+    return bodyText.describe(value, MAX_VALUE_LENGTH);
+  }
+}

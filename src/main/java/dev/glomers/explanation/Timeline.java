@@ -1,0 +1,142 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.evidence.SourceLine;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Turns the messages of a slice, and the faults that touched them, into rows. */
+final class Timeline {
+  /** The columns that remain of 80 after a row's time, its indentation and its arrow. */
+  private static final int ROW_LENGTH = 63;
+
+  private static final int MIN_LABEL_LENGTH = 34;
+
+  /** The most rows for faults, and the most rows for kills and pauses. The latest are kept. */
+  private static final int MAX_EVENTS_OF_A_KIND = 4;
+
+  private static final Map<String, String> TRANSITION_TEXTS =
+      Map.of(
+          "killed", "is killed",
+          "started", "restarts",
+          "paused", "is paused",
+          "resumed", "resumes");
+
+  private final Focus focus;
+  private final List<RecordedMessage> messages;
+  private final List<Fact> facts;
+
+  private Timeline(Focus focus, List<RecordedMessage> messages, List<Fact> facts) {
+    this.focus = focus;
+    this.messages = messages;
+    this.facts = facts;
+  }
+
+  /** Returns the rows in the order of their times. */
+  static List<Row> rows(Focus focus, List<RecordedMessage> messages, List<Fact> facts) {
+    Timeline timeline = new Timeline(focus, messages, facts);
+    List<Row> rows = new ArrayList<>(latest(timeline.faultRows()));
+    rows.addAll(latest(timeline.nodeRows()));
+    messages.forEach(message -> rows.add(timeline.toRow(message)));
+    rows.sort(Comparator.comparingLong(Row::timeNanos));
+    return rows;
+  }
+
+  private static List<Row> latest(List<Row> rows) {
+    return rows.subList(Math.max(0, rows.size() - MAX_EVENTS_OF_A_KIND), rows.size());
+  }
+
+  private Row toRow(RecordedMessage message) {
+    boolean isCaused =
+        message.isBetweenServers()
+            && focus.run().causesOf(message).stream()
+                .anyMatch(cause -> cause.isFromClient() && messages.contains(cause));
+    List<Integer> factNumbers =
+        IntStream.rangeClosed(1, facts.size())
+            .filter(number -> facts.get(number - 1).messageIds().contains(message.id()))
+            .boxed()
+            .toList();
+    String mishap = mishapOf(message);
+    String besideLabel =
+        message.src()
+            + message.dest()
+            + Row.Message.marks(mishap, factNumbers)
+            + SourceLine.describe(message.origin().stack());
+    int length = Math.max(MIN_LABEL_LENGTH, ROW_LENGTH - besideLabel.length());
+    return new Row.Message(
+        message.sentNanos(),
+        message.id(),
+        message.src(),
+        message.dest(),
+        new BodyText(focus.subject()).describe(message, length),
+        mishap,
+        message.hasArrived(),
+        isCaused,
+        message.origin().stack(),
+        factNumbers);
+  }
+
+  private String mishapOf(RecordedMessage message) {
+    if (message.wasDropped()) {
+      return "DROPPED";
+    }
+    if (!message.hasArrived()) {
+      return "NOT DELIVERED";
+    }
+    // Many nodes put a msg_id on messages that need no reply, so only a failure makes it notable.
+    boolean needsReply = message.isFromClient() || focus.gravity() == Gravity.FAILED_OPERATION;
+    boolean lacksReply =
+        message.isRequest() && message.reply().isEmpty() && focus.run().transcript().isComplete();
+    return needsReply && lacksReply ? "NO REPLY" : "";
+  }
+
+  /** Returns the start of each fault that dropped a message, and its end if that came in time. */
+  private List<Row> faultRows() {
+    List<Row.FaultEdge> edges = focus.run().transcript().faultEdges();
+    Set<Row> rows = new LinkedHashSet<>();
+    for (RecordedMessage message : messages) {
+      List<Row.FaultEdge> ofFault =
+          edges.stream()
+              .filter(edge -> message.dropReason().filter(edge.fault()::equals).isPresent())
+              .toList();
+      Optional<Row.FaultEdge> start =
+          ofFault.stream()
+              .filter(edge -> edge.isStart() && edge.timeNanos() <= message.droppedNanos())
+              .reduce((earlier, later) -> later);
+      start.ifPresent(rows::add);
+      ofFault.stream()
+          .filter(edge -> start.isPresent() && !edge.isStart())
+          .filter(edge -> edge.timeNanos() >= message.droppedNanos())
+          .findFirst()
+          .filter(edge -> edge.timeNanos() <= focus.endNanos())
+          .ifPresent(rows::add);
+    }
+    return List.copyOf(rows);
+  }
+
+  /**
+   * Returns the kills, restarts and pauses of the slice's nodes between its first row and its end.
+   */
+  private List<Row> nodeRows() {
+    List<Row> rows = new ArrayList<>();
+    Set<String> startedNodes = new HashSet<>();
+    for (Transcript.Transition transition : focus.run().transcript().transitions()) {
+      String node = transition.node();
+      boolean isFirstStart = startedNodes.add(node);
+      if (!isFirstStart
+          && messages.stream().anyMatch(message -> message.involves(node))
+          && transition.timeNanos() >= messages.get(0).sentNanos()
+          && transition.timeNanos() <= focus.endNanos()) {
+        String text = node + " " + TRANSITION_TEXTS.get(transition.name());
+        rows.add(new Row.NodeEvent(transition.timeNanos(), node, text));
+      }
+    }
+    return rows;
+  }
+}

@@ -1,0 +1,202 @@
+package dev.glomers.explanation;
+
+import dev.glomers.explanation.Fact.Kind;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Checks the facts about the messages between servers as a whole: too few, too many, or lost. */
+final class TrafficFacts {
+  /**
+   * A flood has at least this many messages for each call of a client, and in its busiest second.
+   */
+  private static final int FLOOD_MESSAGES_PER_CALL = 200;
+
+  private static final int FLOOD_MESSAGES_PER_SECOND = 1000;
+  private static final long NANOS_PER_SECOND = 1_000_000_000;
+  private static final int MAX_LISTED_TYPES = 3;
+
+  /** The most dropped messages whose copies are searched for, because each search parses a link. */
+  private static final int MAX_DROPS_TO_CHECK = 20;
+
+  private final Focus focus;
+
+  TrafficFacts(Focus focus) {
+    this.focus = focus;
+  }
+
+  Stream<Fact> findAll() {
+    List<Optional<Fact>> facts = new ArrayList<>(List.of(findFlood()));
+    if (focus.isFullyRecorded() && focus.failingCall().isPresent()) {
+      Call failing = focus.failingCall().get();
+      if (focus.gravity().isAboutData()) {
+        facts.add(findIsolation(failing));
+        facts.add(findRepeatedDelivery());
+      }
+      // The path of a value says more than any dropped message, so ValueFacts takes over.
+      if (focus.subject().value().isEmpty()) {
+        facts.add(findDropWithoutCopy(failing));
+      }
+    }
+    return facts.stream().flatMap(Optional::stream);
+  }
+
+  /** Returns the messages between servers by type, with the most frequent type first. */
+  private static List<List<RecordedMessage>> byFrequency(List<RecordedMessage> messages) {
+    Map<String, List<RecordedMessage>> byType = new LinkedHashMap<>();
+    messages.forEach(
+        message ->
+            byType.computeIfAbsent(message.type(), unused -> new ArrayList<>()).add(message));
+    return byType.values().stream()
+        .sorted(Comparator.comparingInt(ofOneType -> -ofOneType.size()))
+        .toList();
+  }
+
+  /** Counts the messages of a run that has exceeded a limit on their number. */
+  static Fact countByType(RecordedRun run) {
+    List<List<RecordedMessage>> types =
+        byFrequency(run.serverMessages()).stream().limit(MAX_LISTED_TYPES).toList();
+    String sentence =
+        "Of %s between servers, %s."
+            .formatted(
+                Phrases.count(run.serverMessages().size(), "message"),
+                types.stream()
+                    .map(ofOneType -> ofOneType.size() + " are " + ofOneType.get(0).type())
+                    .collect(Collectors.joining(", ")));
+    return Fact.of(
+        Kind.TRAFFIC,
+        sentence,
+        types.stream().map(TrafficFacts::middleOf).toArray(RecordedMessage[]::new));
+  }
+
+  private static RecordedMessage middleOf(List<RecordedMessage> messages) {
+    return messages.get(messages.size() / 2);
+  }
+
+  private Optional<Fact> findFlood() {
+    List<RecordedMessage> messages = focus.serverMessages();
+    long callCount =
+        focus.run().calls().stream()
+            .filter(call -> call.request().sentNanos() <= focus.endNanos())
+            .count();
+    if (messages.size() < FLOOD_MESSAGES_PER_CALL * callCount) {
+      return Optional.empty();
+    }
+    for (int start = 0; start + FLOOD_MESSAGES_PER_SECOND < messages.size(); start++) {
+      long startNanos = messages.get(start).sentNanos();
+      if (messages.get(start + FLOOD_MESSAGES_PER_SECOND).sentNanos() - startNanos
+          < NANOS_PER_SECOND) {
+        return Optional.of(describeFlood(messages.subList(start, messages.size())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Fact describeFlood(List<RecordedMessage> flood) {
+    List<RecordedMessage> commonest =
+        byFrequency(flood.stream().filter(message -> message.request().isEmpty()).toList()).stream()
+            .findFirst()
+            .orElse(flood);
+    RecordedMessage example = middleOf(commonest);
+    String sentence =
+        "The servers sent %s like this one between %s and %s."
+            .formatted(
+                Phrases.count(commonest.size(), example.type() + " message"),
+                Phrases.time(commonest.get(0).sentNanos()),
+                Phrases.time(commonest.get(commonest.size() - 1).sentNanos()));
+    return Fact.of(Kind.FLOOD, sentence, example).withContext(example.exchange());
+  }
+
+  /** Finds nodes that never communicated, or a node that replied from its memory alone. */
+  private Optional<Fact> findIsolation(Call failing) {
+    if (focus.serverMessages().isEmpty()) {
+      boolean involvesSeveralNodes =
+          Stream.concat(focus.calls().stream(), focus.supportingCalls().stream())
+                  .anyMatch(call -> !call.node().equals(failing.node()))
+              || (focus.calls().size() == 1 && focus.run().hasSeveralNodes());
+      String sentence = "Until then, no node had sent a message to another node or to a store.";
+      return Optional.of(Fact.of(Kind.NO_COMMUNICATION, sentence))
+          .filter(unused -> involvesSeveralNodes);
+    }
+    // The path of a value already says what the node knew.
+    boolean hasOtherSource =
+        focus.subject().value().isPresent() && focus.gravity() == Gravity.MISSING_DATA;
+    boolean receivedAny =
+        focus.serverMessages().stream()
+            .anyMatch(
+                message ->
+                    failing.endsAfterArrivalOf(message)
+                        && !message.arrivedBefore(failing.request()));
+    return failing
+        .reply()
+        .filter(reply -> !hasOtherSource && !receivedAny && reply.src().equals(failing.node()))
+        .map(
+            reply ->
+                Fact.of(
+                    Kind.ANSWERED_ALONE,
+                    "%s received no message from a store or a peer between the %s and this reply."
+                        .formatted(failing.node(), failing.type()),
+                    reply));
+  }
+
+  /** Finds a request that a node received again before its sender had the reply to the first. */
+  private Optional<Fact> findRepeatedDelivery() {
+    if (focus.gravity() != Gravity.WRONG_DATA) {
+      return Optional.empty();
+    }
+    Map<String, RecordedMessage> firstByContent = new LinkedHashMap<>();
+    for (RecordedMessage message : focus.serverMessages()) {
+      boolean isRelevant =
+          message.hasArrived()
+              && message.isRequest()
+              && !message.isToService()
+              && focus.subject().isCarriedBy(message);
+      RecordedMessage first =
+          isRelevant
+              ? firstByContent.putIfAbsent(
+                  message.src() + message.dest() + message.type() + message.payload(), message)
+              : null;
+      if (first != null && first.reply().filter(reply -> reply.arrivedBefore(message)).isEmpty()) {
+        String sentence =
+            "%s received the same %s from %s more than once."
+                .formatted(message.dest(), message.type(), message.src());
+        return Optional.of(
+            Fact.of(Kind.DELIVERED_TWICE, sentence, first, message).withContext(first.exchange()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Finds a dropped message of which no copy arrived: one that the failing node sent or awaited
+   * during a failed call, or one that was addressed to a node whose data is wrong.
+   */
+  private Optional<Fact> findDropWithoutCopy(Call failing) {
+    Stream<RecordedMessage> candidates =
+        focus.gravity().isAboutData()
+            ? focus.serverMessages().stream()
+                .filter(message -> message.dest().equals(failing.node()))
+                .filter(message -> focus.subject().sharesKeyWith(message))
+            : focus.messagesDuring(failing).stream();
+    return candidates
+        .filter(RecordedMessage::wasDropped)
+        .limit(MAX_DROPS_TO_CHECK)
+        .filter(
+            dropped ->
+                focus.serverMessages().stream()
+                    .noneMatch(other -> other.hasArrived() && other.isCopyOf(dropped)))
+        .findFirst()
+        .map(
+            dropped ->
+                Fact.of(
+                    Kind.DROPPED_FOR_GOOD,
+                    "The network dropped this %s, and no copy of it reached %s before the %s ended."
+                        .formatted(dropped.type(), dropped.dest(), failing.type()),
+                    dropped));
+  }
+}

@@ -1,0 +1,209 @@
+package dev.glomers.explanation;
+
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.KvAccess;
+import dev.glomers.simulation.network.LibraryLog;
+import dev.glomers.simulation.network.Origin;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.ThreadDump;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.workload.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record of the messages, faults and log lines of one run, from which {@link Explainer} explains
+ * a failure. Recording is cheap, because no message is parsed until an explanation needs it.
+ */
+public final class Transcript implements Trace {
+  /** Recording stops at this size, so that nodes that flood the network cannot fill the heap. */
+  private static final long MAX_BYTES = 128 << 20;
+
+  /** An estimate of the memory that a recorded message or line needs in addition to its text. */
+  private static final int OVERHEAD_BYTES = 250;
+
+  /** A kill, start, pause or resumption of a node, as {@link Trace#changed} reports it. */
+  record Transition(long timeNanos, String node, String name) {}
+
+  /**
+   * A line that a node logged, or an exception that it wrote to stderr.
+   *
+   * @param frames the stack trace of an exception
+   */
+  record LogEntry(long timeNanos, String node, String text, List<String> frames) {}
+
+  /** The recorded messages. The index of each is its {@linkplain RecordedMessage#id ID}. */
+  private final List<RecordedMessage> messages = new ArrayList<>();
+
+  private final List<Row.FaultEdge> faultEdges = new ArrayList<>();
+  private final List<Transition> transitions = new ArrayList<>();
+  private final List<LogEntry> log = new ArrayList<>();
+  private final List<LogEntry> errors = new ArrayList<>();
+  private final Map<String, ThreadDump> threadDumps = new TreeMap<>();
+
+  /** For each node, the origin of its first output that did not become a message. */
+  private final Map<String, Origin> rejectedOutputs = new HashMap<>();
+
+  /** For each node, the origin of its latest output, until that output becomes a message. */
+  private final Map<String, Origin> pendingOutputs = new HashMap<>();
+
+  /** The links that the latest partition of each name has blocked. */
+  private final Map<String, Map<String, Set<String>>> blockedSendersByFault = new HashMap<>();
+
+  /** The operation on whose behalf each client sends requests at present. */
+  private final Map<String, Operation> operationsByClient = new HashMap<>();
+
+  /** The operation that was just invoked and has not sent its first request yet. */
+  private @Nullable Operation newOperation;
+
+  /** The access that a store has just executed and has not replied to yet. */
+  private @Nullable KvAccess newAccess;
+
+  private long sentCount;
+  private long bytes;
+
+  @Override
+  public void invoked(long timeNanos, Operation operation) {
+    newOperation = operation;
+  }
+
+  @Override
+  public void completed(long timeNanos, Operation operation) {
+    newOperation = null;
+  }
+
+  @Override
+  public void accessed(long timeNanos, Supplier<KvAccess> access) {
+    newAccess = isComplete() ? access.get() : null;
+  }
+
+  @Override
+  public void writes(long timeNanos, String node, Origin origin) {
+    Origin rejected = pendingOutputs.put(node, origin);
+    if (rejected != null) {
+      rejectedOutputs.putIfAbsent(node, rejected);
+    }
+  }
+
+  @Override
+  public void sent(long timeNanos, Packet packet) {
+    sentCount++;
+    bytes += packet.line().length + OVERHEAD_BYTES;
+    if (newOperation != null) {
+      operationsByClient.put(packet.src(), newOperation);
+    }
+    Origin origin = pendingOutputs.remove(packet.src());
+    if (isComplete()) {
+      Operation operation = operationsByClient.get(packet.src());
+      messages.add(
+          new RecordedMessage(
+              packet,
+              timeNanos,
+              origin == null ? Origin.UNKNOWN : origin,
+              operation != null && !operation.hasEnded() ? operation : null,
+              newAccess));
+    }
+    newOperation = null;
+    newAccess = null;
+  }
+
+  @Override
+  public void delivered(long timeNanos, Packet packet) {
+    if (packet.id() < messages.size()) {
+      messages.get((int) packet.id()).markArrived(timeNanos, sentCount);
+    }
+  }
+
+  @Override
+  public void dropped(long timeNanos, Packet packet, String reason) {
+    if (packet.id() < messages.size()) {
+      messages.get((int) packet.id()).markDropped(timeNanos, reason);
+    }
+  }
+
+  @Override
+  public void cut(long timeNanos, String fault, Map<String, Set<String>> blockedSenders) {
+    blockedSendersByFault.put(fault, blockedSenders);
+  }
+
+  @Override
+  public void faultStarted(long timeNanos, String fault, String description) {
+    addFaultEdge(timeNanos, fault, /* isStart= */ true, fault + ": " + description);
+  }
+
+  @Override
+  public void faultEnded(long timeNanos, String fault) {
+    addFaultEdge(timeNanos, fault, /* isStart= */ false, fault + " ends");
+  }
+
+  private void addFaultEdge(long timeNanos, String fault, boolean isStart, String text) {
+    Map<String, Set<String>> blockedSenders = blockedSendersByFault.getOrDefault(fault, Map.of());
+    faultEdges.add(new Row.FaultEdge(timeNanos, fault, isStart, text, blockedSenders));
+  }
+
+  @Override
+  public void changed(long timeNanos, String node, String transition) {
+    transitions.add(new Transition(timeNanos, node, transition));
+  }
+
+  @Override
+  public void logged(long timeNanos, String node, String line) {
+    if (isComplete() && !LibraryLog.repeatsMessage(line)) {
+      bytes += line.length() + OVERHEAD_BYTES;
+      log.add(new LogEntry(timeNanos, node, line, List.of()));
+    }
+  }
+
+  @Override
+  public void raised(long timeNanos, String node, String error, List<String> frames) {
+    errors.add(new LogEntry(timeNanos, node, error, frames));
+  }
+
+  @Override
+  public void dumpedThreads(long timeNanos, String node, ThreadDump dump) {
+    threadDumps.put(node, dump);
+  }
+
+  /** Returns whether every message was recorded. Otherwise only the start of the run was. */
+  public boolean isComplete() {
+    return bytes <= MAX_BYTES;
+  }
+
+  /** Returns the messages in the order in which they were sent. */
+  List<RecordedMessage> messages() {
+    return messages;
+  }
+
+  List<Row.FaultEdge> faultEdges() {
+    return faultEdges;
+  }
+
+  List<Transition> transitions() {
+    return transitions;
+  }
+
+  List<LogEntry> log() {
+    return log;
+  }
+
+  List<LogEntry> errors() {
+    return errors;
+  }
+
+  Map<String, ThreadDump> threadDumps() {
+    return threadDumps;
+  }
+
+  /** Returns the lines that wrote a node's first output that was no valid message, if known. */
+  List<SourceLine> stackOfRejectedOutput(String node) {
+    return rejectedOutputs
+        .getOrDefault(node, pendingOutputs.getOrDefault(node, Origin.UNKNOWN))
+        .stack();
+  }
+}

@@ -1,0 +1,125 @@
+package dev.glomers.explanation;
+
+import dev.glomers.explanation.Explanation.Wait;
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.ThreadDump;
+import dev.glomers.simulation.network.ThreadDump.Activity;
+import dev.glomers.simulation.network.ThreadDump.Stack;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the goroutines that were blocked at the end of a run, and what ran before they blocked. */
+final class Waits {
+  private static final int MAX_PLACES = 4;
+
+  /** A place at which goroutines wait. */
+  private record Place(Activity activity, List<SourceLine> stack) {}
+
+  private final Focus focus;
+
+  /** The node whose goroutines are shown for each place: the failing node if it has any there. */
+  private final Map<Place, String> nodesByPlace = new LinkedHashMap<>();
+
+  private final Map<Place, List<Stack>> stacksByPlace = new LinkedHashMap<>();
+
+  Waits(Focus focus) {
+    this.focus = focus;
+    Map<String, ThreadDump> dumps = focus.run().transcript().threadDumps();
+    List<String> nodes = new ArrayList<>(dumps.keySet());
+    nodes.sort(Comparator.comparing(node -> focus.failingNode().filter(node::equals).isEmpty()));
+    for (String node : nodes) {
+      for (Stack stack : dumps.getOrDefault(node, new ThreadDump(List.of())).stacks()) {
+        Place place = new Place(stack.activity(), stack.origin().stack());
+        if (isSuspect(stack) && nodesByPlace.computeIfAbsent(place, unused -> node).equals(node)) {
+          stacksByPlace.computeIfAbsent(place, unused -> new ArrayList<>()).add(stack);
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether a goroutine's wait may matter. Loops in the background sleep and receive all
+   * the time, and a handler matters only if some reply is missing.
+   */
+  private boolean isSuspect(Stack stack) {
+    boolean isReplyMissing =
+        focus.failingCall().filter(call -> call.reply().isEmpty() || call.timedOut()).isPresent();
+    return !stack.origin().stack().isEmpty()
+        && switch (stack.activity()) {
+          case WAITS_FOR_LOCK, WAITS_TO_SEND, WAITS_ON_NIL_CHANNEL, WAITS_FOR_REPLY ->
+              isReplyMissing || focus.gravity() == Gravity.MISSING_DATA;
+          case WAITS_TO_RECEIVE, WAITS_FOR_THREADS, SLEEPS, RUNS ->
+              isReplyMissing && stack.isHandler();
+        };
+  }
+
+  /** Returns the places, those with the fewest goroutines first: a queue forms behind a culprit. */
+  List<Wait> describe() {
+    List<Wait> waits = new ArrayList<>();
+    stacksByPlace.entrySet().stream()
+        .sorted(Comparator.comparingInt(entry -> entry.getValue().size()))
+        .limit(MAX_PLACES)
+        .forEachOrdered(
+            entry -> {
+              Place place = entry.getKey();
+              String node = nodesByPlace.getOrDefault(place, "");
+              String goroutines = Phrases.count(entry.getValue().size(), "goroutine");
+              String sentence =
+                  "At the end, %s has %s %s."
+                      .formatted(node, goroutines, describe(place.activity()));
+              waits.add(new Wait(node, sentence, place.stack()));
+            });
+    return waits;
+  }
+
+  private static String describe(Activity activity) {
+    return switch (activity) {
+      case WAITS_FOR_LOCK -> "waiting for a lock";
+      case WAITS_FOR_REPLY -> "waiting for a reply";
+      case WAITS_TO_SEND -> "waiting to send on a channel";
+      case WAITS_TO_RECEIVE -> "waiting to receive from a channel";
+      case WAITS_ON_NIL_CHANNEL -> "waiting on a nil channel";
+      case WAITS_FOR_THREADS -> "waiting for other goroutines";
+      case SLEEPS -> "sleeping";
+      case RUNS -> "running";
+    };
+  }
+
+  boolean hasActivity(Activity activity) {
+    return stacksByPlace.keySet().stream().anyMatch(place -> place.activity() == activity);
+  }
+
+  /**
+   * Returns the first message whose goroutine waits for a lock, and the last message that its node
+   * sent before that message arrived. A lock does not record its holder, but the code that ran last
+   * is the first suspect.
+   */
+  List<RecordedMessage> messagesBeforeLockWait() {
+    Optional<RecordedMessage> firstWaiter =
+        stacksByPlace.values().stream()
+            .flatMap(List::stream)
+            .filter(stack -> stack.activity() == Activity.WAITS_FOR_LOCK)
+            .flatMap(stack -> focus.run().message(stack.origin().causeId()).stream())
+            .min(Comparator.comparingLong(RecordedMessage::arrivedNanos));
+    if (firstWaiter.isEmpty()) {
+      return List.of();
+    }
+    RecordedMessage waiter = firstWaiter.get();
+    List<RecordedMessage> messages = new ArrayList<>(List.of(waiter));
+    focus.run().messages().stream()
+        .takeWhile(message -> !waiter.arrivedBefore(message))
+        .filter(message -> message.src().equals(waiter.dest()))
+        .filter(message -> !message.origin().stack().isEmpty())
+        .reduce((earlier, later) -> later)
+        .ifPresent(
+            last -> {
+              messages.addAll(last.exchange());
+              focus.run().causeOf(last).ifPresent(messages::add);
+            });
+    return messages;
+  }
+}

@@ -1,5 +1,0 @@
-/**
- * Explains wrong counters by following each add to a read, through a store or through the peers.
- * Begin with {@code CounterRules}.
- */
-package dev.glomers.simulation.diagnosis.counter;

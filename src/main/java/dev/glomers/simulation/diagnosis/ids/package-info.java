@@ -1,2 +1,0 @@
-/** Explains duplicate ids. Begin with {@code IdRules}. */
-package dev.glomers.simulation.diagnosis.ids;

@@ -1,2 +1,0 @@
-/** Explains wrong data in the broadcast and g-set workloads. Begin with {@code SetRules}. */
-package dev.glomers.simulation.diagnosis.set;

@@ -1,0 +1,19 @@
+package dev.glomers.simulation.network;
+
+import java.util.regex.Pattern;
+
+/** Recognizes the lines in which Maelstrom's Go library logs each message of a node. */
+public final class LibraryLog {
+  private static final Pattern LOGGED_MESSAGE =
+      Pattern.compile("\\S+: [\\d/]+ [\\d:.]+ (Received|Sent) \\{");
+
+  private LibraryLog() {}
+
+  /**
+   * Returns whether a {@linkplain Trace#logged logged line} only repeats a message. Such lines
+   * would bury the node's own log.
+   */
+  public static boolean repeatsMessage(String line) {
+    return LOGGED_MESSAGE.matcher(line).lookingAt();
+  }
+}

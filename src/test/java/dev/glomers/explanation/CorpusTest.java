@@ -1,0 +1,37 @@
+package dev.glomers.explanation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.simulation.Exposures;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Explains each typical bug of a beginner's node. */
+class CorpusTest {
+  private static Exposures exposures;
+
+  @BeforeAll
+  static void readTable() throws IOException {
+    exposures = new Exposures("explanations");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.glomers.explanation.corpus.Bug#all")
+  void explanationShowsAFewMessages(Bug bug) throws IOException {
+    exposures.assertExposed(
+        bug.toString(),
+        bug.test(),
+        (test, seed) ->
+            assertThat(Explainer.explain(bug.simulation(test), seed, bug.limits()))
+                .hasValueSatisfying(found -> assertThat(found.rows()).hasSizeBetween(1, 30)));
+  }
+
+  @Test
+  void tableNamesOnlyBugsThatExist() throws IOException {
+    exposures.assertHasOnly(Bug.all().map(Bug::toString).toList());
+  }
+}
