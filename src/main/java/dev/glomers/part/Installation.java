@@ -81,7 +81,7 @@ public record Installation(Path home, Path config) {
   }
 
   /** Returns the directory that contains {@link #config}: the root of the project or package. */
-  Path project() {
+  public Path project() {
     return config.resolveSibling("");
   }
 
