@@ -52,7 +52,7 @@ final class Waits {
         && switch (stack.activity()) {
           case WAITS_FOR_LOCK, WAITS_TO_SEND, WAITS_ON_NIL_CHANNEL, WAITS_FOR_REPLY ->
               isReplyMissing || focus.gravity() == Gravity.MISSING_DATA;
-          case WAITS_TO_RECEIVE, WAITS_FOR_THREADS, SLEEPS, RUNS ->
+          case WAITS_TO_RECEIVE, WAITS_FOR_THREADS, WAITS_FOR_STAGE, SLEEPS, RUNS ->
               isReplyMissing && stack.isHandler();
         };
   }
@@ -67,10 +67,10 @@ final class Waits {
             entry -> {
               Place place = entry.getKey();
               String node = nodesByPlace.getOrDefault(place, "");
-              String goroutines = Phrases.count(entry.getValue().size(), "goroutine");
+              String noun = place.activity() == Activity.WAITS_FOR_STAGE ? "request" : "goroutine";
+              String waiters = Phrases.count(entry.getValue().size(), noun);
               String sentence =
-                  "At the end, %s has %s %s."
-                      .formatted(node, goroutines, describe(place.activity()));
+                  "At the end, %s has %s %s.".formatted(node, waiters, describe(place.activity()));
               waits.add(new Wait(node, sentence, place.stack()));
             });
     return waits;
@@ -84,6 +84,7 @@ final class Waits {
       case WAITS_TO_RECEIVE -> "waiting to receive from a channel";
       case WAITS_ON_NIL_CHANNEL -> "waiting on a nil channel";
       case WAITS_FOR_THREADS -> "waiting for other goroutines";
+      case WAITS_FOR_STAGE -> "whose handler's stage has not completed";
       case SLEEPS -> "sleeping";
       case RUNS -> "running";
     };

@@ -37,7 +37,7 @@ public final class Node {
   private final Challenge challenge;
   private final Messenger messenger;
   private final Consumer<String> logSink;
-  private final @Nullable Consumer<NodeBug> bugListener;
+  private final @Nullable HandlerListener listener;
   private final HandlerRegistry handlers = new HandlerRegistry();
   private final Queue<Request> receivedBeforeInit = new ArrayDeque<>();
 
@@ -70,17 +70,13 @@ public final class Node {
     this(challenge, messenger, logSink, null);
   }
 
-  /**
-   * Creates a node that also tells a listener when a handler's result is not a reply.
-   *
-   * @param bugListener is called after the node has logged the bug and replied with an error
-   */
+  /** Creates a node that also reports what its handlers do to a listener. */
   public Node(
       Challenge challenge,
       Messenger messenger,
       Consumer<String> logSink,
-      @Nullable Consumer<NodeBug> bugListener) {
-    this.bugListener = bugListener;
+      @Nullable HandlerListener listener) {
+    this.listener = listener;
     this.challenge = challenge;
     this.messenger = messenger;
     this.logSink = logSink;
@@ -177,7 +173,7 @@ public final class Node {
         throw new RpcException(
             ErrorCode.PRECONDITION_FAILED, "already initialized as " + cluster.self());
       }
-      sendReply(request, new InitOk());
+      sendReply(request, new InitOk(), null);
       while (!receivedBeforeInit.isEmpty()) {
         dispatch(receivedBeforeInit.remove());
       }
@@ -238,11 +234,17 @@ public final class Node {
       messenger.assumeWorstCaseLatency();
     }
     pendingRequestCount++;
+    if (listener != null) {
+      listener.onStageReturned(request.message(), handler.registration());
+    }
     stage
         .thenAccept(result -> replyWithResult(request, handler, result, /* fromStage= */ true))
         .whenComplete(
             (unused, failure) -> {
               pendingRequestCount--;
+              if (listener != null) {
+                listener.onStageCompleted(request.message());
+              }
               if (failure != null) {
                 replyWithFailure(request, failure);
               }
@@ -253,7 +255,7 @@ public final class Node {
   private void replyWithResult(
       Request request, Handler<?> handler, @Nullable Object result, boolean fromStage) {
     if (result instanceof Record) {
-      sendReply(request, result);
+      sendReply(request, result, null);
     } else if (request.message().msgId() != null) {
       NodeBug bug = WrongResults.describe(handler, result, fromStage);
       replyWithFailure(request, bug);
@@ -261,8 +263,8 @@ public final class Node {
       boolean mayBeIntended =
           handler.oneWay()
               || (result == null && !isClient(Objects.requireNonNull(request.message().src())));
-      if (bugListener != null && !mayBeIntended) {
-        bugListener.accept(bug);
+      if (listener != null && !mayBeIntended) {
+        listener.onBug(bug);
       }
     }
   }
@@ -274,12 +276,15 @@ public final class Node {
   private void replyWithFailure(Request request, Throwable failure) {
     RpcException error = RpcException.from(failure);
     String text = String.valueOf(error.getMessage());
-    sendReply(request, new ErrorBody(error.code(), text));
     Throwable bug = error.getCause();
+    sendReply(request, new ErrorBody(error.code(), text), bug);
     if (bug != null) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
       String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLine();
       log("handler failed: " + text + location + ": " + quote(request.message()));
+      if (listener != null && !(bug instanceof NodeBug)) {
+        listener.onException(bug);
+      }
     } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
       log(text + ": " + quote(request.message()));
     }
@@ -287,15 +292,17 @@ public final class Node {
 
   /** Replies with an error to a message that reaches no handler, and logs the message. */
   private void reject(Request request, ErrorCode code, String text) {
-    sendReply(request, new ErrorBody(code.code(), text));
+    sendReply(request, new ErrorBody(code.code(), text), null);
     log(text + ": " + quote(request.message()));
   }
 
   /**
    * Sends a reply, unless the message was not a request, its sender is unknown, or its sender is a
    * client that may have timed out.
+   *
+   * @param exception the unexpected exception that the reply reports, if any
    */
-  private void sendReply(Request request, Object body) {
+  private void sendReply(Request request, Object body, @Nullable Throwable exception) {
     Message message = request.message();
     String sender = message.src();
     // Before init the node does not know its id, so it uses the id that the sender addressed.
@@ -307,6 +314,10 @@ public final class Node {
     if (!isClient(sender)
         || RequestAgeEstimator.isClientWaiting(request.earliestSendTime(), messenger.now())
         || challenge.mayReplyLate()) {
+      if (listener != null) {
+        Handler<?> handler = message.type() == null ? null : handlers.find(message.type());
+        listener.beforeReply(handler == null ? null : handler.registration(), exception);
+      }
       messenger.transmit(self, sender, null, message.msgId(), body);
     } else {
       long waitedMillis = messenger.now().minus(request.earliestSendTime()).toMillis();

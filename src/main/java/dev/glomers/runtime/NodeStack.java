@@ -70,6 +70,14 @@ public record NodeStack(List<StackTraceElement> frames) {
         .orElse("");
   }
 
+  /** Returns the frames of the solution's own code that have a file and a line, innermost first. */
+  public List<StackTraceElement> userFrames() {
+    return frames.stream()
+        .filter(frame -> frame.getLineNumber() > 0 && frame.getFileName() != null)
+        .filter(NodeStack::isUserCode)
+        .toList();
+  }
+
   /** Returns the frames down to the outermost frame of the solution's own code, as text. */
   public List<String> linesThroughUserCode() {
     int end = frames.size();
@@ -99,7 +107,7 @@ public record NodeStack(List<StackTraceElement> frames) {
   }
 
   /** Formats a frame without its class loader and module, which depend on how the JVM started. */
-  private static String format(StackTraceElement frame) {
+  public static String format(StackTraceElement frame) {
     String source =
         frame.getLineNumber() > 0
             ? frame.getFileName() + ":" + frame.getLineNumber()

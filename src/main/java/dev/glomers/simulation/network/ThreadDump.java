@@ -3,8 +3,8 @@ package dev.glomers.simulation.network;
 import java.util.List;
 
 /**
- * What the threads of a node were doing at the end of a failed run. Only a Go program can be asked
- * for this, so the threads are goroutines.
+ * What the threads of a node were doing at the end of a failed run. The threads of a Go program are
+ * its goroutines. A simulated Java node reports each handler whose stage has not completed.
  *
  * @param stacks one stack for each thread that was running the program's own code
  */
@@ -18,6 +18,7 @@ public record ThreadDump(List<Stack> stacks) {
     WAITS_TO_RECEIVE,
     WAITS_ON_NIL_CHANNEL,
     WAITS_FOR_THREADS,
+    WAITS_FOR_STAGE,
     SLEEPS,
     RUNS
   }

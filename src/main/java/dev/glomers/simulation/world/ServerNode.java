@@ -96,8 +96,8 @@ public abstract class ServerNode {
   }
 
   /**
-   * Asks a real process for the stacks of its threads, which {@link #awaitEnd} then passes to the
-   * trace. The run must be over, because the process may exit.
+   * Asks the node what its threads or handlers are waiting for. The answer reaches the trace before
+   * {@link #awaitEnd} returns. The run must be over, because the process may exit.
    */
   protected void requestThreadDump() {}
 

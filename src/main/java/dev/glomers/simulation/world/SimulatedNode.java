@@ -1,11 +1,14 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.Message;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.HandlerListener;
 import dev.glomers.runtime.Inspectable;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
+import dev.glomers.runtime.NodeBug;
 import dev.glomers.runtime.NodeStack;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
@@ -21,6 +24,7 @@ import jakarta.inject.Provider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -36,6 +40,9 @@ public final class SimulatedNode extends ServerNode {
 
   /** The time after which a node that crashed because of a disk failure is restarted. */
   private static final long RESTART_DELAY_NANOS = 1_000_000_000;
+
+  /** The number of frames of an exception's stack trace that the trace receives. */
+  private static final int MAX_REPORTED_FRAMES = 3;
 
   private final ChallengeFactory challengeFactory;
   private final SplittableRandom random;
@@ -82,12 +89,7 @@ public final class SimulatedNode extends ServerNode {
         () ->
             challenge =
                 challengeFactory.create(messenger, started, () -> attachDisk().storage(started)));
-    runtime =
-        new Node(
-            challenge(),
-            messenger,
-            line -> world.log(id(), line),
-            bug -> world.eventRunner().report(id(), bug));
+    runtime = new Node(challenge(), messenger, line -> world.log(id(), line), started);
     incarnation = started;
     if (challenge instanceof Inspectable registers) {
       world.trace().exposedRegisters(nowNanos(), id(), key -> readRegister(registers, key));
@@ -182,18 +184,29 @@ public final class SimulatedNode extends ServerNode {
 
   private void handle(Packet packet, Duration arrivalTime) {
     world.delivered(packet);
-    Objects.requireNonNull(incarnation)
-        .runEvent(
-            () -> {
-              runtime().receive(packet.message(runtime()::bodyTypeOf), arrivalTime);
-              checkAndTrace(new MessageReceived(packet));
-            });
+    Incarnation receiver = Objects.requireNonNull(incarnation);
+    receiver.runEvent(
+        () -> {
+          Message message = packet.message(runtime()::bodyTypeOf);
+          if (receiver.origins != null) {
+            receiver.origins.beginHandling(packet.id(), message);
+          }
+          runtime().receive(message, arrivalTime);
+          checkAndTrace(new MessageReceived(packet));
+        });
   }
 
   /** Checks the node's invariants after an event, and reports the node's state to the trace. */
   private void checkAndTrace(NodeEvent event) {
     world.invariantChecker().check(id(), runtime(), event);
     world.trace().handled(nowNanos(), id(), runtime()::displayedState);
+  }
+
+  @Override
+  protected void requestThreadDump() {
+    if (incarnation != null && incarnation.origins != null) {
+      world.trace().dumpedThreads(nowNanos(), id(), incarnation.origins.dumpUnfinishedHandlers());
+    }
   }
 
   /** Returns the runtime that dispatches messages to the challenge of the latest incarnation. */
@@ -207,7 +220,7 @@ public final class SimulatedNode extends ServerNode {
   }
 
   /** The clock, timers, randomness and network access of the node from one start to its kill. */
-  private final class Incarnation implements Scheduler, Transport {
+  private final class Incarnation implements Scheduler, Transport, HandlerListener {
     private final RandomGenerator random;
 
     /**
@@ -218,6 +231,10 @@ public final class SimulatedNode extends ServerNode {
 
     private final NodeLog log =
         new NodeLog(line -> world.logFromChallenge(id(), line), this::wallClock);
+
+    /** Null unless the world records origins, because each one costs a stack trace. */
+    private final @Nullable OriginTracker origins =
+        world.recordsOrigins() ? new OriginTracker() : null;
 
     Incarnation(RandomGenerator random) {
       this.random = random;
@@ -235,8 +252,50 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public void send(String dest, byte[] line, int length) {
+      if (!isOnEventLoop()) {
+        return;
+      }
+      if (origins != null) {
+        world.trace().writes(nowNanos(), id(), origins.recordSend(line, length));
+      }
+      SimulatedNode.this.send(id(), dest, line, length);
+    }
+
+    @Override
+    public void onBug(NodeBug bug) {
+      world.eventRunner().report(id(), bug);
+    }
+
+    @Override
+    public void onException(Throwable exception) {
       if (isOnEventLoop()) {
-        SimulatedNode.this.send(id(), dest, line, length);
+        List<String> frames =
+            NodeStack.of(exception).userFrames().stream()
+                .limit(MAX_REPORTED_FRAMES)
+                .map(frame -> "at " + NodeStack.format(frame))
+                .toList();
+        world.trace().raised(nowNanos(), id(), exception.toString(), frames);
+      }
+    }
+
+    @Override
+    public void onStageReturned(Message request, Throwable site) {
+      if (origins != null) {
+        origins.addUnfinishedHandler(request, site);
+      }
+    }
+
+    @Override
+    public void onStageCompleted(Message request) {
+      if (origins != null && isOnEventLoop()) {
+        origins.removeUnfinishedHandler(request);
+      }
+    }
+
+    @Override
+    public void beforeReply(@Nullable Throwable site, @Nullable Throwable exception) {
+      if (origins != null && isOnEventLoop()) {
+        origins.beginReply(site, exception);
       }
     }
 
@@ -264,7 +323,10 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-      return isOnEventLoop() ? new SimulatedTimer(delay, task) : () -> {};
+      if (!isOnEventLoop()) {
+        return () -> {};
+      }
+      return new SimulatedTimer(delay, origins == null ? task : origins.wrapTimerTask(task));
     }
 
     /** A timer that waits while the node is paused, and never fires after the node's kill. */
@@ -299,6 +361,7 @@ public final class SimulatedNode extends ServerNode {
           task.run();
         } catch (RuntimeException e) {
           world.log(id(), id() + ": timer failed: " + e + NodeStack.of(e).atUserLine());
+          onException(e);
         }
       }
 

@@ -1,0 +1,37 @@
+package dev.glomers.runtime;
+
+import dev.glomers.protocol.Message;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the simulator what happens between a {@link Node} and its challenge's handlers. A real node
+ * has no listener.
+ *
+ * <p>A parameter named {@code site} is never thrown. Its stack trace identifies a line of the
+ * challenge, and a listener that does not need the line does not pay for decoding the trace.
+ */
+public interface HandlerListener {
+  /** Reports that a handler's result is not a reply, after the node has replied with an error. */
+  void onBug(NodeBug bug);
+
+  /** Reports an unexpected exception of a handler or of its stage. */
+  void onException(Throwable exception);
+
+  /**
+   * Reports that a handler has returned a stage, which may be complete already.
+   *
+   * @param site the registration of the handler
+   */
+  void onStageReturned(Message request, Throwable site);
+
+  /** Reports that the stage for a request has completed, normally or with an exception. */
+  void onStageCompleted(Message request);
+
+  /**
+   * Reports that the node's next message is a reply.
+   *
+   * @param site the registration of the request's handler, or null if the request has no handler
+   * @param exception the unexpected exception that the reply reports, if any
+   */
+  void beforeReply(@Nullable Throwable site, @Nullable Throwable exception);
+}
