@@ -30,6 +30,11 @@ record Call(RecordedMessage request) {
         .isPresent();
   }
 
+  /** Returns whether the node has not replied, or has replied with an error. */
+  boolean hasFailed() {
+    return reply().filter(reply -> !reply.isError()).isEmpty();
+  }
+
   /** Returns when the client stopped waiting, or {@link RecordedMessage#NEVER} if it never did. */
   long endNanos() {
     return timedOut() ? request.operation().orElseThrow().completedAtNanos() : replyNanos();

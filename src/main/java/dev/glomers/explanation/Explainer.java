@@ -117,7 +117,8 @@ public final class Explainer {
    * last one whose type the node's own words name, or else the last one that it received.
    */
   private static Optional<RecordedMessage> findTrigger(Focus focus) {
-    if (focus.violator().isEmpty() || !focus.evidence().operations().isEmpty()) {
+    if (focus.violator().isEmpty()
+        || focus.calls().stream().anyMatch(call -> call.reply().isPresent())) {
       return Optional.empty();
     }
     List<RecordedMessage> received =

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The part of a run that an anomaly is about: its clients' calls, its value, and the messages up to
@@ -35,7 +36,7 @@ final class Focus {
     this.evidence = evidence;
     evidence.operations().stream().distinct().limit(MAX_OPERATIONS).forEach(this::addCallsOf);
     if (calls.isEmpty()) {
-      addUnansweredSetUpCall();
+      addCallOfViolation();
     }
     failingCall =
         calls.stream()
@@ -64,13 +65,20 @@ final class Focus {
     }
   }
 
-  /** A failure of {@code init} or {@code topology} has a call, but no operation. */
-  private void addUnansweredSetUpCall() {
-    run.calls().stream()
-        .filter(call -> call.request().operation().isEmpty())
-        .filter(call -> violator().filter(call.node()::equals).isPresent())
-        .filter(call -> call.reply().filter(reply -> !reply.isError()).isEmpty())
-        .findFirst()
+  /** Some violations concern a call but name no operation: a failed set-up, or a surplus reply. */
+  private void addCallOfViolation() {
+    if (!(evidence instanceof ProtocolViolation violation)) {
+      return;
+    }
+    Stream<Call> ofNode = run.calls().stream().filter(call -> call.node().equals(violation.node()));
+    Optional<String> client = violation.closedClient();
+    ofNode
+        .filter(
+            call ->
+                client.isPresent()
+                    ? call.request().src().equals(client.get())
+                    : call.request().operation().isEmpty() && call.hasFailed())
+        .reduce((earlier, later) -> later)
         .ifPresent(calls::add);
   }
 
@@ -84,11 +92,7 @@ final class Focus {
    */
   private OptionalLong findOnlyInput() {
     List<Long> inputs =
-        supportingCalls.stream()
-            .flatMap(call -> call.request().payload().stream())
-            .flatMap(field -> field.descendants().stream())
-            .flatMap(part -> part.integer().stream())
-            .toList();
+        supportingCalls.stream().flatMap(call -> call.request().numbers().stream()).toList();
     return gravity.isAboutData() && inputs.size() == 1
         ? OptionalLong.of(inputs.get(0))
         : OptionalLong.empty();

@@ -108,6 +108,11 @@ final class JsonTree {
     return all;
   }
 
+  /** Returns the whole numbers that this value is or contains, at any depth. */
+  List<Long> integers() {
+    return descendants().stream().flatMap(part -> part.integer().stream()).toList();
+  }
+
   /** Returns the text of a scalar without quotes, or an empty text for any other value. */
   String text() {
     return text;

@@ -204,6 +204,11 @@ final class RecordedMessage {
     return BodyText.payloadFields(body).stream().map(body::get).toList();
   }
 
+  /** Returns the whole numbers in the payload. */
+  List<Long> numbers() {
+    return payload().stream().flatMap(field -> field.integers().stream()).toList();
+  }
+
   /** Returns whether another message has the same route, type and payload, whatever its IDs. */
   boolean isCopyOf(RecordedMessage other) {
     return src().equals(other.src())

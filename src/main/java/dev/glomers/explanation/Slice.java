@@ -1,9 +1,10 @@
 package dev.glomers.explanation;
 
 import dev.glomers.simulation.evidence.SourceLine;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * importance while there is room, and a message that keeps repeating appears only twice.
  */
 final class Slice {
-  private static final int MAX_MESSAGES = 14;
+  private static final int MAX_MESSAGES = 16;
   private static final int MAX_REPETITIONS = 2;
 
   /** The most direct causes of a message that are shown, besides the request that began them. */
@@ -63,10 +64,14 @@ final class Slice {
     cited.forEach(slice::add);
     leads.forEach(slice::add);
 
-    focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
+    // A call without a payload is a read, which rarely contributes to an anomaly.
+    focus.supportingCalls().stream()
+        .filter(call -> !call.request().payload().isEmpty())
+        .forEach(call -> slice.offer(call.request().exchange()));
     path.hops().forEach(hop -> slice.offer(List.of(hop)));
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     slice.offerEffects(leads);
+    focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
     slice.offerBackground();
     return List.copyOf(slice.selected);
   }
@@ -102,29 +107,45 @@ final class Slice {
         .forEach(cause -> offer(List.of(cause)));
   }
 
-  /** Offers what the nodes did for each selected request of a client, the failing call first. */
+  /**
+   * Offers what the nodes did for each selected request of a client, and for each lead. They take
+   * turns, so that one long sequence cannot use up the room.
+   */
   private void offerEffects(List<RecordedMessage> leads) {
     List<Call> calls = new ArrayList<>(focus.failingCall().stream().toList());
-    calls.addAll(focus.calls());
     run.calls().stream().filter(call -> selected.contains(call.request())).forEach(calls::add);
     boolean hasOrigins = run.hasOrigins();
+    List<Deque<RecordedMessage>> sequences = new ArrayList<>();
     for (Call call : calls.stream().distinct().toList()) {
-      offerExchanges(hasOrigins ? effectsOf(call.request()) : companionsOf(call));
+      sequences.add(
+          inOrderOfImportance(call, hasOrigins ? effectsOf(call.request()) : companionsOf(call)));
     }
-    leads.forEach(lead -> offerExchanges(effectsOf(lead)));
+    leads.forEach(lead -> sequences.add(new ArrayDeque<>(effectsOf(lead))));
+    sequences.removeIf(Deque::isEmpty);
+    while (!sequences.isEmpty() && selected.size() < MAX_MESSAGES) {
+      sequences.forEach(sequence -> offer(sequence.remove().exchange()));
+      sequences.removeIf(Deque::isEmpty);
+    }
   }
 
   /**
-   * Offers messages with their replies. Those about another key than the anomaly's are left out.
+   * Orders the requests among a call's messages, and leaves out those about other keys than the
+   * anomaly's. The last steps before a reply decide that reply, so they come first.
    */
-  private void offerExchanges(Collection<RecordedMessage> messages) {
+  private Deque<RecordedMessage> inOrderOfImportance(Call call, List<RecordedMessage> messages) {
+    List<RecordedMessage> requests =
+        messages.stream().filter(message -> message.request().isEmpty()).toList();
     List<RecordedMessage> sharingKey =
-        messages.stream().filter(focus.subject()::sharesKeyWith).toList();
-    for (RecordedMessage message : sharingKey.isEmpty() ? messages : sharingKey) {
-      if (selected.size() < MAX_MESSAGES) {
-        offer(message.exchange());
+        requests.stream().filter(focus.subject()::sharesKeyWith).toList();
+    Deque<RecordedMessage> ordered = new ArrayDeque<>();
+    for (RecordedMessage message : sharingKey.isEmpty() ? requests : sharingKey) {
+      if (call.reply().isPresent() && !call.timedOut() && call.spans(message)) {
+        ordered.addFirst(message);
+      } else {
+        ordered.addLast(message);
       }
     }
+    return ordered;
   }
 
   /** Returns the messages between servers that a message caused, directly or not. */
@@ -147,11 +168,7 @@ final class Slice {
    */
   private List<RecordedMessage> companionsOf(Call call) {
     boolean isOnlyCall = focus.isOnlyOpenCall(call);
-    List<Long> numbers =
-        call.request().payload().stream()
-            .flatMap(field -> field.descendants().stream())
-            .flatMap(part -> part.integer().stream())
-            .toList();
+    List<Long> numbers = call.request().numbers();
     return focus.messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()) && message.request().isEmpty())
         .filter(message -> isOnlyCall || containsAll(message, numbers))
@@ -180,6 +197,8 @@ final class Slice {
         lastByType.put(message.type(), message);
       }
     }
-    offerExchanges(lastByType.values().stream().limit(MAX_BACKGROUND_MESSAGES).toList());
+    lastByType.values().stream()
+        .limit(MAX_BACKGROUND_MESSAGES)
+        .forEach(last -> offer(last.exchange()));
   }
 }

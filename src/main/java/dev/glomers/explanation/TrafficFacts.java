@@ -114,18 +114,19 @@ final class TrafficFacts {
 
   /** Finds nodes that never communicated, or a node that replied from its memory alone. */
   private Optional<Fact> findIsolation(Call failing) {
+    boolean involvesOtherNode =
+        focus.calls().stream().anyMatch(call -> !call.node().equals(failing.node()));
     if (focus.serverMessages().isEmpty()) {
-      boolean involvesSeveralNodes =
-          Stream.concat(focus.calls().stream(), focus.supportingCalls().stream())
-                  .anyMatch(call -> !call.node().equals(failing.node()))
-              || (focus.calls().size() == 1 && focus.run().hasSeveralNodes());
+      // An anomaly with one call, such as a wrong sum, involves the writes at all nodes.
+      boolean involvesAllNodes = focus.calls().size() == 1 && focus.run().hasSeveralNodes();
       String sentence = "Until then, no node had sent a message to another node or to a store.";
       return Optional.of(Fact.of(Kind.NO_COMMUNICATION, sentence))
-          .filter(unused -> involvesSeveralNodes);
+          .filter(unused -> involvesOtherNode || involvesAllNodes);
     }
-    // The path of a value already says what the node knew.
-    boolean hasOtherSource =
-        focus.subject().value().isPresent() && focus.gravity() == Gravity.MISSING_DATA;
+    // A replica that learns by gossip always answers alone, and the path of its value says more.
+    boolean isNotable =
+        focus.serverMessages().stream().anyMatch(RecordedMessage::isToService)
+            || (involvesOtherNode && focus.gravity() == Gravity.WRONG_DATA);
     boolean receivedAny =
         focus.serverMessages().stream()
             .anyMatch(
@@ -134,7 +135,7 @@ final class TrafficFacts {
                         && !message.arrivedBefore(failing.request()));
     return failing
         .reply()
-        .filter(reply -> !hasOtherSource && !receivedAny && reply.src().equals(failing.node()))
+        .filter(reply -> isNotable && !receivedAny && reply.src().equals(failing.node()))
         .map(
             reply ->
                 Fact.of(

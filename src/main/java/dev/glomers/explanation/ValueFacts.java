@@ -106,17 +106,26 @@ final class ValueFacts {
                             subject.value().orElseThrow(),
                             reply.type(),
                             reply.src(),
-                            subject.describe()),
+                            path.describeValue()),
                     reply));
+  }
+
+  /** Returns whether the failing node itself received the value, and does not rely on a store. */
+  private boolean isKeptInMemory(Call source, Call failing) {
+    return failing.endsAfterArrivalOf(source.request())
+        && focus.evidence().subjectValue().isPresent()
+        && focus.serverMessages().stream().noneMatch(RecordedMessage::isToService);
   }
 
   /** Says how far a value came on its way to a node whose reply lacks it. */
   private Optional<Fact> followValue(Call source, Call failing) {
     String node = failing.node();
     Optional<RecordedMessage> arrival =
-        source.node().equals(node)
-            ? Optional.of(source.request()).filter(failing::endsAfterArrivalOf)
-            : path.firstArrivalFor(failing);
+        path.firstArrivalFor(failing)
+            .or(
+                () ->
+                    Optional.of(source.request())
+                        .filter(unused -> isKeptInMemory(source, failing)));
     if (arrival.isPresent()) {
       String sentence =
           "%s had received %s from %s, but its reply does not contain %d."
@@ -129,8 +138,10 @@ final class ValueFacts {
       return Optional.of(Fact.of(Kind.VALUE_RECEIVED, sentence, arrival.get()))
           .filter(unused -> lacksNumber && failing.reply().isPresent());
     }
-    if (focus.serverMessages().isEmpty()) {
-      return Optional.empty(); // TrafficFacts says that no message was sent at all.
+    // TrafficFacts says if no message was sent at all, and a node needs none for its own value.
+    if (focus.serverMessages().isEmpty()
+        || (source.node().equals(node) && !path.carriers().isEmpty())) {
+      return Optional.empty();
     }
     String since = "Between the %s and the %s".formatted(source.type(), failing.type());
     List<RecordedMessage> addressed =
@@ -138,7 +149,7 @@ final class ValueFacts {
     if (addressed.isEmpty()) {
       String messages = path.carriers().isEmpty() ? "between servers" : "from a server to " + node;
       String sentence =
-          "%s, no message %s contained %s.".formatted(since, messages, subject.describe());
+          "%s, no message %s contained %s.".formatted(since, messages, path.describeValue());
       return Optional.of(Fact.of(Kind.VALUE_NOT_SENT, sentence));
     }
     if (!addressed.stream().allMatch(RecordedMessage::wasDropped)) {
@@ -151,7 +162,7 @@ final class ValueFacts {
                 since,
                 Phrases.all(addressed.size(), "message"),
                 node,
-                subject.describe(),
+                path.describeValue(),
                 Phrases.time(last.sentNanos()));
     return Optional.of(Fact.of(Kind.VALUE_DROPPED, sentence, last));
   }

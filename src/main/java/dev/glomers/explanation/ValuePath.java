@@ -3,6 +3,8 @@ package dev.glomers.explanation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The messages between servers that carried the anomaly's value, from the client that sent it. */
@@ -12,7 +14,10 @@ final class ValuePath {
 
   private final Focus focus;
   private final Optional<Call> source;
-  private final List<RecordedMessage> carriers;
+  private final List<RecordedMessage> carriers = new ArrayList<>();
+
+  /** The fields that hold the value's number in messages that are no carriers, such as a term. */
+  private final Set<String> otherFields = new TreeSet<>();
 
   ValuePath(Focus focus) {
     this.focus = focus;
@@ -23,11 +28,25 @@ final class ValuePath {
             .filter(call -> focus.failingCall().filter(call::equals).isEmpty())
             .findFirst();
     long firstId = source.map(call -> call.request().id()).orElse(0L);
-    carriers =
+    List<RecordedMessage> candidates =
         focus.serverMessages().stream()
-            .filter(message -> message.id() > firstId && !message.isError())
+            .filter(message -> message.id() > firstId)
             .filter(subject::isCarriedBy)
             .toList();
+    DataFields dataFields = new DataFields(focus);
+    for (RecordedMessage message : candidates) {
+      JsonTree body = message.body();
+      List<String> fields =
+          BodyText.payloadFields(body).stream()
+              .filter(
+                  name -> Subject.contains(List.of(body.get(name)), subject.value().orElseThrow()))
+              .toList();
+      if (fields.stream().anyMatch(name -> dataFields.mayHoldData(message, name))) {
+        carriers.add(message);
+      } else {
+        otherFields.addAll(fields);
+      }
+    }
   }
 
   /** Returns the earlier call in which a client sent the value. */
@@ -38,6 +57,17 @@ final class ValuePath {
   /** Returns the messages that contain the value, since its source if it has one. */
   List<RecordedMessage> carriers() {
     return carriers;
+  }
+
+  /**
+   * Names the value for a sentence about its carriers. The text also names the fields in which
+   * other messages have the same number, so that the sentence stays true of all messages.
+   */
+  String describeValue() {
+    String value = focus.subject().describe();
+    return otherFields.isEmpty()
+        ? value
+        : value + " (outside " + String.join(", ", otherFields) + ")";
   }
 
   /** Returns the first message that brought the value to a call's node before the call ended. */

@@ -51,8 +51,8 @@ final class Execution {
   private static final long LAG_WARNING_MILLIS = 100;
 
   /**
-   * How long the clients go on after a certain violation. The diagnosis needs more than one example
-   * to recognize a pattern, and the first anomaly is not always the one that shows the mistake.
+   * How long the clients go on after a certain violation. The first anomaly is not always the
+   * gravest one.
    */
   private static final long GATHERING_NANOS = NANOS_PER_SECOND;
 

@@ -22,8 +22,8 @@
  * <h2>Packages</h2>
  *
  * <p>This package is the public API. The package {@code search} runs many simulations on top of it,
- * and {@code diagnosis} explains failed runs. Each of the following packages depends only on
- * packages that are listed after it:
+ * and the package {@code dev.glomers.explanation} explains failed runs. Each of the following
+ * packages depends only on packages that are listed after it:
  *
  * <ul>
  *   <li>{@code injection}: the replacement for CDI, which gives each incarnation its own beans;

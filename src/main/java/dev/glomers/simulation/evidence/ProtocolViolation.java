@@ -4,6 +4,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,11 @@ public sealed interface ProtocolViolation extends Evidence {
   @Override
   default List<Operation> operations() {
     return List.of();
+  }
+
+  /** Returns the client to which the node wrote although that client had closed its connection. */
+  default Optional<String> closedClient() {
+    return Optional.empty();
   }
 
   /** Returns the lines of the node's own code that the node has named, such as those of a panic. */
@@ -220,6 +226,11 @@ public sealed interface ProtocolViolation extends Evidence {
     }
 
     @Override
+    public Optional<String> closedClient() {
+      return Optional.of(client);
+    }
+
+    @Override
     public String summary() {
       return "%s replied to %s, which had timed out after %d ms"
           .formatted(node, client, timeoutMillis);
@@ -231,6 +242,11 @@ public sealed interface ProtocolViolation extends Evidence {
     @Override
     public String kind() {
       return "late-answer";
+    }
+
+    @Override
+    public Optional<String> closedClient() {
+      return Optional.of(client);
     }
 
     @Override
@@ -282,6 +298,11 @@ public sealed interface ProtocolViolation extends Evidence {
     @Override
     public String kind() {
       return violation.kind();
+    }
+
+    @Override
+    public Optional<String> closedClient() {
+      return violation.closedClient();
     }
 
     @Override

@@ -9,6 +9,8 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import java.util.ArrayList;
@@ -32,6 +34,11 @@ import java.util.stream.Stream;
  *     Isolating Failure-Inducing Input (2002), figure 3</a>
  */
 public final class Shrinker {
+  /**
+   * The number of messages that a candidate may have beyond twice those of the smallest failure.
+   */
+  private static final int MESSAGE_ALLOWANCE = 1000;
+
   private final Simulation simulation;
   private final long seed;
 
@@ -185,11 +192,27 @@ public final class Shrinker {
     return smaller.isPresent();
   }
 
+  /**
+   * Returns a trace that ends a candidate's run without a verdict once it has far more messages
+   * than the smallest failure. Without latency, a loop of retries would never reach the time limit.
+   */
+  private Trace messageLimit() {
+    long maxPacketId = 2 * smallest.run().messages() + MESSAGE_ALLOWANCE;
+    return new Trace() {
+      @Override
+      public void delivered(long timeNanos, Packet packet) {
+        if (packet.id() > maxPacketId) {
+          throw new CannotSimulateException("the run is larger than the run that it should shrink");
+        }
+      }
+    };
+  }
+
   /** Runs a candidate test, and returns its failure if it shows the original bug. */
   private Optional<Failure> reproduce(OfficialTest candidate) {
     try {
       Transcript transcript = new Transcript();
-      Run run = simulation.testing(candidate).run(seed, transcript);
+      Run run = simulation.testing(candidate).run(seed, Trace.all(transcript, messageLimit()));
       if (run.valid() || !Gravity.gravestOf(run).kind().equals(original.headline().kind())) {
         return Optional.empty();
       }
