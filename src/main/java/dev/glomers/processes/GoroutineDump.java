@@ -1,11 +1,7 @@
 package dev.glomers.processes;
 
-import static dev.glomers.processes.GoFrame.LIBRARY;
-
-import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
-import dev.glomers.simulation.network.ThreadDump.Activity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,48 +25,13 @@ final class GoroutineDump {
   private static final String FIRST_LINE = "SIGQUIT: quit";
 
   private static final Pattern HEADER = Pattern.compile("goroutine \\d+ .*?\\[(.*)]:");
-  private static final int MAX_FRAMES = 2;
   private static final int MAX_STACKS = 100_000;
 
-  /** The stack that is being read. */
-  private static final class Goroutine {
-
-    final String state;
-    final List<SourceLine> ownFrames = new ArrayList<>();
-
-    /** The functions of Go and of Maelstrom's library that the program's own code has called. */
-    final List<String> calledFunctions = new ArrayList<>();
-
-    boolean isHandler;
-
-    Goroutine(String state) {
-      this.state = state;
-    }
-
-    boolean isIn(String prefix) {
-      return calledFunctions.stream().anyMatch(function -> function.startsWith(prefix));
-    }
-
-    Activity activity() {
-      if (isIn(LIBRARY + "(*Node).SyncRPC")) {
-        return Activity.WAITS_FOR_REPLY;
-      } else if (isIn("sync.(*WaitGroup).Wait")) {
-        return Activity.WAITS_FOR_THREADS;
-      } else if (state.contains("(nil chan)")) {
-        return Activity.WAITS_ON_NIL_CHANNEL;
-      } else if (state.startsWith("chan send")) {
-        return Activity.WAITS_TO_SEND;
-      } else if (state.startsWith("chan receive") || state.startsWith("select")) {
-        return Activity.WAITS_TO_RECEIVE;
-      } else if (state.startsWith("sleep")) {
-        return Activity.SLEEPS;
-      }
-      // A lock inside a logger or inside the library is not the program's own.
-      boolean waitsForOwnLock =
-          state.matches("(sync\\.\\w*Mutex|semacquire).*")
-              && calledFunctions.stream()
-                  .allMatch(function -> function.matches("(runtime|sync|internal/sync)\\..*"));
-      return waitsForOwnLock ? Activity.WAITS_FOR_LOCK : Activity.RUNS;
+  /** A goroutine whose stack grows while its lines are read. */
+  private record Goroutine(String state, GoStack stack) {
+    ThreadDump.Stack describe() {
+      Origin origin = new Origin(Origin.NO_CAUSE, stack.ownLines());
+      return new ThreadDump.Stack(stack.isHandlerOfLibrary(), stack.activity(state), origin);
     }
   }
 
@@ -87,25 +48,18 @@ final class GoroutineDump {
     }
     Matcher header = HEADER.matcher(line);
     if (header.matches()) {
-      goroutines.add(new Goroutine(header.group(1)));
+      goroutines.add(
+          new Goroutine(header.group(1), new GoStack(new ArrayList<>(), new ArrayList<>())));
     } else if (!goroutines.isEmpty()) {
-      addLine(goroutines.get(goroutines.size() - 1), line);
+      addLine(goroutines.get(goroutines.size() - 1).stack(), line);
     }
     return true;
   }
 
-  private void addLine(Goroutine goroutine, String line) {
-    GoFrame.parse(previousLine, line).ifPresent(frame -> addFrame(goroutine, frame));
+  private void addLine(GoStack stack, String line) {
+    GoFrame.parse(previousLine, line).ifPresent(stack.frames()::add);
+    GoFrame.parseGoStatement(previousLine, line).ifPresent(stack.goStatement()::add);
     previousLine = line;
-  }
-
-  private void addFrame(Goroutine goroutine, GoFrame frame) {
-    goroutine.isHandler |= frame.function().equals(LIBRARY + "(*Node).handleMessage");
-    if (!frame.isOwnCode() && goroutine.ownFrames.isEmpty()) {
-      goroutine.calledFunctions.add(frame.function());
-    } else if (frame.isOwnCode() && goroutine.ownFrames.size() < MAX_FRAMES) {
-      goroutine.ownFrames.add(frame.line());
-    }
   }
 
   /**
@@ -115,18 +69,13 @@ final class GoroutineDump {
   synchronized Optional<ThreadDump> result() {
     if (goroutines.isEmpty()
         || goroutines.size() > MAX_STACKS
-        || goroutines.stream().anyMatch(goroutine -> goroutine.isIn("syscall.Write"))) {
+        || goroutines.stream().anyMatch(goroutine -> goroutine.stack().isIn("syscall.Write"))) {
       return Optional.empty();
     }
     List<ThreadDump.Stack> stacks =
         goroutines.stream()
-            .filter(goroutine -> !goroutine.ownFrames.isEmpty())
-            .map(
-                goroutine ->
-                    new ThreadDump.Stack(
-                        goroutine.isHandler,
-                        goroutine.activity(),
-                        new Origin(Origin.NO_CAUSE, List.copyOf(goroutine.ownFrames))))
+            .filter(goroutine -> goroutine.stack().hasOwnCode())
+            .map(Goroutine::describe)
             .toList();
     return Optional.of(new ThreadDump(stacks));
   }

@@ -50,7 +50,10 @@ final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
                     status ->
                         abortRun(
                             new ProtocolViolation.Exited(
-                                id(), status, incarnation.stderr().explainExit())),
+                                id(),
+                                status,
+                                incarnation.stderr().explainExit(),
+                                incarnation.stderr().linesOfPanic())),
                     () -> silence(new ProtocolViolation.ClosedStdout(id(), lastStderrLines())));
           }
         });
@@ -73,7 +76,7 @@ final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
   }
 
   @Override
-  void writeToStdin(byte[] line) {
+  void writeToStdin(long packetId, byte[] line) {
     if (Objects.requireNonNull(child).write(line) > maxUnreadBytes) {
       abortRun(new ProtocolViolation.NotReadingStdin(id(), maxUnreadBytes, lastStderrLines()));
     }

@@ -42,8 +42,8 @@ abstract class ProgramNode extends ServerNode {
   /** Suspends the program until {@link #proceed}. */
   abstract void suspendProgram();
 
-  /** Passes a line, which includes its newline, to the program's stdin. */
-  abstract void writeToStdin(byte[] line);
+  /** Passes the line of a packet, which includes its newline, to the program's stdin. */
+  abstract void writeToStdin(long packetId, byte[] line);
 
   /** Returns the beginning of what the program has written to stdout since its last newline. */
   abstract String unterminatedLine();
@@ -122,7 +122,7 @@ abstract class ProgramNode extends ServerNode {
     String line = new String(packet.line(), StandardCharsets.UTF_8);
     // Maelstrom adds the field "id" to the envelope of each message.
     String withId = "{\"id\":" + packet.id() + "," + line.substring(1) + "\n";
-    writeToStdin(withId.getBytes(StandardCharsets.UTF_8));
+    writeToStdin(packet.id(), withId.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Sends the message in a line of stdout, or reports why the line is not a message. */

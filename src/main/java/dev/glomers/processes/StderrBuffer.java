@@ -1,5 +1,7 @@
 package dev.glomers.processes;
 
+import dev.glomers.processes.wasm.GoSourceTree;
+import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +22,23 @@ final class StderrBuffer {
   private static final int MAX_GO_FRAMES = 3;
   private static final int MAX_KEPT_LINES = 40;
 
+  private final GoSourceTree sources;
   private final List<String> lines = new ArrayList<>();
   private boolean panicked;
 
   /** The frames of the node's own code in the first stack of a Go panic. */
-  private final List<String> goFrames = new ArrayList<>();
+  private final List<GoFrame> goFrames = new ArrayList<>();
 
   private int goStackCount;
   private String previousLine = "";
+
+  StderrBuffer() {
+    this(GoSourceTree.UNKNOWN);
+  }
+
+  StderrBuffer(GoSourceTree sources) {
+    this.sources = sources;
+  }
 
   synchronized void add(String line) {
     if (panicked) {
@@ -54,9 +65,10 @@ final class StderrBuffer {
       goStackCount++;
     }
     GoFrame.parse(previousLine, line)
-        .filter(frame -> frame.isOwnCode() && goStackCount == 1 && goFrames.size() < MAX_GO_FRAMES)
-        .ifPresent(
-            frame -> goFrames.add((goFrames.isEmpty() ? "in " : "called by ") + frame.describe()));
+        .filter(frame -> goStackCount == 1 && goFrames.size() < MAX_GO_FRAMES)
+        .map(frame -> frame.locatedIn(sources))
+        .filter(GoFrame::isOwnCode)
+        .ifPresent(goFrames::add);
     previousLine = line;
   }
 
@@ -72,7 +84,7 @@ final class StderrBuffer {
       return new StderrExcerpt(
           headline,
           true,
-          goFrames.isEmpty() ? slice(headlineLength, lines.size()) : List.copyOf(goFrames));
+          goFrames.isEmpty() ? slice(headlineLength, lines.size()) : describeGoFrames());
     }
     int last = lines.size() - 1;
     for (int i = last; i >= 0; i--) {
@@ -84,6 +96,18 @@ final class StderrBuffer {
       }
     }
     return new StderrExcerpt(lines.get(last), false, slice(last - MAX_SHOWN_LINES / 2, last));
+  }
+
+  private List<String> describeGoFrames() {
+    List<String> calls = new ArrayList<>();
+    goFrames.forEach(
+        frame -> calls.add((calls.isEmpty() ? "in " : "called by ") + frame.describe()));
+    return calls;
+  }
+
+  /** Returns the lines of the node's own code that a Go panic or fatal error has named. */
+  synchronized List<SourceLine> linesOfPanic() {
+    return goFrames.stream().map(GoFrame::line).toList();
   }
 
   /** Returns the beginning of the panic if there was one, and otherwise the last few lines. */

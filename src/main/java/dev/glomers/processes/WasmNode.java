@@ -1,8 +1,10 @@
 package dev.glomers.processes;
 
+import dev.glomers.processes.wasm.GoSourceTree;
 import dev.glomers.processes.wasm.Step;
 import dev.glomers.processes.wasm.Step.Outcome;
 import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.workload.Anomaly;
@@ -42,7 +44,7 @@ final class WasmNode extends ProgramNode {
   private String refusal = "";
 
   /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
-  private Guest guest = new Guest(0);
+  private Guest guest = new Guest(0, GoSourceTree.UNKNOWN);
 
   WasmNode(String id, World world, WasmCluster cluster, int variation) {
     super(id, world, ProcessPlatform.INIT_TIMEOUT);
@@ -59,11 +61,15 @@ final class WasmNode extends ProgramNode {
     final Queue<byte[]> newInput = new ArrayDeque<>();
     final LineSplitter stdout = new LineSplitter();
     final LineSplitter stderr = new LineSplitter();
-    final StderrBuffer stderrBuffer = new StderrBuffer();
+    final StderrBuffer stderrBuffer;
+    final Observations observations;
     final StderrErrors errors = new StderrErrors();
 
     /** Whether the guest has been given its first line, which is {@code init}. */
     boolean hasReceivedInit;
+
+    /** Whether the engine has an instance for this guest, and that instance has not ended. */
+    boolean isInstantiated;
 
     /** Whether input wakes the guest. This is false during a step. */
     boolean waitsForInput;
@@ -74,8 +80,10 @@ final class WasmNode extends ProgramNode {
     /** The beginning of the next step, or the end of the current one. */
     @Nullable ScheduledEvent nextEvent;
 
-    Guest(long startNanos) {
+    Guest(long startNanos, GoSourceTree sources) {
       this.startNanos = startNanos;
+      stderrBuffer = new StderrBuffer(sources);
+      observations = new Observations(sources);
     }
 
     /**
@@ -101,12 +109,15 @@ final class WasmNode extends ProgramNode {
 
   @Override
   void startProgram() {
-    guest = new Guest(nowNanos());
+    guest = new Guest(nowNanos(), cluster.module().sources());
     wakeNoLaterThan(nowNanos() + timing.drawStartDelayNanos());
   }
 
   @Override
-  void writeToStdin(byte[] line) {
+  void writeToStdin(long packetId, byte[] line) {
+    if (world.recordsOrigins()) {
+      guest.observations.addInput(packetId);
+    }
     guest.newInput.add(line);
     wakeForInput();
   }
@@ -155,18 +166,21 @@ final class WasmNode extends ProgramNode {
             random.nextLong(),
             INITIAL_MONOTONIC_NANOS + nowNanos() - guest.startNanos,
             RUN_START_EPOCH_NANOS + nowNanos() + wallClockOffsetNanos,
+            world.recordsOrigins() ? Step.Mode.RUN_OBSERVED : Step.Mode.RUN,
             guest.takeInput());
     Step.Result result = cluster.step(request);
     // The watchdog may have ended the engine, so no other node may take a step before this check.
     WasmLimits.checkStep(id(), result, cluster.module());
     refusal = result.refusal();
+    guest.isInstantiated = !result.hasEnded();
+    guest.observations.addReport(result.observations());
     guest.nextEvent =
         world.clock.after(WasmTiming.stepNanos(result.elapsedNanos()), () -> endStep(result));
   }
 
   private void endStep(Step.Result result) {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
-    if (result.outcome() == Outcome.EXITED || result.outcome() == Outcome.TRAPPED) {
+    if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
       WasmLimits.checkExit(id(), result, guest.stderrBuffer.explainExit());
     }
@@ -192,6 +206,10 @@ final class WasmNode extends ProgramNode {
   private void onStdoutLine(String text) {
     StdoutLine line = guest.stdout.parse(text);
     cluster.countMessage(line, nowNanos());
+    guest
+        .observations
+        .takeOriginOf(line)
+        .ifPresent(origin -> world.trace().writes(nowNanos(), id(), origin));
     handleStdoutLine(line);
   }
 
@@ -202,7 +220,21 @@ final class WasmNode extends ProgramNode {
   }
 
   private void reportExit(int status) {
-    abortRun(new ProtocolViolation.Exited(id(), status, guest.stderrBuffer.explainExit()));
+    List<SourceLine> ofPanic = guest.stderrBuffer.linesOfPanic();
+    List<SourceLine> lines = ofPanic.isEmpty() ? guest.observations.linesOfExit() : ofPanic;
+    abortRun(new ProtocolViolation.Exited(id(), status, guest.stderrBuffer.explainExit(), lines));
+  }
+
+  @Override
+  protected void requestThreadDump() {
+    if (world.recordsOrigins() && isAlive() && !isPaused() && guest.isInstantiated) {
+      Step.Result result = cluster.step(Step.Request.dumpGoroutines(index, startCount()));
+      guest.observations.addReport(result.observations());
+      guest
+          .observations
+          .threadDump()
+          .ifPresent(dump -> world.trace().dumpedThreads(nowNanos(), id(), dump));
+    }
   }
 
   @Override

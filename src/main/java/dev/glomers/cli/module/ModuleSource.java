@@ -6,6 +6,7 @@ import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.processes.GoExecutable;
 import dev.glomers.processes.wasm.GoCompiler;
+import dev.glomers.processes.wasm.GoSourceTree;
 import dev.glomers.processes.wasm.WasmModule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,9 @@ public record ModuleSource(Path path, boolean isGoPackage, List<String> argument
   /** Reads or builds the module. */
   WasmModule load() throws IOException {
     UserError.throwUnless(Files.exists(path), option() + ": " + path + " does not exist");
-    return WasmModule.of(path.toString(), isGoPackage ? build() : read());
+    return isGoPackage
+        ? WasmModule.of(path.toString(), build(), GoSourceTree.of(path))
+        : WasmModule.of(path.toString(), read());
   }
 
   private byte[] build() throws IOException {

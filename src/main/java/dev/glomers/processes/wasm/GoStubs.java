@@ -10,7 +10,6 @@ import static dev.glomers.processes.wasm.Opcodes.IF;
 import static dev.glomers.processes.wasm.Opcodes.LOCAL_GET;
 import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
 
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
@@ -44,30 +43,22 @@ final class GoStubs {
 
   private GoStubs() {}
 
-  /** Must be the last edit of a module, because the other edits expect an intact prologue. */
+  /** Must follow the edits that expect an intact prologue. */
   static void reportCalls(WasmBinary module) {
-    int fdWrite =
-        module.imports().stream().map(WasmBinary.Import::name).toList().indexOf("fd_write");
-    if (fdWrite < 0) {
-      return;
-    }
-    Map<Integer, String> names = module.functionNames();
     int descriptor = 0;
     for (Request request : Request.values()) {
-      ByteOutput report = report(fdWrite, --descriptor);
-      names.forEach(
-          (position, name) -> {
-            if (request.functions.matcher(name).matches()) {
-              ByteInput body = new ByteInput(module.bodies().get(position));
-              GoPrologue.skipLocalVariables(body);
-              module.insertCode(position, body.position(), report);
-            }
-          });
+      module.prependCode(request.functions.asMatchPredicate(), report(module, --descriptor));
     }
   }
 
-  /** Local variable 0 is 0 if the function is being called, rather than resumed in the middle. */
-  private static ByteOutput report(int fdWrite, int descriptor) {
+  /** Returns the code with which a function reports that it is being called. */
+  static ByteOutput report(WasmBinary module, int descriptor) {
+    int fdWrite =
+        module.imports().stream().map(WasmBinary.Import::name).toList().indexOf("fd_write");
+    if (fdWrite < 0) {
+      return new ByteOutput();
+    }
+    // Local variable 0 is 0 if the function is being called, rather than resumed in the middle.
     return new ByteOutput()
         .bytes(LOCAL_GET, 0, I32_EQZ, IF, NO_RESULT, I32_CONST)
         .signed(descriptor)

@@ -13,6 +13,15 @@ public final class Step {
 
   private Step() {}
 
+  /** What a request asks of the engine. */
+  public enum Mode {
+    RUN,
+    /** Run, and report the goroutines that write or exit. A guest's first request decides this. */
+    RUN_OBSERVED,
+    /** Do not run the guest, which must be waiting, but report all its goroutines. */
+    DUMP_GOROUTINES
+  }
+
   /**
    * Starts or resumes a guest.
    *
@@ -34,10 +43,16 @@ public final class Step {
       long randomSeed,
       long monotonicNanos,
       long wallClockNanos,
+      Mode mode,
       byte[] stdin) {
-    private static final int HEADER_BYTES = 40;
+    private static final int HEADER_BYTES = 41;
+
+    public static Request dumpGoroutines(int node, int incarnation) {
+      return new Request(node, incarnation, 0, 0, 0, 0, Mode.DUMP_GOROUTINES, new byte[0]);
+    }
 
     /** Encodes the request. A new number of the run makes the engine discard the node's files. */
+    @SuppressWarnings("EnumOrdinal") // wire.mjs numbers the modes in the same order.
     byte[] encode(int run) {
       int preemptionThreshold = (int) (long) (preemptionProbability * (1L << Integer.SIZE));
       return ByteBuffer.allocate(HEADER_BYTES + stdin.length)
@@ -48,6 +63,7 @@ public final class Step {
           .putLong(randomSeed)
           .putLong(monotonicNanos)
           .putLong(wallClockNanos)
+          .put((byte) mode.ordinal())
           .put(stdin)
           .array();
     }
@@ -81,6 +97,7 @@ public final class Step {
    * @param detail the text of a trap, or the name of the responsible function; may be empty
    * @param refusal the first request that the engine has refused the node during this run, and that
    *     a native process would be granted, such as "start a program"; empty if there is none
+   * @param observations the report of {@code go-observer.mjs}; empty if there is none
    */
   @SuppressWarnings("ArrayRecordComponent") // Results are never compared.
   public record Result(
@@ -92,8 +109,14 @@ public final class Step {
       byte[] stdout,
       byte[] stderr,
       String detail,
-      String refusal) {
+      String refusal,
+      String observations) {
     private static final Outcome[] OUTCOMES = Outcome.values();
+
+    /** Returns whether the guest has ended by itself, as a native process would. */
+    public boolean hasEnded() {
+      return outcome == Outcome.EXITED || outcome == Outcome.TRAPPED;
+    }
 
     static Result decode(byte[] frame) {
       ByteBuffer in = ByteBuffer.wrap(frame);
@@ -106,7 +129,8 @@ public final class Step {
       byte[] stderr = new byte[in.getInt()];
       byte[] detail = new byte[in.getInt()];
       byte[] refusal = new byte[in.getInt()];
-      in.get(stdout).get(stderr).get(detail).get(refusal);
+      byte[] observations = new byte[in.getInt()];
+      in.get(stdout).get(stderr).get(detail).get(refusal).get(observations);
       return new Result(
           outcome,
           value,
@@ -116,12 +140,13 @@ public final class Step {
           stdout,
           stderr,
           new String(detail, StandardCharsets.UTF_8),
-          new String(refusal, StandardCharsets.UTF_8));
+          new String(refusal, StandardCharsets.UTF_8),
+          new String(observations, StandardCharsets.UTF_8));
     }
 
     /** Stands for a step that the engine's watchdog has ended. */
     static Result spinningIn(String function) {
-      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "");
+      return new Result(Outcome.SPINS, 0, 0, 0, 0, new byte[0], new byte[0], function, "", "");
     }
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A WebAssembly module that has been split into its sections and functions, so that it can be
@@ -173,6 +174,18 @@ final class WasmBinary {
     bodies.set(position, edited.toByteArray());
   }
 
+  /** Inserts instructions before the first instruction of each function whose name matches. */
+  void prependCode(Predicate<String> matchesName, ByteOutput instructions) {
+    functionNames.forEach(
+        (position, name) -> {
+          if (matchesName.test(name)) {
+            ByteInput body = new ByteInput(bodies.get(position));
+            GoPrologue.skipLocalVariables(body);
+            insertCode(position, body.position(), instructions);
+          }
+        });
+  }
+
   /** Lowers the maximum size of the memory, in pages of 64 KiB, but not below its initial size. */
   void limitMemory(int maxPages) {
     ByteInput in = read(MEMORY_SECTION);
@@ -192,8 +205,12 @@ final class WasmBinary {
   /** Adds and exports a global variable of type i32 with the value 0, and returns its index. */
   int addExportedGlobal(String name) {
     int index = append(GLOBAL_SECTION, new ByteOutput().bytes(I32, MUTABLE, I32_CONST, 0, END));
-    append(EXPORT_SECTION, new ByteOutput().name(name).bytes(GLOBAL_KIND).unsigned(index));
+    exportGlobal(name, index);
     return index;
+  }
+
+  void exportGlobal(String name, int index) {
+    append(EXPORT_SECTION, new ByteOutput().name(name).bytes(GLOBAL_KIND).unsigned(index));
   }
 
   /** Adds a function, and returns the index by which the code can call it. */

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * A user's WebAssembly module, prepared for the engine. The preparation caps the memory of any
- * module, and applies {@link GoSystemCalls}, {@link GoJumps}, {@link GoPreemption} and {@link
- * GoStubs} to a Go module.
+ * module, and applies {@link GoSystemCalls}, {@link GoJumps}, {@link GoPreemption}, {@link GoStubs}
+ * and {@link GoObservation} to a Go module.
  */
 public final class WasmModule {
   /** The most memory that one guest may use. */
@@ -24,8 +24,10 @@ public final class WasmModule {
   private final boolean hasGoroutines;
   private final boolean mayHaveFixedProcessId;
   private final Optional<String> preemptionObstacle;
+  private final GoSourceTree sources;
 
-  private WasmModule(byte[] original, WasmBinary binary) {
+  private WasmModule(byte[] original, WasmBinary binary, GoSourceTree sources) {
+    this.sources = sources;
     sha256 = sha256Of(original);
     // TinyGo has the same function names as Go, but does not name Go as the module's producer.
     boolean isGo = binary.producerVersion("Go").isPresent();
@@ -45,6 +47,9 @@ public final class WasmModule {
     if (isGo) {
       GoStubs.reportCalls(binary);
     }
+    if (GoObservation.isPossible(binary)) {
+      GoObservation.addTo(binary);
+    }
     code = binary.toByteArray();
   }
 
@@ -60,13 +65,18 @@ public final class WasmModule {
    * @throws WasmException if the bytes are not a program for WASI preview 1
    */
   public static WasmModule of(String name, byte[] bytes) {
+    return of(name, bytes, GoSourceTree.UNKNOWN);
+  }
+
+  /** Prepares a module that {@link GoCompiler} has built from the given sources. */
+  public static WasmModule of(String name, byte[] bytes, GoSourceTree sources) {
     if (!isModule(bytes)) {
       throw new WasmException(name + " is not a WebAssembly module for WASI preview 1 (wasip1)");
     }
     try {
       WasmBinary binary = new WasmBinary(bytes);
       requireWasiProgram(name, binary);
-      return new WasmModule(bytes, binary);
+      return new WasmModule(bytes, binary, sources);
     } catch (BufferUnderflowException e) {
       throw new WasmException(name + " is truncated or damaged: build it again");
     }
@@ -113,6 +123,10 @@ public final class WasmModule {
   /** Returns why this module's goroutines cannot be preempted, or empty if they can. */
   public Optional<String> preemptionObstacle() {
     return preemptionObstacle;
+  }
+
+  public GoSourceTree sources() {
+    return sources;
   }
 
   /** Returns the prepared module. The caller must not modify the array. */

@@ -14,6 +14,7 @@
  * <p>A WebAssembly module has one thread, and reaches the world only through the system calls of
  * WASI, which the engine implements. The engine answers them with virtual time, seeded random
  * numbers and files in memory, so a guest is deterministic without any change to its source. The
- * engine also reports the requests that it cannot grant; see {@code refusals.mjs}.
+ * engine also reports the requests that it cannot grant; see {@code refusals.mjs}. On request, it
+ * reads the stacks of a Go guest's goroutines; see {@code go-observer.mjs}.
  */
 package dev.glomers.processes.wasm;

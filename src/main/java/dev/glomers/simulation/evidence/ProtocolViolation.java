@@ -35,8 +35,13 @@ public sealed interface ProtocolViolation extends Evidence {
     return List.of();
   }
 
-  /** The node's process exited although nobody had killed it. */
-  record Exited(String node, int exitStatus, StderrExcerpt stderr) implements ProtocolViolation {
+  /**
+   * The node's process exited although nobody had killed it.
+   *
+   * @param sourceLines the lines of the node's own code that panicked or exited, if they are known
+   */
+  record Exited(String node, int exitStatus, StderrExcerpt stderr, List<SourceLine> sourceLines)
+      implements ProtocolViolation {
     @Override
     public String kind() {
       return "ended";

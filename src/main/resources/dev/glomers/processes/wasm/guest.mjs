@@ -4,10 +4,11 @@
 import { createCipheriv } from "node:crypto";
 import { ByteQueue } from "./byte-queue.mjs";
 import { FileSystem } from "./files.mjs";
+import { observeGoroutines } from "./go-observer.mjs";
 import { Refusals } from "./refusals.mjs";
 import { ownFunctionIn } from "./stack-trace.mjs";
 import { wasiImports } from "./wasi.mjs";
-import { Outcome } from "./wire.mjs";
+import { Mode, Outcome } from "./wire.mjs";
 
 /** @import { StepEnd, StepRequest, StepResult } from "./wire.mjs" */
 
@@ -88,6 +89,9 @@ export class Guest {
   stdout = new ByteQueue();
   stderr = new ByteQueue();
 
+  /** @type {import("./go-observer.mjs").GoObserver | undefined} */
+  observer;
+
   /** @type {WebAssembly.Exports} */
   #exports = {};
   #request;
@@ -123,6 +127,9 @@ export class Guest {
     try {
       const imports = wasiImports(this, program, files, this.#suspension.suspendable);
       this.#exports = new WebAssembly.Instance(program.module, imports).exports;
+      if (this.#request.mode === Mode.RUN_OBSERVED) {
+        this.observer = observeGoroutines(program.module, this.#exports);
+      }
       // Like a real process ID, this one differs between the nodes and between their incarnations.
       const drawn = Number(BigInt.asUintN(32, this.#request.randomSeed));
       this.#swapGlobal(PROCESS_ID, 2 + (drawn % MAX_PROCESS_ID));
@@ -152,6 +159,10 @@ export class Guest {
     const resume = (request) => {
       if (request.run !== this.#request.run || request.incarnation !== this.#request.incarnation) {
         throw new Replaced(request);
+      }
+      if (request.mode === Mode.DUMP_GOROUTINES) {
+        this.observer?.dumpGoroutines();
+        return this.wait(reason, finishCall);
       }
       this.#beginStep(request);
       return finishCall();
@@ -215,6 +226,7 @@ export class Guest {
     this.#request = request;
     this.#elapsedNanos = 0;
     this.append(this.stdin, request.stdin);
+    this.observer?.onInput(request.stdin);
     this.#swapGlobal(PREEMPTION_THRESHOLD, request.preemptionThreshold);
     this.#swapGlobal(PREEMPTION_RANDOM, Number(BigInt.asIntN(32, request.randomSeed)));
   }
@@ -233,6 +245,7 @@ export class Guest {
       stdout: this.stdout.take(this.stdout.length),
       stderr: this.stderr.take(this.stderr.length),
       refusal: this.refusals.first,
+      observations: this.observer?.takeReport() ?? "",
     });
   }
 

@@ -80,6 +80,7 @@ export class FileCalls {
       return Errno.SUCCESS;
     }
     failUnless(open.stream === this.#guest.stdin, Errno.BADF);
+    this.#guest.observer?.onReadOfStdin();
     if (open.stream.length === 0) {
       const reason = { outcome: Outcome.BLOCKS_ON_STDIN, value: NO_TIMEOUT };
       return open.flags & DescriptorFlag.NON_BLOCKING
@@ -99,8 +100,9 @@ export class FileCalls {
   /** @type {(fd: number, iovecs: number, count: number, sizeOut: number) => void} */
   fd_write(fd, iovecs, count, sizeOut) {
     if (fd < 0 && count === 0) {
-      // This is no write, but a report from the code that GoStubs.java has inserted.
+      // This is no write, but a report from code that GoStubs.java has generated.
       this.#guest.refusals.addGoCall(fd, iovecs, this.#memory);
+      this.#guest.observer?.onCall(fd, iovecs);
       return;
     }
     const open = this.#descriptor(fd);
@@ -113,6 +115,9 @@ export class FileCalls {
     let size = 0;
     for (const buffer of this.#memory.buffers(iovecs, count)) {
       this.#guest.append(open.stream, buffer);
+      if (open.stream === this.#guest.stdout) {
+        this.#guest.observer?.onWriteToStdout(buffer);
+      }
       size += buffer.length;
     }
     this.#memory.setU32(sizeOut, size);

@@ -139,6 +139,7 @@ class ProcessCalls {
 
   /** @type {(status: number) => void} */
   proc_exit(status) {
+    this.#guest.observer?.onExit();
     this.#guest.end({ outcome: Outcome.EXITED, value: BigInt(status) });
   }
 

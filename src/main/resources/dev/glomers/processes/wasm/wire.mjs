@@ -12,6 +12,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {bigint} randomSeed
  * @property {bigint} monotonicNanos
  * @property {bigint} wallClockNanos
+ * @property {number} mode a value of {@link Mode}
  * @property {Uint8Array} stdin
  *
  * @typedef {object} StepEnd The reason why a step has ended.
@@ -26,6 +27,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {Uint8Array} stdout
  * @property {Uint8Array} stderr
  * @property {string} refusal
+ * @property {string} observations
  *
  * @typedef {StepEnd & StepEffects} StepResult
  */
@@ -42,12 +44,15 @@ export const Outcome = {
   TOO_MUCH_DATA: 7,
 };
 
+/** The positions of the constants in the enum Step.Mode. */
+export const Mode = { RUN: 0, RUN_OBSERVED: 1, DUMP_GOROUTINES: 2 };
+
 export const NO_TIMEOUT = -1n;
 
 const STDIN = 0;
 const STDOUT = 1;
 const LENGTH_BYTES = 4;
-const RESULT_HEADER_BYTES = 45;
+const RESULT_HEADER_BYTES = 49;
 
 /** Holds any ordinary frame, so that one system call reads it. Only one frame is ever in flight. */
 const inbox = Buffer.alloc(1 << 16);
@@ -94,7 +99,8 @@ export function parseRequest(frame) {
     randomSeed: frame.readBigInt64BE(16),
     monotonicNanos: frame.readBigInt64BE(24),
     wallClockNanos: frame.readBigInt64BE(32),
-    stdin: frame.subarray(40),
+    mode: frame.readUInt8(40),
+    stdin: frame.subarray(41),
   };
 }
 
@@ -107,8 +113,9 @@ export function acknowledgeModule() {
 export function writeResult(result) {
   const detail = Buffer.from(result.detail ?? "");
   const refusal = Buffer.from(result.refusal);
+  const observations = Buffer.from(result.observations);
   const header = Buffer.allocUnsafe(RESULT_HEADER_BYTES);
-  const frame = Buffer.concat([header, result.stdout, result.stderr, detail, refusal]);
+  const frame = Buffer.concat([header, result.stdout, result.stderr, detail, refusal, observations]);
   frame.writeInt32BE(frame.length - LENGTH_BYTES, 0);
   frame.writeUInt8(result.outcome, 4);
   frame.writeBigInt64BE(result.value ?? 0n, 5);
@@ -119,6 +126,7 @@ export function writeResult(result) {
   frame.writeInt32BE(result.stderr.length, 33);
   frame.writeInt32BE(detail.length, 37);
   frame.writeInt32BE(refusal.length, 41);
+  frame.writeInt32BE(observations.length, 45);
   for (let written = 0; written < frame.length; ) {
     written += writeSync(STDOUT, frame, written);
   }

@@ -1,0 +1,67 @@
+package dev.glomers.processes.wasm;
+
+import static dev.glomers.processes.wasm.Opcodes.END;
+import static dev.glomers.processes.wasm.Opcodes.GLOBAL_GET;
+import static dev.glomers.processes.wasm.Opcodes.IF;
+import static dev.glomers.processes.wasm.Opcodes.NO_RESULT;
+
+import java.util.regex.Pattern;
+
+/**
+ * Prepares a Go module for {@code go-observer.mjs}, which reads the stacks of its goroutines. The
+ * module exports two of Go's registers, and a few functions report their calls in the manner of
+ * {@link GoStubs}. They do so only while the engine observes the guest, and touch nothing of Go's.
+ */
+final class GoObservation {
+  /** The versions whose tables {@code go-symbols.mjs} can read. */
+  private static final Pattern KNOWN_VERSION = Pattern.compile("go1\\.2[1-6](?!\\d)");
+
+  /** The indexes of the global variables that hold Go's registers {@code SP} and {@code g}. */
+  private static final int STACK_POINTER = 0;
+
+  private static final int G = 2;
+
+  /** The functions that report their calls. {@code go-observer.mjs} has the same descriptors. */
+  private enum Hook {
+    READY(-101, "runtime.runqput"),
+    DECODE(-102, "encoding_json.__decodeState_.unmarshal"),
+    SELECT(-103, "runtime.selectgo"),
+    RANGE_OVER_CHANNEL(-104, "runtime.chanrecv2");
+
+    private final int descriptor;
+    private final String function;
+
+    Hook(int descriptor, String function) {
+      this.descriptor = descriptor;
+      this.function = function;
+    }
+  }
+
+  private GoObservation() {}
+
+  /**
+   * Returns whether a known version of Go has built a module, and has kept its functions' names.
+   */
+  static boolean isPossible(WasmBinary module) {
+    return module
+            .producerVersion("Go")
+            .filter(v -> KNOWN_VERSION.matcher(v).lookingAt())
+            .isPresent()
+        && module.body(Hook.READY.function).isPresent();
+  }
+
+  /** Must follow the edits that expect an intact prologue. */
+  static void addTo(WasmBinary module) {
+    module.exportGlobal("glomers.stack_pointer", STACK_POINTER);
+    module.exportGlobal("glomers.running_goroutine", G);
+    int isObserved = module.addExportedGlobal("glomers.is_observed");
+    for (Hook hook : Hook.values()) {
+      ByteOutput reportIfObserved =
+          new ByteOutput()
+              .bytes(GLOBAL_GET, isObserved, IF, NO_RESULT)
+              .bytes(GoStubs.report(module, hook.descriptor).toByteArray())
+              .bytes(END);
+      module.prependCode(hook.function::equals, reportIfObserved);
+    }
+  }
+}

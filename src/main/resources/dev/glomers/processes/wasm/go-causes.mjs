@@ -1,0 +1,101 @@
+// Ties each goroutine to the line of stdin that it works on. A goroutine that decodes a line as
+// JSON works on that line, and so does every goroutine that it then starts. The tie depends neither
+// on timing nor on the number of lines that one read returns.
+
+/** The cause of a goroutine that works on no known line. */
+export const NO_CAUSE = -1;
+
+/**
+ * @typedef {object} Task What one goroutine works on.
+ * @property {number} cause the number of a line of stdin, counted from 0, or NO_CAUSE
+ * @property {boolean} isHandler whether the goroutine, or else its parent, has decoded that line
+ * @property {number} decodedLines the number of lines that the goroutine itself has decoded
+ */
+
+export class Causes {
+  /** @type {Map<string, number>} */
+  #numbersByLine = new Map();
+  #lineCount = 0;
+
+  /** @type {Map<number, Task>} */
+  #tasksByGoroutine = new Map();
+
+  /** @param {Uint8Array} input whole lines that have arrived on stdin */
+  addInput(input) {
+    for (const line of Buffer.from(input).toString("latin1").split("\n").slice(0, -1)) {
+      this.#numbersByLine.set(line, this.#lineCount++);
+    }
+  }
+
+  /**
+   * @param {number} goroutine
+   * @returns {Task}
+   */
+  taskOf(goroutine) {
+    const unknown = { cause: NO_CAUSE, isHandler: false, decodedLines: 0 };
+    return this.#tasksByGoroutine.get(goroutine) ?? unknown;
+  }
+
+  /**
+   * Notes that a goroutine is ready to run, which it is for the first time at its go statement.
+   *
+   * @param {number} goroutine
+   * @param {number} parent
+   */
+  onReady(goroutine, parent) {
+    if (!this.#tasksByGoroutine.has(goroutine)) {
+      const { cause, decodedLines } = this.taskOf(parent);
+      const isHandler = cause !== NO_CAUSE && decodedLines > 0;
+      this.#tasksByGoroutine.set(goroutine, { cause, isHandler, decodedLines: 0 });
+    }
+  }
+
+  /**
+   * @param {number} goroutine
+   * @param {Uint8Array} json the text that the goroutine is about to decode
+   */
+  onDecode(goroutine, json) {
+    const cause = this.#numbersByLine.get(Buffer.from(json).toString("latin1").trim());
+    const task = this.taskOf(goroutine);
+    const isNewLine = cause !== undefined && (cause !== task.cause || task.decodedLines === 0);
+    if (isNewLine) {
+      const decodedLines = task.decodedLines + 1;
+      this.#tasksByGoroutine.set(goroutine, { cause, isHandler: true, decodedLines });
+    }
+  }
+
+  /**
+   * Notes a select statement. An event loop, which decodes one line after another, is then done
+   * with its latest line, and may next send a message because of a timer.
+   *
+   * @param {number} goroutine
+   */
+  onSelect(goroutine) {
+    if (this.taskOf(goroutine).decodedLines > 1) {
+      this.release(goroutine);
+    }
+  }
+
+  /**
+   * Notes an iteration of a range loop over a channel. A handler collects its results in this way,
+   * but any other goroutine takes work from a queue that every request may have filled.
+   *
+   * @param {number} goroutine
+   */
+  onRangeOverChannel(goroutine) {
+    const { isHandler, decodedLines } = this.taskOf(goroutine);
+    if (!isHandler || decodedLines > 1) {
+      this.release(goroutine);
+    }
+  }
+
+  /**
+   * Ends a goroutine's tie to a line.
+   *
+   * @param {number} goroutine
+   */
+  release(goroutine) {
+    const task = { ...this.taskOf(goroutine), cause: NO_CAUSE, isHandler: false };
+    this.#tasksByGoroutine.set(goroutine, task);
+  }
+}
