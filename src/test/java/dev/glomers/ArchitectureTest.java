@@ -84,7 +84,7 @@ class ArchitectureTest {
    */
   private static final String ALLOWED_DEPENDENCIES =
       """
-      cli: cli.module cli.sweep cli.test limits maelstrom node page part processes processes.wasm report
+      cli: cli.module cli.sweep cli.test diagram limits maelstrom node page part processes processes.wasm report
           results runtime simulation
           explanation simulation.fault simulation.network simulation.search simulation.workload
           simulation.world
@@ -96,8 +96,9 @@ class ArchitectureTest {
           simulation.logging simulation.network simulation.search simulation.workload
       results: page part protocol report simulation simulation.network simulation.workload
           simulation.workload.set
-      page: limits part protocol simulation explanation simulation.fault simulation.network
+      page: diagram limits part protocol simulation explanation simulation.fault simulation.network
           simulation.workload
+      diagram: explanation simulation.evidence simulation.network
       limits: gossip part
       report: protocol simulation.network simulation.workload
       maelstrom: part processes

@@ -65,6 +65,10 @@ public sealed interface Row {
       Map<String, Set<String>> blockedSenders)
       implements Row {}
 
-  /** A kill, restart, pause or resumption of a node, with a text such as {@code n0 is killed}. */
-  record NodeEvent(long timeNanos, String node, String text) implements Row {}
+  /**
+   * A kill, restart, pause or resumption of a node, with a text such as {@code n0 is killed}.
+   *
+   * @param isRunning whether the node runs after this event
+   */
+  record NodeEvent(long timeNanos, String node, String text, boolean isRunning) implements Row {}
 }

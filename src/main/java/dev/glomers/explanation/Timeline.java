@@ -134,7 +134,8 @@ final class Timeline {
           && transition.timeNanos() >= messages.get(0).sentNanos()
           && transition.timeNanos() <= focus.endNanos()) {
         String text = node + " " + TRANSITION_TEXTS.get(transition.name());
-        rows.add(new Row.NodeEvent(transition.timeNanos(), node, text));
+        boolean isRunning = List.of("started", "resumed").contains(transition.name());
+        rows.add(new Row.NodeEvent(transition.timeNanos(), node, text, isRunning));
       }
     }
     return rows;
