@@ -94,7 +94,7 @@ class ArchitectureTest {
           simulation.search simulation.workload
       cli.sweep: simulation.evidence page part protocol simulation explanation simulation.fault
           simulation.logging simulation.network simulation.search simulation.workload
-      results: page part protocol report simulation simulation.network simulation.workload
+      results: diagram page part protocol report simulation simulation.network simulation.workload
           simulation.workload.set
       page: diagram limits part protocol simulation explanation simulation.fault simulation.network
           simulation.workload

@@ -1,7 +1,8 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.explanation.Explanation;
+import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.page.Recording;
 import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.report.JepsenHistory;
@@ -16,7 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,8 @@ final class OutputWriter {
   private final RunArchive archive;
   private boolean failed;
 
-  /** For each sweep that has failed, the action that writes its reports with a new explanation. */
-  private final Map<Sweep, Consumer<Explanation>> reportUpdaters = new HashMap<>();
+  /** For each sweep that has failed, the action that replaces its diagram wherever it is shown. */
+  private final Map<Sweep, BiConsumer<SequenceDiagram, Boolean>> diagramUpdaters = new HashMap<>();
 
   OutputWriter(OutputOptions options) {
     this(options, new RunArchive(Optional.empty()));
@@ -65,10 +66,7 @@ final class OutputWriter {
     Run run = runAndWriteTrace(suffix, reportTrace, test);
     if (options.report != null) {
       writeReport(suffix, recording.finish(run, sweep.isOfficial()).toHtmlReport());
-      if (!sweep.passes(run)) {
-        reportUpdaters.put(
-            sweep, found -> writeReport(suffix, recording.explain(found).toHtmlReport()));
-      }
+      updateIfFailed(sweep, run, recording, () -> writeReport(suffix, recording.toHtmlReport()));
     }
     writeHistory(suffix, run);
     return run;
@@ -96,16 +94,35 @@ final class OutputWriter {
       writeReport(suffix, report);
       writeHistory(suffix, run);
       archive.finish(stored, run, report);
-      if (!sweep.passes(run)) {
-        reportUpdaters.put(
-            sweep,
-            explanation -> {
-              String updated = recording.explain(explanation).toHtmlReport();
-              writeReport(suffix, updated);
-              stored.replaceReport(updated);
-            });
-      }
+      recording.diagram().ifPresent(stored::writeDiagram);
+      updateIfFailed(
+          sweep,
+          run,
+          recording,
+          () -> {
+            String updated = recording.toHtmlReport();
+            writeReport(suffix, updated);
+            stored.replaceReport(updated);
+            recording.diagram().ifPresent(stored::writeDiagram);
+          });
       return run;
+    }
+  }
+
+  /**
+   * If a run has failed, makes {@link #replaceExplanation} update a recording of that run.
+   *
+   * @param rewriteFiles writes the files that were made from the recording again
+   */
+  void updateIfFailed(Sweep sweep, Run run, Recording recording, Runnable rewriteFiles) {
+    if (!sweep.passes(run)) {
+      diagramUpdaters.merge(
+          sweep,
+          (diagram, isOfAnotherRun) -> {
+            recording.explain(diagram, isOfAnotherRun);
+            rewriteFiles.run();
+          },
+          BiConsumer::andThen);
     }
   }
 
@@ -113,9 +130,11 @@ final class OutputWriter {
    * Gives the reports of a sweep's failed run the explanation that the terminal shows. A report is
    * first written as soon as its run ends, so that it survives a Ctrl-C during shrinking.
    */
-  void replaceExplanation(Sweep sweep, Explanation explanation) {
-    Optional.ofNullable(reportUpdaters.remove(sweep))
-        .ifPresent(updater -> updater.accept(explanation));
+  void replaceExplanation(Sweep sweep, FailureReport report) {
+    SequenceDiagram diagram = new SequenceDiagram(report.title(), report.explanation());
+    boolean isOfAnotherRun = !report.title().equals(sweep.describeSeed());
+    Optional.ofNullable(diagramUpdaters.remove(sweep))
+        .ifPresent(updater -> updater.accept(diagram, isOfAnotherRun));
   }
 
   /** Streams the trace file during the run, because it can be too large to keep in memory. */

@@ -114,6 +114,7 @@ final class ProcessTestRunner {
               files -> simulation.run(seed, Trace.all(observers, files)));
       if (options.watch) {
         recording.finish(run, sweep.isOfficial());
+        writer.updateIfFailed(sweep, run, recording, /* rewriteFiles= */ () -> {});
       }
       return run;
     }

@@ -293,7 +293,7 @@ final class SimulateSession {
                       ? FailureReport.of(sweep, sweep.explainWithoutMessages())
                       : test.explain());
       report.print(command, options.json ? command.getErr() : command.getOut());
-      writer.replaceExplanation(sweep, report.explanation());
+      writer.replaceExplanation(sweep, report);
     }
   }
 

@@ -262,7 +262,7 @@ final class TestCommand implements Callable<Integer> {
       Explanation whole = failure.explanation().withSourceText(SourceFiles::read);
       FailureReport report = shrunk.orElse(FailureReport.of(entry.getKey(), whole));
       report.print(spec.commandLine(), out);
-      writer.replaceExplanation(entry.getKey(), report.explanation());
+      writer.replaceExplanation(entry.getKey(), report);
     }
   }
 }

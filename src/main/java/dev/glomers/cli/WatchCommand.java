@@ -101,15 +101,13 @@ final class WatchCommand implements Callable<Integer> {
       paramLabel = "<s>",
       description =
           "The time in the run, in seconds, at which the visualizer opens. Default: the"
-              + " start.")
+              + " start, or the sequence diagram if the run fails.")
   @Nullable String startTime;
 
   @Option(
       names = "--replay",
       paramLabel = "<file>",
-      description =
-          "Instead of a part, show a failure that glomers simulate saved, starting at the"
-              + " moment that best explains the anomaly.")
+      description = "Instead of a part, show a failure that glomers simulate saved.")
   @Nullable Path replayFile;
 
   @Mixin ListenOptions listenOptions;
@@ -175,7 +173,11 @@ final class WatchCommand implements Callable<Integer> {
     // The command's own --solution is in the URL that it prints. It must not apply to other links.
     return options.listen(
         VisualizerHtml.forServer(Parts.find().matching(PartArgument.ALL)),
-        address -> toRun(address.withTunedAsDefault(), module)::streamTo);
+        address -> {
+          SimulatedRun run = toRun(address.withTunedAsDefault(), module);
+          boolean hasInterventions = !address.get("do").isEmpty();
+          return sink -> new ServedRun(run, hasInterventions, sink).stream();
+        });
   }
 
   private static SimulatedRun toRun(RunAddress address, @Nullable ModuleView module) {

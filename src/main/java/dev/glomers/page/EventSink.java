@@ -1,8 +1,12 @@
 package dev.glomers.page;
 
+import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.protocol.Json;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** The destination of a run's event stream, such as the connection to a visualizer in a browser. */
 @FunctionalInterface
@@ -22,6 +26,25 @@ public interface EventSink {
    */
   default boolean keepAlive() {
     return send("");
+  }
+
+  /**
+   * Sends the diagram of the run's failure, in all sizes. It replaces any earlier diagram.
+   *
+   * @param isOfAnotherRun whether the diagram shows another run that fails in the same way, such as
+   *     the shrunk run
+   */
+  default void sendDiagram(SequenceDiagram diagram, boolean isOfAnotherRun) {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("sentence", diagram.explanation().headline().sentence());
+    fields.put("isOfAnotherRun", isOfAnotherRun);
+    fields.put("svgs", Stream.of(SequenceDiagram.Size.values()).map(diagram::toSvg).toList());
+    send(Json.of(List.of("explained", 0, fields)).toString());
+  }
+
+  /** Announces that the run is complete, and that the diagram of a shrunk run may follow. */
+  default void sendShrinking() {
+    send(Json.of(List.of("shrinking", 0)).toString());
   }
 
   /**

@@ -1,6 +1,6 @@
 package dev.glomers.page;
 
-import dev.glomers.explanation.Explanation;
+import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.explanation.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -9,6 +9,7 @@ import dev.glomers.simulation.network.Trace;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stores the visualizer's events of one run in memory. A recording is either written out as an HTML
@@ -19,10 +20,12 @@ public final class Recording {
   /** The events so far, each as one line of JSON. Guarded by {@code this}. */
   private final List<String> lines = new ArrayList<>();
 
-  private final VisualizerTrace visualizerTrace = new VisualizerTrace(0, this::addLine);
+  private final EventSink sink = this::addLine;
+  private final VisualizerTrace visualizerTrace = new VisualizerTrace(0, sink);
   private final Transcript transcript = new Transcript();
   private final Part part;
   private String title;
+  private Optional<SequenceDiagram> diagram = Optional.empty();
 
   /**
    * Starts the recording of a run.
@@ -31,7 +34,7 @@ public final class Recording {
    */
   public Recording(Part part, OfficialTest test, long seed, String replayCommand) {
     this.part = part;
-    title = part.name() + ", seed " + seed;
+    title = RunSummary.titleOf(part, seed);
     visualizerTrace.sendSetting(part, test, seed, replayCommand, /* module= */ null);
   }
 
@@ -57,13 +60,26 @@ public final class Recording {
   public Recording finish(Run run, boolean official) {
     RunSummary summary = new RunSummary(part, official, run);
     title += ": " + summary.verdict();
-    visualizerTrace.sendResult(summary, transcript);
+    summary.drawFailure(transcript).ifPresent(own -> explain(own, /* isOfAnotherRun= */ false));
+    visualizerTrace.sendResult(summary);
     return this;
   }
 
-  /** Replaces the explanation of the finished run, for example by that of a shrunk run. */
-  public Recording explain(Explanation explanation) {
+  /**
+   * Replaces the diagram of the run's failure, and returns this recording.
+   *
+   * @param isOfAnotherRun whether the diagram shows another run that fails in the same way, such as
+   *     the shrunk run
+   */
+  public Recording explain(SequenceDiagram replacement, boolean isOfAnotherRun) {
+    diagram = Optional.of(replacement);
+    sink.sendDiagram(replacement, isOfAnotherRun);
     return this;
+  }
+
+  /** Returns the latest diagram of the run's failure, or empty if the run has not failed. */
+  public Optional<SequenceDiagram> diagram() {
+    return diagram;
   }
 
   /** Returns a self-contained HTML file that consists of the visualizer and this run's events. */

@@ -1,8 +1,7 @@
 package dev.glomers.page;
 
+import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.explanation.Explainer;
-import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.Row;
 import dev.glomers.explanation.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
@@ -17,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The result of a finished run as the visualizer presents it: the verdict, the anomalies with their
- * likely causes, and the measurements.
+ * The result of a finished run as the visualizer presents it: the verdict, the anomalies, the
+ * diagram of a failure, and the measurements.
  *
  * @param official whether the run was the unchanged official test, so that the part's performance
  *     limits apply
@@ -43,19 +42,27 @@ record RunSummary(Part part, boolean official, Run run) {
   }
 
   /**
-   * Returns the summary as a mutable map, with the field names that the visualizer's scripts read.
+   * Returns the diagram of the run's failure, or empty if the run has passed.
    *
-   * @param transcript the messages of the run, from which the cause of a failure is diagnosed
+   * @param transcript the messages of the run
    */
-  Map<String, Object> toJsonFields(Transcript transcript) {
+  Optional<SequenceDiagram> drawFailure(Transcript transcript) {
+    return Explainer.explain(run, transcript, applicableLimits())
+        .map(explanation -> new SequenceDiagram(titleOf(part, run.seed()), explanation));
+  }
+
+  /** Names a run, as in {@code 3c-broadcast, seed 7}. */
+  static String titleOf(Part part, long seed) {
+    return part.name() + ", seed " + seed;
+  }
+
+  /**
+   * Returns the summary as a mutable map, with the field names that the visualizer's scripts read.
+   */
+  Map<String, Object> toJsonFields() {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("verdict", verdict());
     fields.put("sentences", remarks());
-    fields.put(
-        "causes",
-        Explainer.explain(run, transcript, applicableLimits()).stream()
-            .map(RunSummary::toJsonFields)
-            .toList());
     fields.put(
         "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
     operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
@@ -65,15 +72,6 @@ record RunSummary(Part part, boolean official, Run run) {
     fields.put("counted", run.counted());
     FaultEffects effects = new FaultEffects().add(run.effects());
     fields.put("effects", run.serverMessages() > 0 ? effects.toString() : effects.describe());
-    return fields;
-  }
-
-  private static Map<String, Object> toJsonFields(Explanation explanation) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("kind", explanation.headline().kind());
-    fields.put("what", explanation.headline().sentence());
-    fields.put("remedy", explanation.hint());
-    fields.put("evidence", explanation.rows().stream().map(Row::text).toList());
     return fields;
   }
 

@@ -2,6 +2,7 @@ package dev.glomers.page;
 
 import dev.glomers.explanation.Transcript;
 import dev.glomers.limits.SizeLimits;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
@@ -161,22 +162,38 @@ public record SimulatedRun(
     }
   }
 
+  /** Returns the part's name and the seed. */
+  public String title() {
+    return RunSummary.titleOf(part, seed);
+  }
+
+  /** Returns the performance limits that apply to this run. */
+  public Figures limits() {
+    return official ? part.limit() : Figures.NONE;
+  }
+
   /**
-   * Runs the simulation and streams its events and its result. If the run has anomalies, this
-   * method then finds and sends the moments at which the checker first detects them.
+   * Runs the simulation and streams its events and its result. If the run fails, this method also
+   * sends its diagram, without source lines, and the moments at which the checker first detects its
+   * anomalies.
+   *
+   * @return the finished run
    */
-  public void streamTo(EventSink sink) {
+  public Run streamTo(EventSink sink) {
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
     trace.sendSetting(part, simulation.test(), seed, "", module);
     Run run = simulation.run(seed, trace);
     RunSummary summary = new RunSummary(part, official, run);
-    Transcript transcript = new Transcript();
     if (!summary.passed()) {
-      // Only the diagnosis of a failure needs a transcript of all messages, so the transcript is
-      // recorded by repeating the run.
+      // Only a failure needs a transcript of all messages, so the run is repeated to record it.
+      Transcript transcript = new Transcript();
       summary = new RunSummary(part, official, simulation.run(seed, transcript));
+      summary
+          .drawFailure(transcript)
+          .ifPresent(diagram -> sink.sendDiagram(diagram, /* isOfAnotherRun= */ false));
     }
-    trace.sendResult(summary, transcript);
+    trace.sendResult(summary);
     FirstDetection.findAll(simulation, run, sink::keepAlive).forEach(trace::sendDetection);
+    return run;
   }
 }

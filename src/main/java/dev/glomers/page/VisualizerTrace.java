@@ -1,6 +1,5 @@
 package dev.glomers.page;
 
-import dev.glomers.explanation.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
@@ -35,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * side, and must agree with the names and arguments used here.
  *
  * <p>A stream consists of one {@code setting} event, the events of the run, one {@code end} event,
- * and possibly some {@code found} events. Only messages between servers are sent as messages; a
- * client's request and reply are attached to the client's operation. A node's state is sent as the
- * difference from its previous state.
+ * and for a failure some {@code found} events and {@linkplain EventSink#sendDiagram diagrams}. Only
+ * messages between servers are sent as messages; a client's request and reply are attached to the
+ * client's operation. A node's state is sent as the difference from its previous state.
  *
  * <p>{@link PictureEvents} adds the events that serve only the pictures of the data.
  */
@@ -143,15 +142,11 @@ final class VisualizerTrace implements Trace {
     sendEvent("setting", fromNanos, setting);
   }
 
-  /**
-   * Sends the event that ends the run, with the verdict and the statistics.
-   *
-   * @param transcript the messages of the run, from which the cause of a failure is diagnosed
-   */
-  void sendResult(RunSummary summary, Transcript transcript) {
+  /** Sends the event that ends the run, with the verdict and the statistics. */
+  void sendResult(RunSummary summary) {
     Map<String, List<Long>> traffic = new TreeMap<>();
     trafficByType.forEach((type, total) -> traffic.put(type, List.of(total.messages, total.bytes)));
-    Map<String, Object> result = summary.toJsonFields(transcript);
+    Map<String, Object> result = summary.toJsonFields();
     result.put("traffic", traffic);
     result.put("whole", isBelowSizeLimit());
     Run run = summary.run();

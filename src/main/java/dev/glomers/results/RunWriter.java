@@ -2,6 +2,7 @@ package dev.glomers.results;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
+import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.report.JepsenHistory;
 import dev.glomers.simulation.Run;
@@ -31,6 +32,7 @@ public final class RunWriter implements AutoCloseable {
   static final String RESULTS = "results.edn";
   static final String HISTORY_TEXT = "history.txt";
   static final String REPORT = "report.html";
+  static final String DIAGRAM = "messages.svg";
   static final String NODE_LOGS = "node-logs";
 
   /** A node that logs in an endless loop would otherwise write gigabytes in one test. */
@@ -101,6 +103,11 @@ public final class RunWriter implements AutoCloseable {
   /** Writes the report again. This is possible after {@link #close} too. */
   public void replaceReport(String htmlReport) {
     write(REPORT, Stream.of(htmlReport));
+  }
+
+  /** Writes or replaces the diagram of a failed run. This is possible after {@link #close} too. */
+  public void writeDiagram(SequenceDiagram diagram) {
+    write(DIAGRAM, Stream.of(diagram.toSvg(SequenceDiagram.Size.WIDE)));
   }
 
   /** Formats an entry of the history as a line of {@code history.txt}. */

@@ -19,7 +19,15 @@ final class StorePages {
 
   /** The files to which the list of runs links, if a run has them. */
   private static final List<String> MAIN_FILES =
-      List.of(RunWriter.REPORT, RunWriter.RESULTS, RunWriter.HISTORY_TEXT, RunWriter.NODE_LOGS);
+      List.of(
+          RunWriter.REPORT,
+          RunWriter.DIAGRAM,
+          RunWriter.RESULTS,
+          RunWriter.HISTORY_TEXT,
+          RunWriter.NODE_LOGS);
+
+  /** The number of characters after which the description of a failure is cut. */
+  private static final int MAX_FAILURE_LENGTH = 110;
 
   private static final DateTimeFormatter TIME_FORMAT =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
@@ -32,10 +40,12 @@ final class StorePages {
         :root { --rule: #333c49; --link: #72a6ff; --good: #46c285; --bad: #ff7070;
           --warn: #efac45; }
       }
-      body { max-width: 900px; margin: auto; padding: 16px; font: 14px/1.5 system-ui, sans-serif; }
+      body { max-width: 1100px; margin: auto; padding: 16px; font: 14px/1.5 system-ui, sans-serif; }
       h1 { font-size: 20px; overflow-wrap: anywhere; }
       a { color: var(--link); text-decoration: none; }
       td a { display: inline-block; margin-right: 8px; }
+      td small { display: block; overflow-wrap: anywhere; }
+      td:nth-child(2) { width: 36%; }
       td:nth-child(3) { min-width: 7.5em; }
       table { width: 100%; border-collapse: collapse; font-variant-numeric: tabular-nums; }
       th, td { padding: 5px 8px 5px 0; border-bottom: 1px solid var(--rule); text-align: left;
@@ -55,9 +65,7 @@ final class StorePages {
             .map(run -> runRow(store, run))
             .collect(
                 Collectors.joining(
-                    "\n",
-                    "<table>\n<tr><th>Verdict<th>Workload<th>Started<th>Files\n",
-                    "\n</table>"));
+                    "\n", "<table>\n<tr><th>Verdict<th>Test<th>Started<th>Files\n", "\n</table>"));
     String hint = "<p>There are no runs yet. Run <code>glomers test</code>, and reload this page.";
     return page("Runs in " + store.root(), runs.isEmpty() ? hint : table);
   }
@@ -74,9 +82,18 @@ final class StorePages {
         .formatted(
             verdict,
             verdict,
-            escape(run.workload()),
+            escape(run.readPart()) + run.readFailure().map(StorePages::failureNote).orElse(""),
             link(relative, TIME_FORMAT.format(run.start())),
             files);
+  }
+
+  private static String failureNote(String failure) {
+    boolean isShort = failure.codePointCount(0, failure.length()) <= MAX_FAILURE_LENGTH;
+    String words =
+        isShort
+            ? failure
+            : failure.substring(0, failure.offsetByCodePoints(0, MAX_FAILURE_LENGTH)) + "…";
+    return "<small>" + escape(words) + "</small>";
   }
 
   /**

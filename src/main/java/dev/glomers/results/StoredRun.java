@@ -12,12 +12,24 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A run that Glomers or Maelstrom has stored in a {@link ResultStore}, or is still storing. */
 record StoredRun(String workload, OffsetDateTime start, Path directory) {
   /** The number of bytes at the end of {@code results.edn} that hold its last line. */
   private static final int TAIL_BYTES = 64;
+
+  /** The number of bytes at the start of a report or a diagram that are searched for its title. */
+  private static final int HEAD_BYTES = 1024;
+
+  /** Matches the part's name in the title of a report. */
+  private static final Pattern PART = Pattern.compile("<title>([^<]+), seed ");
+
+  /** Matches the title of our diagrams, and not that of Maelstrom's file of the same name. */
+  private static final Pattern FAILURE = Pattern.compile("class=\"sequence\"[^<]*<title>([^<]+)");
 
   /** The overall verdict of a run. */
   enum Verdict {
@@ -53,6 +65,34 @@ record StoredRun(String workload, OffsetDateTime start, Path directory) {
       return entries.filter(entry -> Files.isDirectory(entry, NOFOLLOW_LINKS)).toList();
     } catch (IOException e) {
       return List.of();
+    }
+  }
+
+  /** Returns the name of the run's part, or else of its workload. Maelstrom knows no parts. */
+  String readPart() {
+    return findInHead(RunWriter.REPORT, PART).orElse(workload);
+  }
+
+  /** Returns the kind of the run's failure and the beginning of its sentence, if they are known. */
+  Optional<String> readFailure() {
+    return findInHead(RunWriter.DIAGRAM, FAILURE);
+  }
+
+  /** Returns the text, without its escapes, that a pattern captures near the start of a file. */
+  private Optional<String> findInHead(String fileName, Pattern pattern) {
+    Path file = directory.resolve(fileName);
+    if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
+      return Optional.empty();
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      Matcher match =
+          pattern.matcher(new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8));
+      return match.find()
+          ? Optional.of(
+              match.group(1).replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&"))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 

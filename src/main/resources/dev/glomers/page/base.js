@@ -9,7 +9,9 @@ const given = JSON.parse(ui.given.textContent);
 const isSimulated = Boolean(given.parts);
 
 /** What is shown: a run after its first `index` events, at the time `now`. */
-const view = { run: null, index: 0, now: 0, playing: false, speed: 0.2, span: 2 * SECOND, chosen: [], followed: null, showsJson: false };
+const view = { run: null, index: 0, now: 0, playing: false, speed: 0.2, span: 2 * SECOND, chosen: [], followed: null, showsJson: false,
+  /** Whether the diagram of a failure, once there is one, stands in place of the animation. */
+  prefersDiagram: false };
 
 const seconds = time => (time / SECOND).toFixed(3) + " s";
 const count = new Intl.NumberFormat("en").format;

@@ -15,7 +15,9 @@ function writeAddress() {
   // A link that was just clicked has changed the address, but is not open yet.
   if (!isSimulated || !run || view.goal || location.hash !== view.hash) return;
   const amid = run.events[index]?.[1] <= now ? ":" + (index - leading(run.events, event => event[1] < now)) : "";
-  address.set("at", exact(now) + amid);
+  // A run that has yet to fail keeps its address, which still asks for the diagram.
+  if (view.prefersDiagram && !run.result) return;
+  address.set("at", showsDiagram() ? "failure" : exact(now) + amid);
   history.replaceState(null, "", "#" + textOf(address));
   view.hash = location.hash;
 }
@@ -54,7 +56,7 @@ async function load(address, complaint, from = 0) {
     for (const line of lines) if (line && !mine.signal.aborted) take(JSON.parse(line));
     changed();
   }, mine.signal).catch(problem => fail(problem?.message));
-  if (run) run.isWhole = true;
+  if (run) Object.assign(run, { isWhole: true, isShrinking: false });
   changed();
 }
 
@@ -62,6 +64,8 @@ function show(run, address, at) {
   Object.entries(run.setting.properties).forEach(([name, value]) => address.set(name, value));
   const goal = at ?? (given.source === "recording" ? "failure" : "begin");
   Object.assign(view, { run, address, goal, followed: null, chosen: view.chosen.filter(id => run.nodes.has(id)) });
+  // A suggested run is meant to be watched, and its banner says what to look for.
+  view.prefersDiagram = at === "failure" || (at === null && !isSuggestedRun(run));
   view.index = Math.min(view.index, run.events.length);
   if (!view.index) view.now = 0;
   if (isSimulated) document.title = run.setting.part + " · Gossip Glomers";
@@ -129,6 +133,12 @@ function slipIn(request) {
   } catch (problem) {
     return "This is not JSON: " + problem.message;
   }
+}
+
+function switchView(prefersDiagram) {
+  view.prefersDiagram = prefersDiagram;
+  writeAddress();
+  changed();
 }
 
 function choose(ids) {
@@ -212,6 +222,8 @@ function changed() {
 
 function frame(millis) {
   const { run } = view;
+  // Behind a diagram, the animation waits at the moment of the failure.
+  if (run && showsDiagram() && (view.playing || view.goal === "begin")) Object.assign(view, { playing: false, goal: "failure" });
   if (run && view.goal) reachGoal(view);
   if (run && view.playing && !view.goal) {
     const live = given.source === "live" && !run.result ? run.end - SECOND / 5 : 0;
@@ -227,9 +239,13 @@ function frame(millis) {
   const operation = run.numbered.get(view.address.get("follow")), known = run.result ?? Math.floor(run.end / SECOND);
   if (operation && canFollow(operation) && view.followed?.known !== known) view.followed = { ...wayOf(run, operation), known };
   // All words first: a canvas asks for its size, and so for a layout.
-  drawPictures(ui.pictures, run, view.index);
-  for (const draw of [drawHeader, placeCards, drawCards, drawChosen, drawFollowed, drawLists, labelCharts]) draw(run);
-  for (const draw of [drawCluster, drawOverview, drawDiagram, drawResults]) draw(run);
+  drawHeader(run);
+  drawFailure(run);
+  if (!showsDiagram()) {
+    drawPictures(ui.pictures, run, view.index);
+    for (const draw of [placeCards, drawCards, drawChosen, drawFollowed, drawLists, labelCharts, drawCluster, drawOverview, drawDiagram]) draw(run);
+  }
+  drawResults(run);
   // Browsers refuse to change an address often.
   addressTimer ??= setTimeout(() => addressTimer = writeAddress(), 400);
 }
@@ -241,6 +257,7 @@ const CLICKS = {
   in: () => zoom(0.5), out: () => zoom(2), all: () => zoom(Infinity),
   link: () => copy(ui.link, () => location.href), command: () => copy(ui.command, command),
   json: () => changed(view.showsJson = !view.showsJson),
+  toDiagram: () => switchView(true), toAnimation: () => switchView(false),
   verdict: () => ui.results.scrollIntoView(),
   official: () => load(withSolution(new URLSearchParams({ part: view.run.setting.part, v: 2 }), solutionOf(view.run.setting)), ui.refusal),
   links: event => choose(pointedAt(cluster.lines, event)?.link ?? []),
@@ -249,6 +266,7 @@ const KEYS = {
   " ": play, ArrowLeft: CLICKS.back, ArrowRight: CLICKS.step, Home: CLICKS.first, End: CLICKS.last,
   "]": CLICKS.in, "[": CLICKS.out, 0: CLICKS.all, "?": CLICKS.help, j: CLICKS.json, o: () => ui.request.focus(),
   "+": () => pace(ui.speed.valueAsNumber + 1), "=": () => KEYS["+"](), "-": () => pace(ui.speed.valueAsNumber - 1),
+  d: () => switchView(!showsDiagram() && view.run.failures.length > 0),
   f: () => follow(recent(view.run.operations, 1000).find(canFollow)?.number),
   Escape: () => view.chosen.length ? choose([]) : follow(),
 };
@@ -258,6 +276,9 @@ for (const [name, action] of Object.entries(CLICKS)) ui[name].onclick = action;
 onkeydown = event => {
   const { key, target } = event;
   if (!view.run || event.ctrlKey || event.metaKey || event.altKey || target.closest("dialog")) return;
+  // The other keys would act on the hidden animation, and some of them scroll the page.
+  if (showsDiagram() && !["d", "?"].includes(key)) return;
+  if (!showsDiagram() && KEYS[key]) view.prefersDiagram = false;
   if (key === "Enter" && event.shiftKey && target.matches(".node")) target.onclick(event);
   else if (key === "Escape" && target.matches("input")) target.blur();
   else if (target.matches(key === " " ? "input, select, summary, button:not(.node)" : "input, select") || !KEYS[key]) return;
@@ -296,9 +317,12 @@ ui.diagram.onwheel = event => {
   event.preventDefault();
   zoom(event.deltaY > 0 ? 1.25 : 0.8);
 };
+// A diagram that arrives later must not interrupt a user who has begun to explore the animation.
+for (const area of document.querySelectorAll("#stage, aside, footer")) area.addEventListener("pointerdown", () => view.prefersDiagram = false);
 onpointerout = () => ui.tip.hidden = true;
 onhashchange = openAddress;
 new ResizeObserver(changed).observe(ui.cluster);
+new ResizeObserver(changed).observe(ui.sequence);
 matchMedia("(prefers-color-scheme: dark)").onchange = () => changed(readInks());
 
 document.querySelectorAll(".simulated").forEach(each => each.hidden = !isSimulated);

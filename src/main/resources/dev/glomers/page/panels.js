@@ -1,5 +1,7 @@
 // The words beside the cluster: what is chosen, the followed value, the operations, and what happened.
 
+import { chooseDiagram, describeDiagram } from "./modules/failure-view.js";
+
 const mayAct = () => isSimulated ? past(view.run.phases) < 2 : given.source === "live" && view.run.phases.length < 2 && !view.run.result;
 
 /** What can be done to what is chosen: for each button, its words and the intervention. */
@@ -114,15 +116,34 @@ function drawSolutions(run) {
   ui.home.hash = solution === "textbook" ? "solution=textbook" : "";
 }
 
+/** Whether a run is the one that the guide to its part and solution suggests. */
+function isSuggestedRun({ setting }) {
+  const solution = solutionOf(setting), { suggestion } = isSimulated && !setting.module ? guides.describe(setting.part, solution) : {};
+  return Boolean(suggestion) && isSameRun(view.address, guides.addressOf(setting.part, solution, suggestion));
+}
+
+const showsDiagram = () => view.prefersDiagram && view.run.failures.length > 0;
+
+function drawFailure(run) {
+  const failure = run.failures.at(-1);
+  ui.views.hidden = !failure;
+  ui.explanation.hidden = !showsDiagram();
+  ui.toDiagram.ariaCurrent = showsDiagram();
+  ui.toAnimation.ariaCurrent = !showsDiagram();
+  if (!showsDiagram()) return;
+  write(ui.provenance, describeDiagram(failure, run.isShrinking));
+  fill(ui.sequence, [failure, ui.sequence.clientWidth], () => [chooseDiagram(failure, ui.sequence.clientWidth)]);
+}
+
 function bannerRows(run) {
-  const { part } = run.setting, solution = solutionOf(run.setting), cause = run.result?.causes[0];
+  const { part } = run.setting, solution = solutionOf(run.setting), [failure] = run.failures;
   const { task, summary, suggestion } = isSimulated && !run.setting.module ? guides.describe(part, solution) : { task: guides.describe(part, solution).task };
-  const isSuggested = suggestion && isSameRun(view.address, guides.addressOf(part, solution, suggestion));
+  const isSuggested = isSuggestedRun(run);
   return [
     ["Note", view.notice], ["Task", task], ["Solution", summary],
     ["This run", isSuggested && `${suggestion.action} ${suggestion.outcome}`],
-    ["Try", suggestion && !isSuggested && !cause && suggestionLink(part, solution, suggestion)],
-    ["Failure", cause && [make("b.bad", cause.what), " ", cause.remedy && make("details", make("summary", "Show a hint"), cause.remedy)]],
+    ["Try", suggestion && !isSuggested && !failure && suggestionLink(part, solution, suggestion)],
+    ["Failure", failure && make("b.bad", failure.sentence)],
   ].filter(([, content]) => content).map(([label, content]) => make("p", make("b.label", label), " ", make("span", content)));
 }
 
@@ -136,5 +157,5 @@ function drawHeader(run) {
   const unjudged = result?.verdict === "inconclusive";
   write(ui.verdict, !result ? "running …" : result.verdict + " ↓");
   ui.verdict.className = "badge " + (!result || unjudged ? "hint" : result.verdict === "valid" ? "ok" : "bad");
-  fill(ui.banner, [run, result], () => bannerRows(run));
+  fill(ui.banner, [run, result, run.failures[0]], () => bannerRows(run));
 }

@@ -14,7 +14,6 @@ function summaryOf({ result, ids, end }) {
   return [
     make("h2", "The whole run"),
     make("p", `${plural(result.operations, "operation")} in ${Math.round(end / SECOND)} s on ${plural(ids.length, "node")}. `, result.sentences.join(" ")),
-    result.causes.map(cause => [make("p", make("b", cause.what), " ", cause.remedy), make("pre", cause.evidence.join("\n"))]).flat(),
     anomalies.slice(0, 5),
     anomalies.length > 5 && make("details", make("summary", `${anomalies.length - 5} more`), anomalies.slice(5)),
     make("div.figures", figures),

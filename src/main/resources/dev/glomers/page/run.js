@@ -5,6 +5,8 @@ import { describeFaultEnd, describeFaultStart, describeIntervention, describeLos
 import { nodeIds } from "./modules/node-ids.js";
 
 const PHASES = { faults: "The clients begin.", recovery: "The clients stop, and the cluster has time to recover.", "last operations": "The final operations begin." };
+/** The events that speak of the whole run, and so have no place in its timeline. */
+const AFTERWORDS = ["found", "end", "explained", "shrinking"];
 const UNBORN = { at: -1, status: "not started", holds: {} };
 
 class Run {
@@ -31,6 +33,9 @@ class Run {
   longestWay = 0;
   end = 1;
   result = null;
+  /** The diagrams of a failure. The first is of this run, and the last is the one to show. */
+  failures = [];
+  isShrinking = false;
 
   constructor(setting) {
     this.setting = setting;
@@ -48,7 +53,7 @@ class Run {
     const [name, time, ...rest] = event;
     this.here = { at: this.events.length, time };
     this.end = Math.max(this.end, time);
-    if (name !== "found" && name !== "end") this.events.push(event);
+    if (!AFTERWORDS.includes(name)) this.events.push(event);
     // Some events matter only to the pictures, which read them from the list.
     EVENTS[name]?.apply(this, rest);
   }
@@ -122,7 +127,7 @@ const EVENTS = {
   delivered(number) { this.arrive(number); },
   dropped(number, why) { this.arrive(number, why); },
   invoked(number, node, words) {
-    const kind = words.match(/^\w*/)[0] || "by hand";
+    const kind = words.match(/^\w*/)[0] || "your request";
     this.operations.push({ ...this.here, number, node, words, kind, outcome: "info", end: Infinity, endAt: Infinity });
     const operation = this.operations.at(-1);
     this.numbered.set(number, operation);
@@ -188,5 +193,7 @@ const EVENTS = {
     this.logs.push(this.steps.at(-1));
   },
   found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `The checker finds the anomaly “${kind}”: ${words}` }); },
+  explained(failure) { this.failures.push(failure); },
+  shrinking() { this.isShrinking = this.isWhole = true; },
   end(valid, unchecked, result) { this.result = { ...result, unchecked }; },
 };

@@ -48,7 +48,8 @@ class SequenceDiagramTest {
 
   @Test
   void clientsNodesAndStoresHaveLanesInThatOrder() throws Exception {
-    List<Element> headings = withClass(draw(explanation(ROWS, ""), Size.WIDE), "code bold centered");
+    List<Element> headings =
+        withClass(draw(explanation(ROWS, ""), Size.WIDE), "code bold centered");
     assertThat(headings)
         .extracting(Element::getTextContent)
         .containsExactly("c9", "c10", "n0", "n1", "lin-kv");

@@ -1,0 +1,85 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.sweep.TestText;
+import dev.glomers.diagram.SequenceDiagram;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Gravity;
+import dev.glomers.explanation.SourceFiles;
+import dev.glomers.page.EventSink;
+import dev.glomers.page.SimulatedRun;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.search.Shrinker;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A run that {@code glomers watch} streams to one browser. If the run fails, the stream ends with
+ * the explanation that {@code glomers simulate} prints: that of the shrunk run, with source lines.
+ * The simulator inside the browser cannot do this, because it has no threads, stacks or files.
+ */
+final class ServedRun {
+  /** Equals the default of {@code --shrink}, so that both commands arrive at the same small run. */
+  private static final Duration SHRINK_BUDGET = Duration.ofSeconds(60);
+
+  private final SimulatedRun simulated;
+  private final boolean hasInterventions;
+  private final EventSink sink;
+
+  ServedRun(SimulatedRun simulated, boolean hasInterventions, EventSink sink) {
+    this.simulated = simulated;
+    this.hasInterventions = hasInterventions;
+    this.sink = sink;
+  }
+
+  /** Streams the run and its explanation. Shrinking stops as soon as the browser disconnects. */
+  void stream() {
+    Run run = simulated.streamTo(sink);
+    boolean passed = run.valid() && run.measured().overLimit(simulated.limits()).isEmpty();
+    // Each further run of a blocked node may wait for seconds, and its anomaly names the line.
+    if (passed || (!run.valid() && Gravity.gravestOf(run).kind().equals("blocked"))) {
+      return;
+    }
+    Optional<Shrinker.Failure> shrunk = mayShrink(run) ? shrink() : Optional.empty();
+    if (!isConnected()) {
+      return;
+    }
+    Simulation whole = simulated.simulation();
+    Simulation explained = shrunk.map(small -> whole.testing(small.test())).orElse(whole);
+    String title =
+        simulated.title()
+            + shrunk
+                .map(small -> ", " + TestText.describeShrunk(small.test(), small.run()))
+                .orElse("");
+    Explainer.explain(explained, simulated.seed(), simulated.limits())
+        .map(
+            explanation ->
+                new SequenceDiagram(title, explanation.withSourceText(SourceFiles::read)))
+        .ifPresent(diagram -> sink.sendDiagram(diagram, shrunk.isPresent()));
+  }
+
+  /**
+   * A test with {@code --faults} is itself the result of shrinking, and the shrinker cannot remove
+   * or adapt the user's interventions.
+   */
+  private boolean mayShrink(Run run) {
+    boolean isShrunk =
+        simulated.simulation().options().containsKey("--" + TestOption.FAULTS.name());
+    return !run.valid() && !isShrunk && !hasInterventions;
+  }
+
+  private Optional<Shrinker.Failure> shrink() {
+    sink.sendShrinking();
+    long deadlineNanos = System.nanoTime() + SHRINK_BUDGET.toNanos();
+    return Shrinker.shrink(
+        simulated.simulation(),
+        simulated.seed(),
+        () -> System.nanoTime() - deadlineNanos < 0 && isConnected());
+  }
+
+  /** The shrinker asks from several threads, and a sink is not thread-safe. */
+  private synchronized boolean isConnected() {
+    return sink.keepAlive();
+  }
+}
