@@ -13,7 +13,7 @@ final class FailureOptions {
       converter = TimeConverter.class,
       defaultValue = "60s",
       description =
-          "How long to search for a version of the first invalid run that fails in the same"
+          "How long to search for a version of the gravest invalid run that fails in the same"
               + " way with fewer faults, operations and nodes. With 0s, nothing is shrunk or"
               + " saved. Default: ${DEFAULT-VALUE}.")
   Duration shrinkBudget;

@@ -3,7 +3,6 @@ package dev.glomers.explanation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -12,9 +11,6 @@ import java.util.stream.IntStream;
  */
 final class BodyText {
   private static final String ELLIPSIS = "…";
-
-  /** The fields that the protocol itself needs, and that are therefore no payload. */
-  private static final Set<String> HEADER_FIELDS = Set.of("type", "msg_id", "in_reply_to");
 
   /** A value always gets this many characters, even if the whole text then exceeds its length. */
   private static final int MIN_VALUE_LENGTH = 9;
@@ -25,18 +21,13 @@ final class BodyText {
     this.subject = subject;
   }
 
-  /** Returns the names of a body's fields, apart from the type and the IDs. */
-  static List<String> payloadFields(JsonTree body) {
-    return body.fieldNames().stream().filter(name -> !HEADER_FIELDS.contains(name)).toList();
-  }
-
   /** Returns the type and the payload of a message in about the given number of characters. */
   String describe(RecordedMessage message, int length) {
     JsonTree body = message.body();
     if (message.isError()) {
       return cut(("error " + body.get("code") + " " + body.get("text").text()).strip(), length);
     }
-    List<String> names = new ArrayList<>(payloadFields(body));
+    List<String> names = new ArrayList<>(RecordedMessage.payloadFields(body));
     // Go sorts the fields by name, which would put "from" before "key".
     names.sort(Comparator.comparing(name -> !name.equals("key")));
     if (message.isToService()) {

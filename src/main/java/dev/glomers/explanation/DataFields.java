@@ -52,7 +52,7 @@ final class DataFields {
     int stride = messages.size() / SAMPLE_SIZE + 1;
     for (int index = 0; index < messages.size(); index += stride) {
       JsonTree body = messages.get(index).body();
-      for (String field : BodyText.payloadFields(body)) {
+      for (String field : RecordedMessage.payloadFields(body)) {
         body.get(field).integers().stream()
             .filter(clientNumbers::contains)
             .forEach(

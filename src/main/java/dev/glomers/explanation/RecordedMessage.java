@@ -9,12 +9,16 @@ import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A message of a run, with its fate: delivered or dropped, and replied to or not. */
 final class RecordedMessage {
   /** The arrival time of a message that did not arrive. It is later than every real time. */
   static final long NEVER = Long.MAX_VALUE;
+
+  /** The fields that the protocol itself needs, and that are therefore no payload. */
+  private static final Set<String> HEADER_FIELDS = Set.of("type", "msg_id", "in_reply_to");
 
   private final Packet packet;
   private final long sentNanos;
@@ -198,10 +202,15 @@ final class RecordedMessage {
     return JsonTree.parse(bodyText());
   }
 
+  /** Returns the names of a body's fields, apart from the type and the IDs. */
+  static List<String> payloadFields(JsonTree body) {
+    return body.fieldNames().stream().filter(name -> !HEADER_FIELDS.contains(name)).toList();
+  }
+
   /** Returns the values of the body's fields, apart from the type and the IDs. */
   List<JsonTree> payload() {
     JsonTree body = body();
-    return BodyText.payloadFields(body).stream().map(body::get).toList();
+    return payloadFields(body).stream().map(body::get).toList();
   }
 
   /** Returns the whole numbers in the payload. */

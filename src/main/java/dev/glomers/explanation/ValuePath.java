@@ -37,7 +37,7 @@ final class ValuePath {
     for (RecordedMessage message : candidates) {
       JsonTree body = message.body();
       List<String> fields =
-          BodyText.payloadFields(body).stream()
+          RecordedMessage.payloadFields(body).stream()
               .filter(
                   name -> Subject.contains(List.of(body.get(name)), subject.value().orElseThrow()))
               .toList();

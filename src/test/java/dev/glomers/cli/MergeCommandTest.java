@@ -58,7 +58,7 @@ class MergeCommandTest {
     Path secondShard = runShard(launcher, "1/2");
     LaunchResult merged = launcher.launch("merge", secondShard.toString(), firstShard.toString());
     assertThat(unsharded.getOutput()).contains("invalid", "6 seeds", "to reproduce:");
-    // A merged report has no diagnosis, which would require rerunning a seed, so compare the rest.
+    // A merged report shows no messages, which would require rerunning a seed, so compare the rest.
     assertThat(verdicts(merged)).isEqualTo(verdicts(unsharded));
     assertThat(merged.exitCode()).isEqualTo(unsharded.exitCode()).isEqualTo(1);
   }

@@ -69,13 +69,14 @@ class ModuleReplayTest extends ModuleFixture {
   }
 
   @Test
-  void diagnosisNamesTheMissingCompareAndSet() throws IOException {
-    assertThat(outputWithStatus(1, sweep())).containsPattern("Cause: .* without cas");
+  void explanationNamesTheMissingCompareAndSet() throws IOException {
+    assertThat(outputWithStatus(1, sweep())).contains("without cas");
   }
 
   @Test
   void failureIsShrunkToAFewOperations() throws IOException {
-    assertThat(outputWithStatus(1, sweep())).containsPattern("shrunk .* operations [2-5] ");
+    assertThat(outputWithStatus(1, sweep()))
+        .containsPattern("shrunk to \\d nodes?, [2-5] operations");
   }
 
   /** The fixture has built its module separately, so this test also shows a repeatable build. */
@@ -100,7 +101,7 @@ class ModuleReplayTest extends ModuleFixture {
   @Test
   void replayBuildsTheSavedPackageAndRepeatsTheAnomaly() throws IOException {
     assertThat(outputWithStatus(1, glomers("simulate --replay", savedFailure())))
-        .contains(read(savedFailure()).path("anomaly").asText())
+        .contains(read(savedFailure()).path("anomaly").asText().lines().findFirst().orElseThrow())
         .doesNotContain("changed");
   }
 

@@ -75,7 +75,18 @@ class SimulateOutputTest {
 
   @Test
   @Launch(
-      value = {"simulate", "4", "--nemesis", "loss", "--recovery", "0", "--rate", "20"},
+      value = {
+        "simulate",
+        "4",
+        "--nemesis",
+        "loss",
+        "--recovery",
+        "0",
+        "--rate",
+        "20",
+        "--shrink",
+        "0s"
+      },
       exitCode = 1)
   void invalidRunIsReportedWithTheCommandThatReproducesIt(LaunchResult result) {
     assertThat(unwrapped(result.getOutput()))

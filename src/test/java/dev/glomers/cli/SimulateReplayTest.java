@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Isolated("replaces stdout")
 class SimulateReplayTest {
   @Test
-  void failureIsShrunkAndSavedAndFailsAgainOnReplay(
+  void failureIsShrunkAndSavedAndHasTheSameExplanationOnReplay(
       QuarkusMainLauncher launcher, @TempDir Path directory) {
     Path file = directory.resolve("a failure.json");
     String command = "simulate 3c --nemesis kill --time-limit 10 --rate 5 --seeds 20 --save";
@@ -34,12 +34,21 @@ class SimulateReplayTest {
     LaunchResult original = launcher.launch(arguments);
     assertThat(original.exitCode()).isEqualTo(1);
     assertThat(unwrapped(original.getOutput()))
-        .contains("Cause: ", "shrunk", "faults 1, operations 1")
+        .contains("shrunk to 1 node, 1 operation and 1 fault", "n0 is killed")
         .contains("glomers simulate --replay '%s'".formatted(file))
         .contains("glomers watch --replay '%s'".formatted(file));
     LaunchResult replayed = launcher.launch("simulate", "--replay", directory + "//a failure.json");
     assertThat(replayed.exitCode()).isEqualTo(1);
     assertThat(replayed.getOutput()).contains("lost: ").doesNotContain("shrunk");
+    assertThat(explanation(replayed)).isNotEmpty().isEqualTo(explanation(original));
+  }
+
+  /** Returns the lines from the anomaly to the commands that repeat it. */
+  private static List<String> explanation(LaunchResult result) {
+    return result.getOutputStream().stream()
+        .dropWhile(line -> !line.startsWith("lost: "))
+        .takeWhile(line -> !line.contains("to reproduce:"))
+        .toList();
   }
 
   @Test

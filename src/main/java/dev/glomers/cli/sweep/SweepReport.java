@@ -84,9 +84,9 @@ public final class SweepReport {
     }
     if (sweep.failsOnlyOurChecks()) {
       notes.add("Maelstrom would pass this, but our checks are stricter");
-    } else if (groups.isEmpty()) {
-      // An invalid run has to be fixed first, whatever else Maelstrom would object to.
-      notes.addAll(sweep.maelstromObjections());
+    } else if (groups.stream().allMatch(group -> group.anomaly().beyondMaelstrom())) {
+      // One reason for which Maelstrom would reject the run is enough.
+      sweep.maelstromObjections().stream().findFirst().ifPresent(notes::add);
     }
     if (singlePart && sweep.runCount() == 1 && sweep.invalidCount() == 0) {
       sweep.firstRun().log().stream()

@@ -76,18 +76,17 @@ class SavedFailureTest {
   }
 
   @Test
-  void shrunkRunWithSeveralAnomaliesIsSavedWithTheOneThatWasShrunk() {
+  void failureIsNotShrunkIntoARunWithAGraverAnomaly() {
     Simulation simulation =
         Simulation.of(
             OfficialTest.of("echo").nodeCount(2).timeLimit(1).build(), node -> new BrokenEcho());
     Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
-    Anomaly sideEffect = shrunk.run().anomalies().get(0);
 
     SavedFailure saved = SavedFailure.of(Parts.find().get("1-echo"), shrunk);
 
-    assertThat(sideEffect.kind()).isNotEqualTo("wrong-echo");
+    assertThat(shrunk.test().nodeCount()).isEqualTo(2);
     assertThat(saved.recursIn(List.of(new Anomaly("wrong-echo", "again")))).isTrue();
-    assertThat(saved.recursIn(List.of(sideEffect))).isFalse();
+    assertThat(saved.recursIn(List.of(new Anomaly("malformed-reply", "another bug")))).isFalse();
   }
 
   /** Always echoes wrongly. Without peers, it also gives its first reply the wrong type. */

@@ -23,8 +23,21 @@ class SweepTest {
     List.of(run(4, 40, ""), run(1, 2, ""), run(3, 31, ""), run(2, 2, "")).forEach(sweep::add);
 
     assertThat(sweep.representativeSeed()).isEqualTo(3);
-    assertThat(report())
-        .contains("over the limit (2 of 4 seeds)", "to reproduce: glomers simulate 3d --seed 3");
+    assertThat(report()).contains("over the limit (2 of 4 seeds)");
+    FailureReport failure = FailureReport.of(sweep, sweep.explainWithoutMessages());
+    assertThat(failure.replayCommand()).isEqualTo("glomers simulate 3d --seed 3");
+    assertThat(failure.explanation().headline().sentence()).contains("limit 30");
+  }
+
+  @Test
+  void seedsAreGroupedByTheirGravestAnomalyAndTheGravestGroupIsExplained() {
+    String lost = "{\"kind\":\"lost\",\"words\":\"7\"}";
+    String crash = "{\"kind\":\"ended\",\"words\":\"n0 exited\"}";
+    List.of(run(5, 2, lost), run(4, 2, lost + "," + crash), run(1, 2, lost)).forEach(sweep::add);
+
+    assertThat(sweep.representativeSeed()).isEqualTo(4);
+    assertThat(sweep.explainWithoutMessages().headline().sentence()).isEqualTo("n0 exited");
+    assertThat(report()).contains("ended in seed 4; lost in 2 seeds, first in 1");
   }
 
   @Test
