@@ -409,7 +409,7 @@ class PageIT {
     tab.assertShows(
         "#results",
         "One anomaly",
-        "9 was in the set when",
+        "lacks 9, which",
         "msgs/op",
         "n0 is killed",
         "broadcast_ok",

@@ -80,18 +80,17 @@ record RunSummary(Part part, boolean official, Run run) {
   }
 
   /**
-   * Returns the ID of an operation that is involved in the first kind of anomaly. Returns empty if
-   * the run is valid or the checker identified no such operation.
+   * Returns the ID of the earliest operation that is involved in the first anomaly. Returns empty
+   * if the run is valid or the checker identified no such operation.
    */
   private Optional<String> operationToHighlight() {
     if (run.valid()) {
       return Optional.empty();
     }
-    String kind = run.anomalies().get(0).kind();
-    return run.history().orElseThrow().clues().stream()
-        .filter(clue -> clue.kind().equals(kind))
-        .findFirst()
-        .map(clue -> Integer.toString(clue.originOperation().invocation()));
+    return run.anomalies().get(0).evidence().operations().stream()
+        .map(operation -> operation.invocation())
+        .min(Integer::compare)
+        .map(String::valueOf);
   }
 
   /** Returns sentences about the number of anomalies, Maelstrom's verdict, and missed bounds. */

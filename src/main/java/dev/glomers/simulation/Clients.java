@@ -308,6 +308,9 @@ final class Clients {
         .invoke(request)
         .whenComplete(
             (result, failure) -> {
+              if (failure != null && !operation.isCrash()) {
+                operation.markFailedRequest(connection.lastRequestType());
+              }
               recordCompletion(operation, result, failure);
               onCompletion.accept(operation);
             });

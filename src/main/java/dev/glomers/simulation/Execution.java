@@ -363,7 +363,7 @@ final class Execution {
     anomalies.addAll(fatalAnomalies);
     anomalies.addAll(workload.anomalies());
     anomalies.addAll(common.anomalies());
-    clients.history().setClues(workload.clues());
+    workload.slowestValue().ifPresent(clients.history()::setSlowestValue);
     return new Run(
         world.random().seed(),
         List.copyOf(anomalies),

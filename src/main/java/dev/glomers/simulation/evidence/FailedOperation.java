@@ -19,8 +19,15 @@ public sealed interface FailedOperation extends Evidence {
       implements FailedOperation {
     @Override
     public String summary() {
-      return "%.4f of the operations succeeded, but %.4f must; the first failure: %s"
-          .formatted(share, requiredShare, operation);
+      return "only %s of the operations succeeded, but %s must; for example, %s"
+          .formatted(percent(share), percent(requiredShare), operation);
+    }
+
+    /** Rounds down to two decimals, so that one failure among many does not read as 100%. */
+    private static String percent(double share) {
+      // The small addend makes up for the error in a product such as 0.29 * 10000.
+      long hundredths = (long) (share * 10_000 + 1e-6);
+      return hundredths % 100 == 0 ? hundredths / 100 + "%" : hundredths / 100.0 + "%";
     }
   }
 
@@ -30,7 +37,7 @@ public sealed interface FailedOperation extends Evidence {
   record AfterRecovery(Operation operation) implements FailedOperation {
     @Override
     public String summary() {
-      return operation + "; but all faults had ended, and the nodes had had time to recover";
+      return operation + ", although no fault affected it any more";
     }
   }
 
@@ -38,7 +45,7 @@ public sealed interface FailedOperation extends Evidence {
   record NeverSucceeded(Operation operation) implements FailedOperation {
     @Override
     public String summary() {
-      return "no " + operation.name() + " ever succeeded; for example: " + operation;
+      return "no " + operation.name() + " ever succeeded; for example, " + operation;
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.glomers.simulation.workload;
 import dev.glomers.simulation.workload.CounterWorkload.Add;
 import dev.glomers.simulation.workload.CounterWorkload.Read;
 import dev.glomers.simulation.workload.CounterWorkload.ReadOk;
-import dev.glomers.simulation.workload.History.Clue;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -80,9 +79,7 @@ final class CounterChecker implements Checker {
     PossibleSums maelstromSums = PossibleSums.of(allAdds, endState);
     for (Operation read : wrongReads) {
       String kind = value(read) < sums.min() ? "lost-add" : "wrong-sum";
-      Operation firstAdd = allAdds.stream().filter(Operation::isOk).findFirst().orElse(read);
       boolean missedByMaelstrom = maelstromSums.contains(value(read));
-      findings.addClue(new Clue(kind, firstAdd, read, sums.certainSum()));
       findings.add(kind, missedByMaelstrom, new WrongFinalSum(read, sums));
     }
   }
@@ -139,8 +136,7 @@ final class CounterChecker implements Checker {
     for (Operation read : reads) {
       Operation previousRead = lastReadByProcess.put(read.process(), read);
       if (previousRead != null && value(read) < value(previousRead)) {
-        Clue clue = new Clue("went-back", previousRead, read, value(previousRead));
-        findings.add(clue, new ReadDecreased(read, previousRead));
+        findings.add("went-back", new ReadDecreased(read, previousRead));
       }
     }
   }
@@ -187,12 +183,14 @@ final class CounterChecker implements Checker {
   record WrongFinalSum(Operation read, PossibleSums sums) implements Evidence {
     @Override
     public String summary() {
-      String summary = "%s, but the acknowledged adds sum to %d".formatted(read, sums.certainSum());
+      String summary =
+          "%s's final read returned %d, but the acknowledged adds sum to %d"
+              .formatted(read.node(), value(read), sums.certainSum());
       if (sums.uncertainAddCount() == 0) {
         return summary;
       }
-      return "%s plus any of the adds of unknown outcome (%d of them, giving sums from %d to %d)"
-          .formatted(summary, sums.uncertainAddCount(), sums.min(), sums.max());
+      return "%s, and the adds of unknown outcome allow only some sums from %d to %d"
+          .formatted(summary, sums.min(), sums.max());
     }
 
     @Override
@@ -205,7 +203,8 @@ final class CounterChecker implements Checker {
   record FinalReadsDiffer(Operation read, Operation otherRead) implements Evidence {
     @Override
     public String summary() {
-      return "the final reads disagree: %s, but %s".formatted(read, otherRead);
+      return "the final reads disagree: %s returned %d, but %s returned %d"
+          .formatted(read.node(), value(read), otherRead.node(), value(otherRead));
     }
 
     @Override
@@ -221,8 +220,8 @@ final class CounterChecker implements Checker {
   record ReadOutOfBounds(Operation read, long min, long max) implements Evidence {
     @Override
     public String summary() {
-      return "%s, but the adds sent until then can only produce sums from %d to %d"
-          .formatted(read, min, max);
+      return "%s's read returned %d, but the adds sent until then allow only sums from %d to %d"
+          .formatted(read.node(), value(read), min, max);
     }
 
     @Override
@@ -235,8 +234,8 @@ final class CounterChecker implements Checker {
   record ReadDecreased(Operation read, Operation previousRead) implements Evidence {
     @Override
     public String summary() {
-      return "%s, but the same client had already read %d: %s"
-          .formatted(read, value(previousRead), previousRead);
+      return "%s's read returned %d, but the same client's previous read had returned %d"
+          .formatted(read.node(), value(read), value(previousRead));
     }
 
     @Override

@@ -84,7 +84,7 @@ public final class EchoWorkload implements Workload, Checker {
   record WrongEcho(Operation operation) implements Evidence {
     @Override
     public String summary() {
-      return operation + ", but it must reply with the string that it received";
+      return operation + ", but must return the string that it received";
     }
 
     @Override

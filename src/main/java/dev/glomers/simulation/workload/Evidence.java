@@ -1,7 +1,10 @@
 package dev.glomers.simulation.workload;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The facts that prove an {@link Anomaly}: the operations, keys, values, nodes and times involved.
@@ -11,7 +14,7 @@ import java.util.OptionalLong;
  * they are made when an anomaly is shown or stored, and no code may match on them.
  */
 public interface Evidence {
-  /** Returns one line that says what happened. */
+  /** Returns one short sentence that names the nodes, the key and the values involved. */
   String summary();
 
   /** Returns further lines that support the summary, such as the steps of a cycle. */
@@ -20,12 +23,16 @@ public interface Evidence {
   }
 
   /**
-   * Returns the client operations that are involved, if any. The first is the operation that the
-   * anomaly is about, such as the read that returned a wrong value or the write that was lost.
+   * Returns the client operations that are involved, if any, the most relevant first. The first is
+   * the operation whose result is wrong or lacks the value, although it need not be the last to
+   * end. The operation that wrote the value, or first showed it, is among the first four.
    */
   List<Operation> operations();
 
-  /** Returns the value that was lost, duplicated or invented, if the anomaly is about one value. */
+  /**
+   * Returns the number that the anomaly is about, as it appears in the clients' messages, if there
+   * is one: a value that was lost, duplicated or invented, an offset, or an ID.
+   */
   default OptionalLong subjectValue() {
     return OptionalLong.empty();
   }
@@ -40,6 +47,11 @@ public interface Evidence {
     StringBuilder text = new StringBuilder(summary());
     details().forEach(line -> text.append("\n    ").append(line));
     return text.toString();
+  }
+
+  /** Lists operations in the given order, without the nulls and without repetitions. */
+  static List<Operation> distinct(@Nullable Operation... operations) {
+    return Stream.of(operations).filter(Objects::nonNull).distinct().toList();
   }
 
   /** Evidence of which only the text is known, because it was stored or a user supplied it. */

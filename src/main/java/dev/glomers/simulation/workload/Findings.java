@@ -1,6 +1,5 @@
 package dev.glomers.simulation.workload;
 
-import dev.glomers.simulation.workload.History.Clue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,12 +25,12 @@ public final class Findings {
   private final Predicate<String> isCheckedByMaelstrom;
   private final Predicate<String> isAllowed;
   private final List<Anomaly> anomalies = new ArrayList<>();
-  private final List<Clue> clues = new ArrayList<>();
   private final List<SkippedCheck> skippedChecks = new ArrayList<>();
   private final Map<String, Number> figures = new LinkedHashMap<>();
   private final Map<String, Integer> countByKind = new LinkedHashMap<>();
   private final Map<Group, Integer> countByGroup = new HashMap<>();
   private Optional<Latency> latency = Optional.empty();
+  private Optional<Evidence> slowestValue = Optional.empty();
   private MaelstromVerdict verdict = MaelstromVerdict.NO_OBJECTION;
 
   /**
@@ -57,12 +56,6 @@ public final class Findings {
   /** Adds an anomaly that Maelstrom finds too, provided that it looks for this kind. */
   public void add(String kind, Evidence evidence) {
     add(kind, false, evidence);
-  }
-
-  /** Adds an anomaly together with the clue from which its diagnosis starts. */
-  public void add(Clue clue, Evidence evidence) {
-    addClue(clue);
-    add(clue.kind(), evidence);
   }
 
   /**
@@ -97,18 +90,8 @@ public final class Findings {
   }
 
   /**
-   * Keeps a clue for the diagnosis, unless an anomaly of the clue's kind was already added. Call
-   * this before adding the anomaly that the clue belongs to.
-   */
-  public void addClue(Clue clue) {
-    if (!countByKind.containsKey(clue.kind())) {
-      clues.add(clue);
-    }
-  }
-
-  /**
-   * Merges in the findings of a stricter check than Maelstrom's. All figures and clues are copied,
-   * but anomalies are copied only if these findings have none of their kind yet.
+   * Merges in the findings of a stricter check than Maelstrom's. All figures are copied, but
+   * anomalies are copied only if these findings have none of their kind yet.
    */
   public void mergeNewKinds(Findings stricter) {
     for (Anomaly anomaly : stricter.anomalies) {
@@ -118,14 +101,12 @@ public final class Findings {
     }
     stricter.countByKind.keySet().forEach(this::recordMissedByMaelstrom);
     stricter.countByKind.forEach(countByKind::putIfAbsent);
-    clues.addAll(stricter.clues);
     figures.putAll(stricter.figures);
   }
 
-  /** Removes the anomalies of some kinds, together with their clues and counts. */
+  /** Removes the anomalies of some kinds, together with their counts. */
   public void removeKinds(Predicate<String> isRemoved) {
     anomalies.removeIf(anomaly -> isRemoved.test(anomaly.kind()));
-    clues.removeIf(clue -> isRemoved.test(clue.kind()));
     figures.keySet().removeIf(isRemoved);
     countByKind.keySet().removeIf(isRemoved);
     countByGroup.keySet().removeIf(group -> isRemoved.test(group.kind()));
@@ -162,6 +143,15 @@ public final class Findings {
     return latency;
   }
 
+  /** Records which value took longest to reach all nodes. */
+  public void setSlowestValue(Evidence evidence) {
+    slowestValue = Optional.of(evidence);
+  }
+
+  public Optional<Evidence> slowestValue() {
+    return slowestValue;
+  }
+
   /** Returns the combination of all predictions about Maelstrom's verdict on the run. */
   public MaelstromVerdict maelstromVerdict() {
     return verdict;
@@ -170,10 +160,6 @@ public final class Findings {
   /** Returns the kept anomalies in the order of addition. Checkers add the most useful first. */
   public List<Anomaly> anomalies() {
     return List.copyOf(anomalies);
-  }
-
-  public List<Clue> clues() {
-    return List.copyOf(clues);
   }
 
   public List<SkippedCheck> skippedChecks() {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -15,37 +14,7 @@ public final class History {
   /** The position of the next event in the single sequence of all invocations and completions. */
   private int nextPosition;
 
-  private List<Clue> clues = List.of();
-
-  /**
-   * A value and two operations that conflict over it. The diagnosis of an anomaly starts from a
-   * clue, and follows the value through the messages that were sent between the two operations.
-   *
-   * @param kind the kind of the anomaly, or {@link #SLOWEST}
-   * @param originOperation the operation that wrote the value, or that was the first to receive it
-   * @param conflictingOperation the operation whose result lacks the value, or that received the
-   *     value too although it had to be unique
-   * @param key the key that the value belongs to, or {@link #NO_KEY} if the workload has no keys
-   * @param value the value in question; for a counter, the sum that the read should have included
-   */
-  public record Clue(
-      String kind, Operation originOperation, Operation conflictingOperation, int key, long value) {
-    public static final int NO_KEY = -1;
-
-    /** The kind of a clue that marks no anomaly, but the value that was slowest to propagate. */
-    public static final String SLOWEST = "slowest";
-
-    /** Creates a clue for a workload that has no keys. */
-    public Clue(
-        String kind, Operation originOperation, Operation conflictingOperation, long value) {
-      this(kind, originOperation, conflictingOperation, NO_KEY, value);
-    }
-
-    /** Names the value for use in a sentence, such as {@code value 7 of key 2}. */
-    public String describeValue() {
-      return "value " + value + (key == NO_KEY ? "" : " of key " + key);
-    }
-  }
+  private Optional<Evidence> slowestValue = Optional.empty();
 
   /** Returns the operations in the order of their invocations. */
   public List<Operation> operations() {
@@ -85,46 +54,17 @@ public final class History {
     return operations.stream().filter(operation -> requestType.isInstance(operation.request()));
   }
 
-  /** Returns the checker's starting points for diagnosing anomalies; empty before it has run. */
-  public List<Clue> clues() {
-    return clues;
-  }
-
-  /** Stores the checker's clues, so that the diagnosis and the visualizer can find them. */
-  public void setClues(List<Clue> clues) {
-    this.clues = clues;
-  }
-
-  /** Returns the value that took longest to reach all nodes, if the workload measures that. */
+  /**
+   * Returns the value that took longest to reach all nodes. It is empty before the checker has run,
+   * and for a workload that does not measure this.
+   */
   public Optional<Evidence> slowestValue() {
-    return clues.stream()
-        .filter(clue -> clue.kind().equals(Clue.SLOWEST))
-        .findFirst()
-        .map(
-            clue ->
-                new SlowestValue(
-                    clue.value(), clue.originOperation(), clue.conflictingOperation()));
+    return slowestValue;
   }
 
-  private record SlowestValue(long value, Operation add, Operation lastRead) implements Evidence {
-    @Override
-    public String summary() {
-      return "%d was the slowest value: %s still lacked it %d ms after it was sent"
-          .formatted(
-              value,
-              lastRead.node(),
-              (lastRead.invokedAtNanos() - add.invokedAtNanos()) / 1_000_000);
-    }
-
-    @Override
-    public List<Operation> operations() {
-      return List.of(add, lastRead);
-    }
-
-    @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(value);
-    }
+  /** Stores the checker's finding, so that a run that is too slow can be explained. */
+  public void setSlowestValue(Evidence evidence) {
+    slowestValue = Optional.of(evidence);
   }
 
   /** Records that a client has invoked an operation, and returns the pending operation. */

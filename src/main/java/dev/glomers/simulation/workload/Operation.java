@@ -41,6 +41,7 @@ public final class Operation {
   private int completionPosition;
   private boolean nodeWasDown;
   private boolean retried;
+  private @Nullable String failedRequestType;
 
   Operation(
       int process,
@@ -85,6 +86,19 @@ public final class Operation {
   /** Returns whether the operation's node was killed or paused at some time during it. */
   public boolean wasNodeDown() {
     return nodeWasDown;
+  }
+
+  /** Records the type of the request at which the operation failed. */
+  public void markFailedRequest(String type) {
+    failedRequestType = type;
+  }
+
+  /**
+   * Returns the type of the request at which the operation failed. It differs from the operation's
+   * {@link #name} if, for example, a poll of the Kafka workload failed to commit its offsets.
+   */
+  public String failedRequestType() {
+    return failedRequestType == null ? name() : failedRequestType;
   }
 
   /** Records that the client has invoked another operation in place of this failed one. */
@@ -253,7 +267,7 @@ public final class Operation {
 
   /**
    * Describes the operation as a clause that can be part of a sentence, such as {@code n0
-   * acknowledged broadcast 9 at 5.759 s (client 3, sent at 5.700 s)}.
+   * acknowledged broadcast 9 at 5.759 s}.
    */
   @Override
   public String toString() {

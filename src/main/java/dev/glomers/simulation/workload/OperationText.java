@@ -15,50 +15,61 @@ import org.jspecify.annotations.Nullable;
  * this project's classes.
  *
  * <pre>{@code
- * n0 acknowledged broadcast 9 at 5.759 s (client 3, sent at 5.700 s)
- * n1 replied to read with 7 at 6.001 s (client 1, sent at 5.950 s)
- * n1 refused cas 3: 1 -> 2 at 4.100 s (error 22: expected 1; client 4, sent at 4.050 s)
- * n2 timed out on add 3 (no reply from n2 within 5000 ms; client 2, sent at 1.204 s)
+ * n0 acknowledged broadcast 9 at 5.759 s
+ * n1 replied to read with 7 at 6.001 s
+ * n1 refused cas 3: 1 -> 2 with error 22 (expected 1)
+ * n2 timed out on add 3 after 5000 ms
  * }</pre>
  */
-final class OperationText {
+public final class OperationText {
   private static final int MAX_RESULT_LENGTH = 200;
+
+  /** The most characters of a value or an error's text that a sentence quotes. */
+  private static final int MAX_QUOTE_LENGTH = 60;
+
+  private static final long NANOS_PER_MILLI = 1_000_000;
   private static final double NANOS_PER_SECOND = 1e9;
 
   private OperationText() {}
 
-  /** Returns a clause of one line that says how the node handled the operation, and when. */
+  /** Returns a clause of one line that says how the node handled the operation. */
   static String clause(Operation operation) {
     String node = operation.node();
-    String request = request(operation);
-    String sentAt = seconds(operation.invokedAtNanos());
-    String sender = "client %d, sent at %s".formatted(operation.process(), sentAt);
     if (operation.isCrash()) {
-      return "client %d of %s crashed on purpose at %s"
-          .formatted(operation.process(), node, sentAt);
+      return "a client of %s crashed on purpose".formatted(node);
     }
+    String failedType = operation.failedRequestType();
+    String request = failedType.equals(operation.name()) ? quote(request(operation)) : failedType;
     if (!operation.hasEnded() || operation.failure() instanceof CancellationException) {
-      return "%s has not replied to %s (%s)".formatted(node, request, sender);
+      return "%s has not replied to %s".formatted(node, request);
     }
-    String endedAt = seconds(operation.completedAtNanos());
     if (operation.isOk()) {
       String result = result(operation.result());
       return result.isEmpty()
-          ? "%s acknowledged %s at %s (%s)".formatted(node, request, endedAt, sender)
-          : "%s replied to %s with %s at %s (%s)".formatted(node, request, result, endedAt, sender);
+          ? "%s acknowledged %s at %s".formatted(node, request, endTime(operation))
+          : "%s replied to %s with %s at %s".formatted(node, request, result, endTime(operation));
     }
-    String reason = joinLines(String.valueOf(operation.error()));
+    String reason = quote(String.valueOf(operation.error()));
     if (!(operation.failure() instanceof RpcException error)) {
-      return "%s sent an invalid reply to %s at %s (%s; %s)"
-          .formatted(node, request, endedAt, reason, sender);
+      return "%s sent an invalid reply to %s (%s)".formatted(node, request, reason);
     }
     if (error.is(ErrorCode.TIMEOUT)) {
       // The wording fits both cases: the client gave up, or the node replied with a timeout error.
-      return "%s timed out on %s (%s; %s)".formatted(node, request, reason, sender);
+      long millis = (operation.completedAtNanos() - operation.invokedAtNanos()) / NANOS_PER_MILLI;
+      return "%s timed out on %s after %d ms".formatted(node, request, millis);
     }
-    String verb = error.definite() ? "refused" : "returned an indefinite error for";
-    return "%s %s %s at %s (error %d: %s; %s)"
-        .formatted(node, verb, request, endedAt, error.code(), reason, sender);
+    String verb = error.definite() ? "refused" : "replied to";
+    return "%s %s %s with error %d (%s)".formatted(node, verb, request, error.code(), reason);
+  }
+
+  /** Returns the time at which an operation completed, such as {@code 5.759 s}. */
+  public static String endTime(Operation operation) {
+    return "%.3f s".formatted(operation.completedAtNanos() / NANOS_PER_SECOND);
+  }
+
+  /** Returns a value that a node has sent, on one line and short enough for a sentence. */
+  public static String quote(@Nullable Object value) {
+    return joinLines(abbreviate(String.valueOf(value), MAX_QUOTE_LENGTH));
   }
 
   /** Returns the name of the operation's outcome, followed by the raw result or error message. */
@@ -67,7 +78,7 @@ final class OperationText {
       return operation.outcome().name().toLowerCase(Locale.ROOT) + ", " + operation.error();
     }
     Object result = operation.result();
-    return result == null ? "ok" : "ok, " + abbreviate(result.toString());
+    return result == null ? "ok" : "ok, " + abbreviate(result.toString(), MAX_RESULT_LENGTH);
   }
 
   /** Returns the request's type and arguments, such as {@code add 3}. */
@@ -113,7 +124,7 @@ final class OperationText {
     if (result == null) {
       return "";
     }
-    return joinLines(abbreviate(recordFields(result).orElseGet(result::toString)));
+    return quote(recordFields(result).orElseGet(result::toString));
   }
 
   /**
@@ -133,15 +144,11 @@ final class OperationText {
         hasSeveralFields ? "(" + fields + ")" : fields.substring(fields.indexOf('=') + 1));
   }
 
-  private static String seconds(long nanos) {
-    return "%.3f s".formatted(nanos / NANOS_PER_SECOND);
-  }
-
   private static String joinLines(String text) {
     return String.join(" ", Arrays.stream(text.split("\n", -1)).map(String::strip).toList());
   }
 
-  static String abbreviate(String text) {
-    return text.length() <= MAX_RESULT_LENGTH ? text : text.substring(0, MAX_RESULT_LENGTH) + "...";
+  private static String abbreviate(String text, int maxLength) {
+    return text.length() <= maxLength ? text : text.substring(0, maxLength) + "...";
   }
 }

@@ -1,10 +1,10 @@
 package dev.glomers.simulation.workload;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.History.Clue;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -56,9 +56,7 @@ public final class UniqueIdsWorkload implements Workload, Checker {
         }
         Operation original = firstOperationById.putIfAbsent(reply.id(), operation);
         if (original != null) {
-          // An id need not be a number, so the clue's value is unused.
-          Clue clue = new Clue("duplicate", original, operation, 0);
-          findings.add(clue, new DuplicateId(reply.id(), original, operation));
+          findings.add("duplicate", new DuplicateId(reply.id(), original, operation));
         }
       }
     }
@@ -71,13 +69,24 @@ public final class UniqueIdsWorkload implements Workload, Checker {
   record DuplicateId(Json id, Operation original, Operation duplicate) implements Evidence {
     @Override
     public String summary() {
-      return "%s was issued twice: %s, and %s"
-          .formatted(OperationText.abbreviate(id.toString()), original, duplicate);
+      String text = OperationText.quote(id);
+      return original.node().equals(duplicate.node())
+          ? "%s issued the ID %s twice".formatted(original.node(), text)
+          : "%s and %s both issued the ID %s".formatted(original.node(), duplicate.node(), text);
     }
 
     @Override
     public List<Operation> operations() {
       return List.of(duplicate, original);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      try {
+        return OptionalLong.of(Long.parseLong(id.toString()));
+      } catch (NumberFormatException notAnInteger) {
+        return OptionalLong.empty();
+      }
     }
   }
 }

@@ -120,9 +120,9 @@ class CounterCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          0 +3; heal 0 1 2; 1 =2                | n1 replied to read with 2 at 0.004 s (client 1, sent at 0.003 s), but the acknowledged adds sum to 3
-          0 +3; 0 +2?; 0 +-1?; heal 0 1 2; 1 =1 | n1 replied to read with 1 at 0.008 s (client 1, sent at 0.007 s), but the acknowledged adds sum to 3 plus any of the adds of unknown outcome (2 of them, giving sums from 2 to 5)
-          0 +3; 0 +-1; 1 =4                     | n1 replied to read with 4 at 0.006 s (client 1, sent at 0.005 s), but the adds sent until then can only produce sums from -1 to 3
+          0 +3; heal 0 1 2; 1 =2                | n1's final read returned 2, but the acknowledged adds sum to 3
+          0 +3; 0 +2?; 0 +-1?; heal 0 1 2; 1 =1 | n1's final read returned 1, but the acknowledged adds sum to 3, and the adds of unknown outcome allow only some sums from 2 to 5
+          0 +3; 0 +-1; 1 =4                     | n1's read returned 4, but the adds sent until then allow only sums from -1 to 3
           """)
   void anomalyDescriptionStatesTheValuesThatTheReadCouldHaveReturned(
       String script, String description) {
@@ -141,11 +141,7 @@ class CounterCheckerTest {
     assertThat(history.check(checker(true)).anomalies())
         .extracting(Anomaly::evidence)
         .containsExactly(new FinalReadsDiffer(later, earlier), new ReadDecreased(later, earlier))
-        .allSatisfy(
-            evidence -> {
-              assertThat(evidence.operations()).containsExactly(later, earlier);
-              assertThat(evidence.summary()).contains(later.toString(), earlier.toString());
-            });
+        .allSatisfy(evidence -> assertThat(evidence.operations()).containsExactly(later, earlier));
   }
 
   private static Checker checker(boolean growOnly) {

@@ -57,8 +57,7 @@ class CounterWorkloadTest {
                   }
                 });
     assertThat(run.anomalies().get(0).toString())
-        .matches(
-            "lost-add: n\\d replied to read with 0 at .*, but the acknowledged adds sum to \\d+");
+        .matches("lost-add: n\\d's final read returned 0, but the acknowledged adds sum to \\d+");
   }
 
   private static Run run(String workload, NodeFactory nodes) {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 class OperationTextTest {
   private static final long INVOKED_AT_NANOS = 1_204_000_000;
   private static final long COMPLETED_AT_NANOS = 1_300_000_000;
-  private static final String SENDER = "client 3, sent at 1.204 s)";
 
   private final History history = new History();
 
@@ -46,7 +45,7 @@ class OperationTextTest {
 
   @Test
   void replyWithoutDataIsDescribedAsAnAcknowledgment() {
-    String expected = "n1 acknowledged add 3 at 1.300 s (" + SENDER;
+    String expected = "n1 acknowledged add 3 at 1.300 s";
     assertThat(succeed(new Add(3), new AddOk())).hasToString(expected);
     assertThat(succeed(new Add(3), null)).hasToString(expected);
   }
@@ -54,72 +53,78 @@ class OperationTextTest {
   @Test
   void resultIsShownWithoutRecordSyntax() {
     assertThat(succeed(new Read(), new ReadOk(7)))
-        .hasToString("n1 replied to read with 7 at 1.300 s (" + SENDER);
+        .hasToString("n1 replied to read with 7 at 1.300 s");
     assertThat(succeed(new Echo("hi"), new EchoOk(Json.of("ho"))))
-        .hasToString("n1 replied to echo \"hi\" with \"ho\" at 1.300 s (" + SENDER);
+        .hasToString("n1 replied to echo \"hi\" with \"ho\" at 1.300 s");
   }
 
   @Test
   void requestOnAKeyShowsTheKeyAndThenItsArguments() {
-    assertThat(invoke(new Access(3, null)).toString()).contains(" access 3 (");
-    assertThat(invoke(new Access(3, 1)).toString()).contains(" access 3: 1 (");
-    assertThat(invoke(new Access(3, List.of(1, 2))).toString()).contains(" access 3: 1 -> 2 (");
+    assertThat(invoke(new Access(3, null)).toString()).endsWith(" access 3");
+    assertThat(invoke(new Access(3, 1)).toString()).endsWith(" access 3: 1");
+    assertThat(invoke(new Access(3, List.of(1, 2))).toString()).endsWith(" access 3: 1 -> 2");
   }
 
   @Test
   void requestWithSeveralFieldsShowsTheFieldNames() {
-    assertThat(invoke(new Send(1, 2)).toString()).contains(" send (key=1, msg=2) (");
+    assertThat(invoke(new Send(1, 2)).toString()).endsWith(" send (key=1, msg=2)");
   }
 
   @Test
   void requestWithItsOwnToStringIsPrefixedWithItsTypeExactlyOnce() {
-    assertThat(invoke(new Txn("[r 1]")).toString()).contains(" to txn [r 1] (");
-    assertThat(invoke(new Txn("txn [r 1]")).toString()).contains(" to txn [r 1] (");
+    assertThat(invoke(new Txn("[r 1]")).toString()).endsWith(" to txn [r 1]");
+    assertThat(invoke(new Txn("txn [r 1]")).toString()).endsWith(" to txn [r 1]");
   }
 
   @Test
   void pendingOperationIsDescribedAsAwaitingAReply() {
-    assertThat(invoke(new Add(3))).hasToString("n1 has not replied to add 3 (" + SENDER);
+    assertThat(invoke(new Add(3))).hasToString("n1 has not replied to add 3");
   }
 
   @Test
   void definiteErrorIsDescribedAsARefusalWithItsCodeAndText() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.ABORT, "busy")))
-        .hasToString("n1 refused add 3 at 1.300 s (error 14: busy; " + SENDER);
+        .hasToString("n1 refused add 3 with error 14 (busy)");
+  }
+
+  @Test
+  void failureOfAnOperationsSecondRequestNamesThatRequest() {
+    Operation operation = fail(new Read(), new RpcException(ErrorCode.ABORT, "busy"));
+    operation.markFailedRequest("commit_offsets");
+    assertThat(operation).hasToString("n1 refused commit_offsets with error 14 (busy)");
   }
 
   @Test
   void indefiniteErrorIsNotDescribedAsARefusal() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.CRASH, "bug")))
-        .hasToString(
-            "n1 returned an indefinite error for add 3 at 1.300 s (error 13: bug; " + SENDER);
+        .hasToString("n1 replied to add 3 with error 13 (bug)");
   }
 
   @Test
-  void timeoutIsDescribedWithItsReason() {
+  void timeoutIsDescribedWithItsDuration() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.TIMEOUT, "no reply")))
-        .hasToString("n1 timed out on add 3 (no reply; " + SENDER);
+        .hasToString("n1 timed out on add 3 after 96 ms");
   }
 
   @Test
   void malformedReplyIsDescribedOnASingleLine() {
     assertThat(fail(new Read(), new IllegalArgumentException("value: missing\n    {}")))
-        .hasToString("n1 sent an invalid reply to read at 1.300 s (value: missing {}; " + SENDER);
+        .hasToString("n1 sent an invalid reply to read (value: missing {})");
   }
 
   @Test
   void deliberateClientCrashIsNotBlamedOnTheNode() {
     assertThat(fail(new Crash(), new RpcException(ErrorCode.CRASH, "on purpose")))
-        .hasToString("client 3 of n1 crashed on purpose at 1.204 s");
+        .hasToString("a client of n1 crashed on purpose");
   }
 
   @Test
-  void resultIsTruncatedAfter200Characters() {
+  void longResultIsTruncated() {
     String longestResult = "x".repeat(200);
     assertThat(succeed(new Read(), longestResult).end()).isEqualTo("ok, " + longestResult);
     Operation truncated = succeed(new Read(), longestResult + "x");
     assertThat(truncated.end()).isEqualTo("ok, " + longestResult + "...");
-    assertThat(truncated.toString()).contains(" with " + longestResult + "... at ");
+    assertThat(truncated.toString()).contains(" with " + "x".repeat(60) + "... at ");
   }
 
   private Operation invoke(Record request) {

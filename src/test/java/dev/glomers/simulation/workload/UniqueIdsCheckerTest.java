@@ -34,8 +34,10 @@ class UniqueIdsCheckerTest {
   void duplicateAnomalyNamesBothOperationsThatReceivedTheId() {
     issueId(0, 1);
     issueId(1, 1);
-    assertThat(history.check(workload.checker()).anomalies().get(0).words())
-        .matches("1 was issued twice: n0 replied .*client 0.*, and n1 replied .*client 1.*");
+    Evidence evidence = history.check(workload.checker()).anomalies().get(0).evidence();
+    assertThat(evidence.summary()).isEqualTo("n0 and n1 both issued the ID 1");
+    assertThat(evidence.operations()).map(Operation::node).containsExactly("n1", "n0");
+    assertThat(evidence.subjectValue()).hasValue(1);
   }
 
   @Test

@@ -2,19 +2,40 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
+import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
 import dev.glomers.simulation.workload.kafka.OffsetListing.Bounds;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the committed offsets that nodes list against the commits and polls of the clients.
  * Maelstrom's clients request these offsets and ignore the reply, so Maelstrom finds none of these
  * anomalies. {@link KafkaChecker} defines them.
  */
-record CommitCheck(KafkaHistory history, Findings findings) {
+final class CommitCheck {
+  /** A committed offset of a key. */
+  private record Commit(int key, long offset) {}
+
+  private final KafkaHistory history;
+  private final Findings findings;
+
+  /** The result of {@link #indexConfirmations}, or null until an anomaly needs it. */
+  private @Nullable Map<Commit, List<Operation>> confirmations;
+
+  CommitCheck(KafkaHistory history, Findings findings) {
+    this.history = history;
+    this.findings = findings;
+  }
+
   /**
    * Runs the checks.
    *
@@ -47,8 +68,11 @@ record CommitCheck(KafkaHistory history, Findings findings) {
       if (listed != null && listed > (max == null ? 0 : max)) {
         findings.add("commit-beyond", new KafkaEvidence.CommitBeyond(operation, key, listed, max));
       } else if (min != null && (listed == null || listed < min)) {
+        Operation earlier =
+            firstToConfirm(key, min, other -> other.node().equals(operation.node()));
         findings.add(
-            "commit-went-back", new KafkaEvidence.CommitWentBack(operation, key, listed, min));
+            "commit-went-back",
+            new KafkaEvidence.CommitWentBack(operation, key, listed, min, earlier));
       }
     }
   }
@@ -59,8 +83,11 @@ record CommitCheck(KafkaHistory history, Findings findings) {
         (key, required) -> {
           Long listed = offsets.get(key);
           if (listed == null || listed < required) {
+            Operation commit =
+                firstToConfirm(key, required, other -> other.request() instanceof Poll);
             findings.add(
-                "lost-commit", new KafkaEvidence.LostCommit(operation, key, listed, required));
+                "lost-commit",
+                new KafkaEvidence.LostCommit(operation, key, listed, required, commit));
           }
         });
   }
@@ -80,5 +107,37 @@ record CommitCheck(KafkaHistory history, Findings findings) {
             "commit-skip", new KafkaEvidence.CommitSkip(operation, key, listed, skipped.get()));
       }
     }
+  }
+
+  /** Returns the eligible operation that was the first to commit or list an offset, if any. */
+  private @Nullable Operation firstToConfirm(
+      int key, long offset, Predicate<Operation> isEligible) {
+    if (confirmations == null) {
+      confirmations = indexConfirmations();
+    }
+    return confirmations.getOrDefault(new Commit(key, offset), List.of()).stream()
+        .filter(isEligible)
+        .min(Comparator.comparingInt(Operation::completion))
+        .orElse(null);
+  }
+
+  /** Maps each committed offset to the polls that committed it and the listings that showed it. */
+  private Map<Commit, List<Operation>> indexConfirmations() {
+    Map<Commit, List<Operation>> index = new HashMap<>();
+    BiConsumer<Commit, Operation> add =
+        (commit, operation) ->
+            index.computeIfAbsent(commit, unused -> new ArrayList<>()).add(operation);
+    for (KnownOffset known : history.knownOffsets()) {
+      if (known.operation().request() instanceof Poll) {
+        add.accept(new Commit(known.key(), known.offset()), known.operation());
+      }
+    }
+    for (Operation listing : history.offsetListings()) {
+      listing
+          .result(OffsetListing.class)
+          .offsets()
+          .forEach((key, offset) -> add.accept(new Commit(key, offset), listing));
+    }
+    return index;
   }
 }

@@ -5,18 +5,16 @@ import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the nodes behave like one append-only log for each key.
@@ -111,11 +109,6 @@ final class KafkaChecker implements Checker {
     for (Observation second : log.conflicts()) {
       long offset = second.offset();
       Observation first = log.observationAt(offset);
-      if (first instanceof Observation.Acknowledged firstAck
-          && second instanceof Observation.Acknowledged secondAck) {
-        findings.addClue(
-            new Clue("inconsistent-offsets", firstAck.send(), secondAck.send(), log.key(), offset));
-      }
       boolean maelstromMisses =
           maelstromLog.conflicts().stream().noneMatch(conflict -> conflict.offset() == offset);
       Evidence evidence = new KafkaEvidence.InconsistentOffsets(log.key(), first, second);
@@ -126,11 +119,10 @@ final class KafkaChecker implements Checker {
   private void checkOneOffsetPerMessage(KeyLog log, KeyLog maelstromLog) {
     for (Observation second : log.duplicates()) {
       int message = second.message();
-      Operation send = log.sendOf(message).orElseThrow();
       Observation first = log.observationOf(message).orElseThrow();
       boolean maelstromMisses =
           maelstromLog.duplicates().stream().noneMatch(duplicate -> duplicate.message() == message);
-      Evidence evidence = new KafkaEvidence.Duplicate(log.key(), send, first, second);
+      Evidence evidence = new KafkaEvidence.Duplicate(log.key(), first, second);
       findings.add("duplicate", maelstromMisses, evidence);
     }
   }
@@ -140,7 +132,6 @@ final class KafkaChecker implements Checker {
    * count as having delivered its messages.
    */
   private void checkAcknowledgedMessagesWerePolled(KafkaHistory history, EndState endState) {
-    Optional<Operation> lastPoll = history.lastPoll();
     for (int key = 0; key < history.logs().size(); key++) {
       KeyLog log = history.maelstromLog(key);
       long highestPolledOffset = log.highestPolledOffset();
@@ -151,12 +142,12 @@ final class KafkaChecker implements Checker {
         }
         LogEntry entry = log.observationOf(message).orElseThrow().entry();
         if (entry.offset() <= highestPolledOffset) {
-          noteClue("lost-write", send, lastPoll);
+          Operation poll = log.lastPollAcross(entry.offset()).orElse(history.lastPoll());
           findings.add(
-              "lost-write", new KafkaEvidence.LostWrite(key, entry, send, highestPolledOffset));
+              "lost-write",
+              new KafkaEvidence.LostWrite(key, entry, send, poll, highestPolledOffset));
         } else if (endState.allNodesRecovered()) {
-          noteClue("unseen", send, lastPoll);
-          findings.add("unseen", new KafkaEvidence.Unseen(key, entry, send));
+          findings.add("unseen", new KafkaEvidence.Unseen(key, entry, send, history.lastPoll()));
         }
       }
     }
@@ -177,11 +168,21 @@ final class KafkaChecker implements Checker {
               for (KnownOffset end : endByKey.values()) {
                 Long reached = reachedByKey.get(end.key());
                 if (reached == null || reached < end.offset()) {
-                  noteClue("unreached", end.operation(), history.lastPollOf(thread));
-                  findings.add("unreached", new KafkaEvidence.Unreached(thread, reached, end));
+                  reportUnreached(history, thread, reached, end);
                 }
               }
             });
+  }
+
+  private void reportUnreached(
+      KafkaHistory history, int thread, @Nullable Long reached, KnownOffset end) {
+    Operation lastPoll = Objects.requireNonNull(history.lastFinalOperationByThread().get(thread));
+    Observation next =
+        history
+            .log(end.key())
+            .firstBetween(reached == null ? -1 : reached, end.offset() + 1)
+            .orElse(null);
+    findings.add("unreached", new KafkaEvidence.Unreached(lastPoll, reached, next, end));
   }
 
   /**
@@ -191,7 +192,10 @@ final class KafkaChecker implements Checker {
   private static Map<Integer, Map<Integer, Long>> highestFinalOffsetsByThread(
       KafkaHistory history) {
     Map<Integer, Map<Integer, Long>> offsetsByThread = new TreeMap<>();
-    history.finalThreads().forEach(thread -> offsetsByThread.put(thread, new HashMap<>()));
+    history
+        .lastFinalOperationByThread()
+        .keySet()
+        .forEach(thread -> offsetsByThread.put(thread, new HashMap<>()));
     for (KnownOffset known : history.knownOffsets()) {
       Operation operation = known.operation();
       if (operation.isFinal() && operation.isOfMaelstrom()) {
@@ -200,16 +204,6 @@ final class KafkaChecker implements Checker {
       }
     }
     return offsetsByThread;
-  }
-
-  /**
-   * Gives the diagnosis a send and a poll that lacks the sent message to start from. Does nothing
-   * if there is no such poll, or if {@code source} is not a send.
-   */
-  private void noteClue(String kind, Operation source, Optional<Operation> poll) {
-    if (source.request() instanceof Send send && poll.isPresent()) {
-      findings.addClue(new Clue(kind, source, poll.get(), send.key(), send.msg()));
-    }
   }
 
   /** Jepsen's checker may throw an exception if no poll had messages, or if offsets are huge. */

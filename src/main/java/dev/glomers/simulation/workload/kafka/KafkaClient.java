@@ -84,7 +84,9 @@ final class KafkaClient implements Client {
             message -> KafkaReplies.parsePollOk(message, nextOffsets, workload::recordUnknownKey))
         .thenCompose(
             batches -> {
-              PollReply reply = PollReply.of(workload.pollReplyCount(), connection.node(), batches);
+              PollReply reply =
+                  PollReply.of(
+                      workload.pollReplyCount(), connection.process(), connection.node(), batches);
               if (reply.batches().isEmpty()) {
                 return CompletableFuture.completedFuture(reply);
               }
@@ -106,7 +108,7 @@ final class KafkaClient implements Client {
         .thenApply(
             ok -> {
               commits.recordAcknowledgment(connection.node(), offsets);
-              workload.recordCommittedPoll(connection.process(), reply);
+              workload.recordCommittedPoll(reply);
               return reply;
             });
   }

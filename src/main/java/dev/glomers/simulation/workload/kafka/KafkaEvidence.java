@@ -5,7 +5,6 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The evidence for the anomalies that {@link KafkaChecker} finds, one record for each kind. */
@@ -20,43 +19,47 @@ sealed interface KafkaEvidence extends Evidence {
     SAME_POLL
   }
 
+  /** Returns the key whose log the anomaly is in. */
+  int key();
+
+  @Override
+  default OptionalLong subjectKey() {
+    return OptionalLong.of(key());
+  }
+
   /** Two replies place different messages at the same offset of a key. */
   record InconsistentOffsets(int key, Observation first, Observation second)
       implements KafkaEvidence {
     @Override
     public String summary() {
-      return "offset %d of key %d holds both message %d and message %d"
-          .formatted(first.offset(), key, first.message(), second.message());
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(first.toString(), second.toString());
+      return "offset %d of key %d holds message %d at %s and message %d at %s"
+          .formatted(
+              first.offset(), key, first.message(), first.node(), second.message(), second.node());
     }
 
     @Override
     public List<Operation> operations() {
-      return concat(first.operations(), second.operations());
+      return operationsOf(second, first);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(first.offset());
     }
   }
 
   /** Two replies place the message of one send at different offsets. */
-  record Duplicate(int key, Operation send, Observation first, Observation second)
-      implements KafkaEvidence {
+  record Duplicate(int key, Observation first, Observation second) implements KafkaEvidence {
     @Override
     public String summary() {
-      return "message %d of key %d was sent once, but is at both offset %d and offset %d"
-          .formatted(first.message(), key, first.offset(), second.offset());
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(first.toString(), second.toString());
+      return "message %d of key %d was sent once, but has offset %d at %s and offset %d at %s"
+          .formatted(
+              first.message(), key, first.offset(), first.node(), second.offset(), second.node());
     }
 
     @Override
     public List<Operation> operations() {
-      return concat(List.of(send), concat(first.operations(), second.operations()));
+      return operationsOf(second, first);
     }
 
     @Override
@@ -68,19 +71,19 @@ sealed interface KafkaEvidence extends Evidence {
   /** A poll returned a message that no client sent to that key. */
   record NeverSent(PolledBatch poll, int message) implements KafkaEvidence {
     @Override
-    public String summary() {
-      return "a poll returned message %d for key %d, but no client sent that message to that key"
-          .formatted(message, poll.key());
+    public int key() {
+      return poll.key();
     }
 
     @Override
-    public List<String> details() {
-      return List.of(poll.toString());
+    public String summary() {
+      return "%s returned message %d, which no client sent to that key"
+          .formatted(describe(poll), message);
     }
 
     @Override
     public List<Operation> operations() {
-      return poll.operations();
+      return Evidence.distinct(poll.operation());
     }
 
     @Override
@@ -94,13 +97,8 @@ sealed interface KafkaEvidence extends Evidence {
       implements KafkaEvidence {
     @Override
     public String summary() {
-      return "a poll returned message %d of key %d before a client sent that message at %.3f s"
-          .formatted(message, key, send.invokedAtNanos() / 1e9);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(poll.toString(), send.toString());
+      return "%s's poll of key %d returned message %d before a client sent that message"
+          .formatted(poll.node(), key, message);
     }
 
     @Override
@@ -125,45 +123,50 @@ sealed interface KafkaEvidence extends Evidence {
       PolledBatch poll, Predecessor predecessor, long previousOffset, long offset)
       implements KafkaEvidence {
     @Override
+    public int key() {
+      return poll.key();
+    }
+
+    @Override
     public String summary() {
       String contradiction =
           switch (predecessor) {
             case REQUESTED_OFFSET ->
-                "although the client requested offsets from " + (previousOffset + 1);
+                ", although the client requested offsets from " + (previousOffset + 1);
             case PREVIOUS_POLL ->
-                "although the client's previous poll ended at offset " + previousOffset;
-            case SAME_POLL -> "after offset " + previousOffset + " in the same reply";
+                ", although the client's previous poll ended at offset " + previousOffset;
+            case SAME_POLL -> " after offset " + previousOffset + " in the same reply";
           };
-      return "a poll of key %d returned offset %d %s".formatted(poll.key(), offset, contradiction);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(poll.toString());
+      return "%s returned offset %d%s".formatted(describe(poll), offset, contradiction);
     }
 
     @Override
     public List<Operation> operations() {
-      return poll.operations();
+      return Evidence.distinct(poll.operation());
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(offset);
     }
   }
 
   /** A poll continued at {@code nextOffset} without returning a message that lies before it. */
   record PollSkip(PolledBatch poll, Observation skipped, long nextOffset) implements KafkaEvidence {
     @Override
-    public String summary() {
-      return "a poll of key %d skipped message %d at offset %d and continued at offset %d"
-          .formatted(poll.key(), skipped.message(), skipped.offset(), nextOffset);
+    public int key() {
+      return poll.key();
     }
 
     @Override
-    public List<String> details() {
-      return List.of(poll.toString(), skipped.toString());
+    public String summary() {
+      return "%s skipped message %d at offset %d and continued at offset %d"
+          .formatted(describe(poll), skipped.message(), skipped.offset(), nextOffset);
     }
 
     @Override
     public List<Operation> operations() {
-      return concat(poll.operations(), skipped.operations());
+      return Evidence.distinct(poll.operation(), skipped.send(), skipped.operation());
     }
 
     @Override
@@ -173,21 +176,16 @@ sealed interface KafkaEvidence extends Evidence {
   }
 
   /** A node refused a send with a definite error, but a poll returned the message. */
-  record RefusedButPolled(int key, Operation send, Observation polled) implements KafkaEvidence {
+  record RefusedButPolled(int key, Observation polled) implements KafkaEvidence {
     @Override
     public String summary() {
-      return "the send of message %d to key %d was refused, but a poll returned it at offset %d"
-          .formatted(polled.message(), key, polled.offset());
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(send.toString(), polled.toString());
+      return "%s's poll of key %d returned message %d, although %s refused its send"
+          .formatted(polled.node(), key, polled.message(), polled.send().node());
     }
 
     @Override
     public List<Operation> operations() {
-      return concat(List.of(send), polled.operations());
+      return Evidence.distinct(polled.operation(), polled.send());
     }
 
     @Override
@@ -201,39 +199,45 @@ sealed interface KafkaEvidence extends Evidence {
       implements KafkaEvidence {
     @Override
     public String summary() {
-      return "a client sent message %d and then message %d to key %d, but they got offsets %d and %d"
-          .formatted(earlier.message(), later.message(), key, earlier.offset(), later.offset());
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(earlier.toString(), later.toString());
+      return "a client of %s sent message %d and then message %d to key %d, but they got offsets %d and %d"
+          .formatted(
+              later.send().node(),
+              earlier.message(),
+              later.message(),
+              key,
+              earlier.offset(),
+              later.offset());
     }
 
     @Override
     public List<Operation> operations() {
-      return concat(later.operations(), earlier.operations());
+      return operationsOf(later, earlier);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(later.offset());
     }
   }
 
-  /** No poll returned an acknowledged message, although polls reached or passed its offset. */
-  record LostWrite(int key, LogEntry entry, Operation send, long highestPolledOffset)
+  /**
+   * No poll returned an acknowledged message, although polls reached or passed its offset.
+   *
+   * @param poll the last poll that went across the message's offset, or else the last of all polls
+   */
+  record LostWrite(
+      int key, LogEntry entry, Operation send, @Nullable Operation poll, long highestPolledOffset)
       implements KafkaEvidence {
     @Override
     public String summary() {
-      return ("message %d of key %d was acknowledged at offset %d, but no successful poll returned it,"
-              + " although polls reached offset %d")
-          .formatted(entry.message(), key, entry.offset(), highestPolledOffset);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(send.toString());
+      return describeUnpolled(key, entry, send)
+          + ", although polls reached offset "
+          + highestPolledOffset;
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(send);
+      return Evidence.distinct(poll, send);
     }
 
     @Override
@@ -242,22 +246,21 @@ sealed interface KafkaEvidence extends Evidence {
     }
   }
 
-  /** No poll returned an acknowledged message, nor any message with a higher offset. */
-  record Unseen(int key, LogEntry entry, Operation send) implements KafkaEvidence {
+  /**
+   * No poll returned an acknowledged message, nor any message with a higher offset.
+   *
+   * @param lastPoll null if no poll succeeded
+   */
+  record Unseen(int key, LogEntry entry, Operation send, @Nullable Operation lastPoll)
+      implements KafkaEvidence {
     @Override
     public String summary() {
-      return "message %d of key %d was acknowledged at offset %d, but no successful poll returned it"
-          .formatted(entry.message(), key, entry.offset());
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(send.toString());
+      return describeUnpolled(key, entry, send);
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(send);
+      return Evidence.distinct(lastPoll, send);
     }
 
     @Override
@@ -271,26 +274,34 @@ sealed interface KafkaEvidence extends Evidence {
    *
    * @param reachedOffset the highest offset that those polls returned, or null if they returned no
    *     message of the key
+   * @param next the first message after that offset, or null if no client sent any of those
+   *     messages
    * @param end the operation that had revealed the log's highest offset before the final polls
    */
-  record Unreached(int thread, @Nullable Long reachedOffset, KnownOffset end)
+  record Unreached(
+      Operation lastPoll, @Nullable Long reachedOffset, @Nullable Observation next, KnownOffset end)
       implements KafkaEvidence {
     @Override
-    public String summary() {
-      String progress =
-          reachedOffset == null ? "returned no message" : "stopped at offset " + reachedOffset;
-      return "the log of key %d extends to offset %d, but the final polls of client thread %d %s"
-          .formatted(end.key(), end.offset(), thread, progress);
+    public int key() {
+      return end.key();
     }
 
     @Override
-    public List<String> details() {
-      return List.of(end.operation().toString());
+    public String summary() {
+      String progress =
+          reachedOffset == null ? "got no message" : "stopped at offset " + reachedOffset;
+      return "a client's final polls of key %d at %s %s, but %s had shown that the log extends to offset %d"
+          .formatted(key(), lastPoll.node(), progress, end.operation().node(), end.offset());
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(end.operation());
+      return Evidence.distinct(lastPoll, next == null ? null : next.send(), end.operation());
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return next == null ? OptionalLong.empty() : OptionalLong.of(next.message());
     }
   }
 
@@ -313,24 +324,40 @@ sealed interface KafkaEvidence extends Evidence {
     public List<Operation> operations() {
       return List.of(listing);
     }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(listed);
+    }
   }
 
   /**
    * A node listed a lower committed offset than the same node had listed or acknowledged before.
    *
    * @param listed the listed offset, or null if the reply has no offset for the key
+   * @param earlier the poll that committed {@code confirmed}, or the listing that showed it
    */
-  record CommitWentBack(Operation listing, int key, @Nullable Long listed, long confirmedBefore)
+  record CommitWentBack(
+      Operation listing,
+      int key,
+      @Nullable Long listed,
+      long confirmed,
+      @Nullable Operation earlier)
       implements KafkaEvidence {
     @Override
     public String summary() {
-      return "%s, but had already listed or acknowledged offset %d"
-          .formatted(describeListing(listing, key, listed), confirmedBefore);
+      return "%s, although it had already acknowledged or listed offset %d"
+          .formatted(describeListing(listing, key, listed), confirmed);
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(listing);
+      return Evidence.distinct(listing, earlier);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(confirmed);
     }
   }
 
@@ -339,18 +366,29 @@ sealed interface KafkaEvidence extends Evidence {
    * acknowledged.
    *
    * @param listed the listed offset, or null if the reply has no offset for the key
+   * @param commit the poll that committed {@code acknowledged}
    */
-  record LostCommit(Operation listing, int key, @Nullable Long listed, long acknowledged)
+  record LostCommit(
+      Operation listing,
+      int key,
+      @Nullable Long listed,
+      long acknowledged,
+      @Nullable Operation commit)
       implements KafkaEvidence {
     @Override
     public String summary() {
-      return "%s, but a commit of offset %d had been acknowledged"
+      return "%s at the end, although a commit of offset %d had been acknowledged"
           .formatted(describeListing(listing, key, listed), acknowledged);
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(listing);
+      return Evidence.distinct(listing, commit);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(acknowledged);
     }
   }
 
@@ -364,30 +402,33 @@ sealed interface KafkaEvidence extends Evidence {
     }
 
     @Override
-    public List<String> details() {
-      return List.of(skipped.toString());
-    }
-
-    @Override
     public List<Operation> operations() {
-      return concat(List.of(listing), skipped.operations());
+      return Evidence.distinct(listing, skipped.send(), skipped.operation());
     }
 
     @Override
     public OptionalLong subjectValue() {
-      return OptionalLong.of(skipped.message());
+      return OptionalLong.of(listed);
     }
+  }
+
+  private static String describe(PolledBatch poll) {
+    return "%s's poll of key %d".formatted(poll.node(), poll.key());
+  }
+
+  private static String describeUnpolled(int key, LogEntry entry, Operation send) {
+    return "%s acknowledged message %d of key %d at offset %d, but no successful poll returned it"
+        .formatted(send.node(), entry.message(), key, entry.offset());
   }
 
   /** Describes one key of a reply to {@code list_committed_offsets}, which may have hundreds. */
   private static String describeListing(Operation listing, int key, @Nullable Long listed) {
     String offset = listed == null ? "no committed offset" : "committed offset " + listed;
-    return "%s listed %s for key %d at %.3f s"
-        .formatted(listing.node(), offset, key, listing.completedAtNanos() / 1e9);
+    return "%s listed %s for key %d".formatted(listing.node(), offset, key);
   }
 
-  /** Joins two lists of operations, omitting repetitions. */
-  private static List<Operation> concat(List<Operation> first, List<Operation> second) {
-    return Stream.concat(first.stream(), second.stream()).distinct().toList();
+  /** Returns the operations that received two replies, and then the sends of their messages. */
+  private static List<Operation> operationsOf(Observation wrong, Observation other) {
+    return Evidence.distinct(wrong.operation(), other.operation(), wrong.send(), other.send());
   }
 }

@@ -5,16 +5,16 @@ import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Send;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.SendOk;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Queue;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of a run, indexed for the checks, with the logs reconstructed from its replies.
@@ -30,13 +30,18 @@ final class KafkaHistory {
   private final List<Operation> assignsAndPolls = new ArrayList<>();
   private final List<Operation> offsetListings = new ArrayList<>();
   private final List<KnownOffset> knownOffsets = new ArrayList<>();
-  private final Map<Integer, Operation> lastPollByThread = new HashMap<>();
   private final List<PolledBatch> uncommittedBatches = new ArrayList<>();
-  private final Set<Integer> finalThreads = new TreeSet<>();
+  private final Map<Integer, Operation> lastFinalOperationByThread = new TreeMap<>();
+  private @Nullable Operation lastPoll;
   private long acknowledgedSendCount;
 
   /** The successful poll operation that received each reply with messages, by the reply's index. */
   private final Map<Integer, Operation> pollByReplyIndex = new HashMap<>();
+
+  /**
+   * The poll operations of each process that failed at their commit, in the order of invocation.
+   */
+  private final Map<Integer, Queue<Operation>> failedCommitsByProcess = new HashMap<>();
 
   /** The polled batches that Maelstrom's history contains, in the order of invocation. */
   private final List<PolledBatch> maelstromBatches = new ArrayList<>();
@@ -69,9 +74,9 @@ final class KafkaHistory {
 
     List<PolledBatch> allBatches = new ArrayList<>();
     for (PollReply reply : pollReplies) {
-      allBatches.addAll(PolledBatch.split(reply, pollByReplyIndex.get(reply.index())));
+      allBatches.addAll(PolledBatch.split(reply, takeOperationOf(reply)));
     }
-    allBatches.stream().filter(poll -> poll.operation() == null).forEach(uncommittedBatches::add);
+    allBatches.stream().filter(poll -> !poll.isCommitted()).forEach(uncommittedBatches::add);
 
     IntStream sentKeys = sends.stream().mapToInt(KafkaHistory::keyOf);
     IntStream polledKeys = allBatches.stream().mapToInt(PolledBatch::key);
@@ -79,6 +84,16 @@ final class KafkaHistory {
     logs = reconstructLogs(keyCount, sends, allBatches);
     boolean maelstromSeesAll = maelstromBatches.size() == allBatches.size();
     maelstromLogs = maelstromSeesAll ? logs : reconstructLogs(keyCount, sends, maelstromBatches);
+  }
+
+  /** Returns the operation that received a reply. Call this once for each reply, in their order. */
+  private @Nullable Operation takeOperationOf(PollReply reply) {
+    Operation committed = pollByReplyIndex.get(reply.index());
+    return committed != null ? committed : failedCommitsOf(reply.process()).poll();
+  }
+
+  private Queue<Operation> failedCommitsOf(int process) {
+    return failedCommitsByProcess.computeIfAbsent(process, unused -> new ArrayDeque<>());
   }
 
   private void index(Operation operation) {
@@ -89,12 +104,14 @@ final class KafkaHistory {
     } else if (operation.isOk() && operation.request() instanceof Assign) {
       assignsAndSends.add(operation);
       assignsAndPolls.add(operation);
+    } else if (operation.failedRequestType().equals("commit_offsets")) {
+      failedCommitsOf(operation.process()).add(operation);
     }
     if (operation.result() instanceof OffsetListing) {
       offsetListings.add(operation);
     }
     if (operation.isFinal() && operation.isOfMaelstrom()) {
-      finalThreads.add(operation.thread());
+      lastFinalOperationByThread.put(operation.thread(), operation);
     }
   }
 
@@ -109,7 +126,7 @@ final class KafkaHistory {
 
   private void indexPoll(Operation operation, PollReply reply) {
     assignsAndPolls.add(operation);
-    lastPollByThread.put(operation.thread(), operation);
+    lastPoll = operation;
     for (PolledBatch poll : PolledBatch.split(reply, operation)) {
       pollByReplyIndex.put(reply.index(), operation);
       knownOffsets.add(new KnownOffset(operation, poll.key(), poll.batch().highestOffset()));
@@ -148,9 +165,9 @@ final class KafkaHistory {
     return assignsAndSends;
   }
 
-  /** Returns the client threads that performed final operations other than probes. */
-  Set<Integer> finalThreads() {
-    return finalThreads;
+  /** Returns the last final operation, other than a probe, of each client thread that has one. */
+  Map<Integer, Operation> lastFinalOperationByThread() {
+    return lastFinalOperationByThread;
   }
 
   /** Returns the successful assignments and polls in the order of invocation. */
@@ -194,13 +211,8 @@ final class KafkaHistory {
     return maelstromLogs.get(key);
   }
 
-  /** Returns the successful poll that was invoked last, by any client. */
-  Optional<Operation> lastPoll() {
-    return lastPollByThread.values().stream().max(Comparator.comparingInt(Operation::invocation));
-  }
-
-  /** Returns the last successful poll of a client thread. */
-  Optional<Operation> lastPollOf(int thread) {
-    return Optional.ofNullable(lastPollByThread.get(thread));
+  /** Returns the successful poll that was invoked last, or null if no poll succeeded. */
+  @Nullable Operation lastPoll() {
+    return lastPoll;
   }
 }

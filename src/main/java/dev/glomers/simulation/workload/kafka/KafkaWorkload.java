@@ -274,8 +274,8 @@ public final class KafkaWorkload implements Workload {
   }
 
   /** Records the progress of a client process whose poll and commit have both succeeded. */
-  void recordCommittedPoll(int process, PollReply reply) {
-    int thread = process % context.test().clients();
+  void recordCommittedPoll(PollReply reply) {
+    int thread = reply.process() % context.test().clients();
     FinalPolls finalPolls = finalPollsByThread.get(thread);
     for (Batch batch : reply.batches()) {
       highestOffsets.merge(batch.key(), batch.highestOffset(), Math::max);

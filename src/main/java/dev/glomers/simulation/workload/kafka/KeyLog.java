@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyLog {
   private final int key;
+  private final List<PolledBatch> polls;
 
   /** Every message sent to this key, whatever the outcome, in the order of the sends. */
   private final Map<Integer, SentMessage> sentByMessage = new LinkedHashMap<>();
@@ -55,6 +56,7 @@ final class KeyLog {
   /** Reconstructs a key's log from the sends to that key and the batches polled from that key. */
   KeyLog(int key, List<Operation> sends, List<PolledBatch> polls) {
     this.key = key;
+    this.polls = polls;
     sends.forEach(this::addSend);
     polls.forEach(this::addPoll);
     Set<Long> occupiedOffsets = new HashSet<>();
@@ -87,9 +89,9 @@ final class KeyLog {
         sent.firstReply = poll.reply();
       }
       if (sent.observation == null) {
-        sent.observation = new Observation.Polled(entry, poll);
+        sent.observation = new Observation.Polled(entry, sent.send, poll);
       } else if (sent.observation.offset() != entry.offset()) {
-        duplicates.putIfAbsent(entry, new Observation.Polled(entry, poll));
+        duplicates.putIfAbsent(entry, new Observation.Polled(entry, sent.send, poll));
       }
     }
   }
@@ -168,6 +170,15 @@ final class KeyLog {
       }
     }
     return highest;
+  }
+
+  /** Returns the last poll that began at or before an offset, and reached or passed it. */
+  Optional<Operation> lastPollAcross(long offset) {
+    return polls.stream()
+        .filter(
+            poll -> poll.batch().fromOffset() <= offset && offset <= poll.batch().highestOffset())
+        .reduce((earlier, later) -> later)
+        .map(PolledBatch::operation);
   }
 
   /** Returns the first message whose offset lies strictly between two offsets, if there is one. */

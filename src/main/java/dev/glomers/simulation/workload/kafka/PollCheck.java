@@ -2,7 +2,6 @@ package dev.glomers.simulation.workload.kafka;
 
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.KafkaEvidence.Predecessor;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
@@ -94,11 +93,6 @@ record PollCheck(KafkaHistory history, Findings findings) {
         history.maelstromLog(poll.key()).firstBetween(previousOffset, offset);
     Observation skipped = inMaelstromsGap.orElse(inGap.get());
     String kind = kind("poll-skip", predecessor);
-    Operation operation = poll.operation();
-    if (operation != null && skipped instanceof Observation.Acknowledged acknowledged) {
-      findings.addClue(
-          new Clue(kind, acknowledged.send(), operation, poll.key(), skipped.message()));
-    }
     boolean maelstromMisses = !maelstromCompares(poll, predecessor) || inMaelstromsGap.isEmpty();
     findings.add(kind, maelstromMisses, new KafkaEvidence.PollSkip(poll, skipped, offset));
   }

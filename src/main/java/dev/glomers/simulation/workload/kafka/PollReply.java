@@ -10,11 +10,13 @@ import java.util.stream.Stream;
  * A node's reply to a {@code poll} request.
  *
  * @param index the number of replies with messages that all clients had received before this reply
+ * @param process the client that received the reply
  * @param node the node that replied
  * @param batches the returned messages, one batch for each key that has any
  * @param emptyKeys the keys that the reply lists without messages
  */
-record PollReply(int index, String node, List<Batch> batches, List<Integer> emptyKeys) {
+record PollReply(
+    int index, int process, String node, List<Batch> batches, List<Integer> emptyKeys) {
   /**
    * The messages that one poll returned for one key.
    *
@@ -38,7 +40,7 @@ record PollReply(int index, String node, List<Batch> batches, List<Integer> empt
   }
 
   /** Creates a reply from the batches of all keys that a {@code poll_ok} lists, empty or not. */
-  static PollReply of(int index, String node, List<Batch> allBatches) {
+  static PollReply of(int index, int process, String node, List<Batch> allBatches) {
     List<Batch> batches = new ArrayList<>();
     List<Integer> emptyKeys = new ArrayList<>();
     for (Batch batch : allBatches) {
@@ -48,7 +50,7 @@ record PollReply(int index, String node, List<Batch> batches, List<Integer> empt
         batches.add(batch);
       }
     }
-    return new PollReply(index, node, batches, emptyKeys);
+    return new PollReply(index, process, node, batches, emptyKeys);
   }
 
   /**

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * the returned messages. If the commit fails, the operation fails, and the history has no record of
  * the messages. The checker judges the reply nevertheless.
  *
- * @param operation the successful poll operation, or null if the commit failed
+ * @param operation the poll operation, or null if it was still waiting for its commit when the run
+ *     ended
  */
 record PolledBatch(PollReply reply, Batch batch, @Nullable Operation operation) {
   /** Splits a reply into one batch for each key that has messages. */
@@ -29,23 +30,17 @@ record PolledBatch(PollReply reply, Batch batch, @Nullable Operation operation) 
     return batch.key();
   }
 
+  String node() {
+    return reply.node();
+  }
+
+  /** Returns whether the commit after the poll succeeded, and with it the operation. */
+  boolean isCommitted() {
+    return operation != null && operation.isOk();
+  }
+
   /** Returns whether Maelstrom would record these messages in its history and so check them. */
   boolean isVisibleToMaelstrom() {
-    return operation != null && operation.isOfMaelstrom();
-  }
-
-  /** Returns a list with the poll operation, or an empty list if the commit failed. */
-  List<Operation> operations() {
-    return operation == null ? List.of() : List.of(operation);
-  }
-
-  @Override
-  public String toString() {
-    String circumstance =
-        operation == null
-            ? "by a client whose commit then failed"
-            : "at %.3f s".formatted(operation.invokedAtNanos() / 1e9);
-    return "%s was polled for key %d from offset %d %s, and returned the [offset, message] pairs %s"
-        .formatted(reply.node(), key(), batch.fromOffset(), circumstance, batch.entries());
+    return operation != null && operation.isOk() && operation.isOfMaelstrom();
   }
 }

@@ -41,7 +41,7 @@ record SendCheck(KafkaHistory history, Findings findings) {
           continue;
         }
         if (operation.outcome() == Outcome.FAIL) {
-          reportRefusedSend(send.key(), operation, observation.get());
+          reportRefusedSend(send.key(), observation.get());
         } else {
           checkOrder(send.key(), observation.get(), earlierSends);
         }
@@ -49,9 +49,9 @@ record SendCheck(KafkaHistory history, Findings findings) {
     }
   }
 
-  private void reportRefusedSend(int key, Operation send, Observation polled) {
+  private void reportRefusedSend(int key, Observation polled) {
     boolean maelstromMisses = !history.maelstromLog(key).wasPolled(polled.message());
-    findings.add("G1a", maelstromMisses, new KafkaEvidence.RefusedButPolled(key, send, polled));
+    findings.add("G1a", maelstromMisses, new KafkaEvidence.RefusedButPolled(key, polled));
   }
 
   /** Compares a message with the same client's previous message, and then remembers it instead. */

@@ -8,7 +8,6 @@ import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
@@ -20,6 +19,7 @@ import dev.glomers.simulation.workload.linkv.LinKvWorkload.Write;
 import dev.glomers.simulation.workload.linkv.Linearizer.GaveUp;
 import dev.glomers.simulation.workload.linkv.Linearizer.NotLinearizable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinKvChecker implements Checker {
   private final Findings findings = new Findings(Set.of("nonlinearizable"));
+  private final Map<Integer, List<Operation>> refusedByKey = new HashMap<>();
 
   @Override
   public Findings check(History history, EndState endState) {
@@ -53,6 +54,9 @@ final class LinKvChecker implements Checker {
       List<RegisterOperation> operations =
           operationsByKey.computeIfAbsent(key, unused -> new ArrayList<>());
       toRegisterOperation(operation).ifPresent(operations::add);
+      if (operation.isRefused()) {
+        refusedByKey.computeIfAbsent(key, unused -> new ArrayList<>()).add(operation);
+      }
     }
     operationsByKey.forEach(this::checkKey);
     findings.addFigure("keys", operationsByKey.size());
@@ -95,10 +99,11 @@ final class LinKvChecker implements Checker {
       findings.addPrediction(MaelstromVerdict.UNKNOWN);
       findings.skip(new SkippedCheck.SearchTooLarge(key, gaveUp.limit(), gaveUp.quantity()));
     } else if (result instanceof NotLinearizable violation) {
-      Linearizer.Result withoutRefusals =
-          Linearizer.check(operations.stream().filter(operation -> !isRefusal(operation)).toList());
+      List<RegisterOperation> accepted =
+          operations.stream().filter(operation -> !isRefusal(operation)).toList();
+      Linearizer.Result withoutRefusals = Linearizer.check(accepted);
       if (withoutRefusals instanceof NotLinearizable violationWithoutRefusals) {
-        report("nonlinearizable", key, violationWithoutRefusals, operations);
+        report("nonlinearizable", key, violationWithoutRefusals, accepted);
       } else {
         report("nonlinearizable-refusal", key, violation, operations);
       }
@@ -122,16 +127,17 @@ final class LinKvChecker implements Checker {
       Json value = configuration.value();
       Operation writer = configuration.writer() == null ? null : configuration.writer().operation();
       possibleValues.putIfAbsent(value, new Version(value, writer));
-      if (writer != null) {
-        findings.addClue(new Clue(kind, writer, unexplained, key, value.as(Integer.class)));
-      }
     }
     Version observed =
         observedValue(violation.operation())
             .map(value -> new Version(value, lastWriter(value, unexplained, operations)))
             .orElse(null);
+    List<Operation> refused = refusedByKey.getOrDefault(key, List.of());
+    Version refusedWrite = RefusedWriteSearch.find(violation, operations, refused).orElse(null);
     findings.add(
-        kind, new LinKvEvidence(key, unexplained, List.copyOf(possibleValues.values()), observed));
+        kind,
+        new LinKvEvidence(
+            key, unexplained, List.copyOf(possibleValues.values()), observed, refusedWrite));
   }
 
   /** Returns the value that an operation found in the register, if its reply determines one. */

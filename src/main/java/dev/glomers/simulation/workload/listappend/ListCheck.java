@@ -2,7 +2,6 @@ package dev.glomers.simulation.workload.listappend;
 
 import dev.glomers.simulation.workload.ConsistencyModels;
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.listappend.ListEvidence.DirtyUpdate;
 import dev.glomers.simulation.workload.listappend.ListEvidence.DuplicateElement;
@@ -109,7 +108,9 @@ final class ListCheck {
     Set<Integer> seen = new HashSet<>();
     for (int element : read.access().values()) {
       if (!seen.add(element)) {
-        findings.add("duplicate-elements", new DuplicateElement(read, element));
+        Write append = transactions.writeOf(read.key(), element);
+        Operation writer = append == null ? null : append.writer().operation();
+        findings.add("duplicate-elements", new DuplicateElement(read, element, writer));
         return;
       }
     }
@@ -132,10 +133,7 @@ final class ListCheck {
     for (KeyAccess access : writer.accesses()) {
       Read lastRead = reads.last(access.key());
       if (access.isWrite() && lastRead != null && isLost(writer, access.value(), lastRead)) {
-        Operation operation = writer.operation();
-        findings.add(
-            new Clue("lost-append", operation, lastRead.operation(), access.key(), access.value()),
-            new LostAppend(operation, access.value(), lastRead));
+        findings.add("lost-append", new LostAppend(writer.operation(), access.value(), lastRead));
       }
     }
   }

@@ -2,10 +2,12 @@ package dev.glomers.simulation.workload.listappend;
 
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.OperationText;
 import dev.glomers.simulation.workload.transaction.Read;
 import dev.glomers.simulation.workload.transaction.ReadEvidence;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /** The evidence records for the anomalies that {@link ListCheck} finds. */
 final class ListEvidence {
@@ -15,8 +17,8 @@ final class ListEvidence {
   record UnexpectedList(Read read, List<Integer> expected) implements ReadEvidence {
     @Override
     public String summary() {
-      return "%s, but the earlier reads and appends of the same transaction require %s"
-          .formatted(read, expected);
+      return "%s, but the same transaction's earlier reads and appends require %s"
+          .formatted(read, OperationText.quote(expected));
     }
   }
 
@@ -29,11 +31,21 @@ final class ListEvidence {
     }
   }
 
-  /** A read contains an element more than once, although each element is appended only once. */
-  record DuplicateElement(Read read, int element) implements ReadEvidence {
+  /**
+   * A read contains an element more than once, although each element is appended only once.
+   *
+   * @param writer null if no transaction appended the element
+   */
+  record DuplicateElement(Read read, int element, @Nullable Operation writer)
+      implements ReadEvidence {
     @Override
     public String summary() {
       return "%s, in which %d occurs more than once".formatted(read, element);
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return Evidence.distinct(read.operation(), writer);
     }
 
     @Override
@@ -46,13 +58,8 @@ final class ListEvidence {
   record IncompatibleOrder(Read read, Read longest) implements ReadEvidence {
     @Override
     public String summary() {
-      return "%s, but %s; lists only grow at the end, so one must be a prefix of the other"
-          .formatted(read, longest);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of("one read: " + read.operation(), "the other read: " + longest.operation());
+      return "%s, which is not a prefix of the %s that %s returned"
+          .formatted(read, OperationText.quote(longest.result()), longest.operation().node());
     }
 
     @Override
@@ -62,26 +69,11 @@ final class ListEvidence {
   }
 
   /** The last read of a key lacks an element whose append had been acknowledged before the read. */
-  record LostAppend(Operation writer, int element, Read lastRead) implements Evidence {
+  record LostAppend(Operation writer, int value, Read read) implements ReadEvidence.WithWriter {
     @Override
     public String summary() {
-      return "%s acknowledged the append of %d to key %d, but later %s"
-          .formatted(writer.node(), element, lastRead.key(), lastRead);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of("the append: " + writer, "the last read: " + lastRead.operation());
-    }
-
-    @Override
-    public List<Operation> operations() {
-      return List.of(writer, lastRead.operation());
-    }
-
-    @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(element);
+      return "%s acknowledged the append of %d to key %d, but %s's later read lacks it"
+          .formatted(writer.node(), value, read.key(), read.operation().node());
     }
   }
 
@@ -90,18 +82,23 @@ final class ListEvidence {
       implements Evidence {
     @Override
     public String summary() {
-      return "%s committed an append to key %d after element %d, whose transaction had aborted"
-          .formatted(committed.node(), key, abortedElement);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of("the committed append: " + committed, "the aborted append: " + aborted);
+      return "%s committed an append to key %d after element %d, whose transaction %s refused"
+          .formatted(committed.node(), key, abortedElement, aborted.node());
     }
 
     @Override
     public List<Operation> operations() {
       return List.of(committed, aborted);
+    }
+
+    @Override
+    public OptionalLong subjectKey() {
+      return OptionalLong.of(key);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(abortedElement);
     }
   }
 }

@@ -3,7 +3,6 @@ package dev.glomers.simulation.workload.rwregister;
 import static dev.glomers.simulation.workload.transaction.KeyAccess.NO_VALUE;
 
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.rwregister.RegisterEvidence.FracturedRead;
 import dev.glomers.simulation.workload.rwregister.RegisterEvidence.StaleRead;
 import dev.glomers.simulation.workload.transaction.CycleCheck;
@@ -209,23 +208,18 @@ final class CausalCheck {
     for (Write write : missed) {
       if (readsFrom(reader, write.writer())) {
         findings.add(
-            clue("fractured-read", write, read),
-            new FracturedRead(read, write.value(), write.writer().operation()));
+            "fractured-read", new FracturedRead(read, write.value(), write.writer().operation()));
         return;
       }
     }
     int session = sessions.sessionOf(reader);
-    boolean missedOwnWrite =
-        missed.stream().anyMatch(write -> sessions.sessionOf(write.writer()) == session);
-    Write example = missed.get(missed.size() - 1);
+    List<Write> own =
+        missed.stream().filter(write -> sessions.sessionOf(write.writer()) == session).toList();
+    List<Write> examples = own.isEmpty() ? missed : own;
+    Write example = examples.get(examples.size() - 1);
     findings.add(
-        clue(missedOwnWrite ? "read-your-writes" : "causal", example, read),
+        own.isEmpty() ? "causal" : "read-your-writes",
         new StaleRead(read, example.value(), example.writer().operation()));
-  }
-
-  private static Clue clue(String kind, Write missed, Read read) {
-    return new Clue(
-        kind, missed.writer().operation(), read.operation(), missed.key(), missed.value());
   }
 
   /** Returns whether any read of {@code reader} returned a value that {@code writer} wrote. */

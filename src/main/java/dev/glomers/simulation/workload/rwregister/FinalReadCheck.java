@@ -2,7 +2,6 @@ package dev.glomers.simulation.workload.rwregister;
 
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.rwregister.RegisterEvidence.Diverged;
 import dev.glomers.simulation.workload.rwregister.RegisterEvidence.LostWrite;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the final reads, which clients make after the faults have ended and the nodes have had
@@ -80,7 +80,7 @@ final class FinalReadCheck {
     for (Map<Integer, Read> readsByValue : finalReadsByKey.values()) {
       List<Read> reads = List.copyOf(readsByValue.values());
       if (reads.size() > 1) {
-        reportDivergence(reads);
+        reportDivergence(reads.get(0), reads.get(1));
       } else {
         checkIsNewest(reads.get(0));
       }
@@ -105,21 +105,35 @@ final class FinalReadCheck {
     }
   }
 
-  private void reportDivergence(List<Read> reads) {
-    // Either node could be the one that is behind, so the diagnosis gets a clue for each.
-    addClue(reads.get(0), reads.get(1));
-    addClue(reads.get(1), reads.get(0));
-    findings.add("diverged", new Diverged(reads));
+  private void reportDivergence(Read first, Read second) {
+    boolean isFirstBehind = seemsOlder(first, second);
+    Read behind = isFirstBehind ? first : second;
+    Read ahead = isFirstBehind ? second : first;
+    findings.add("diverged", new Diverged(behind, ahead, writerOf(ahead), writerOf(behind)));
   }
 
-  /** Adds the clue that the value which one final read returned did not reach the other read. */
-  private void addClue(Read read, Read otherRead) {
-    Write write = transactions.writeOf(read.key(), read.access().value());
-    if (write != null) {
-      Operation writer = write.writer().operation();
-      findings.addClue(
-          new Clue("diverged", writer, otherRead.operation(), read.key(), write.value()));
+  /**
+   * Returns whether one read returned an older version than another. Where that is unknown, the
+   * version whose transaction began earlier counts as the older one.
+   */
+  private boolean seemsOlder(Read read, Read other) {
+    Write write = writeOf(read);
+    Write otherWrite = writeOf(other);
+    if (write == null || otherWrite == null) {
+      return write == null;
     }
+    return causalCheck.isOlder(write.value(), otherWrite)
+        || (!causalCheck.isOlder(otherWrite.value(), write)
+            && write.writer().id() < otherWrite.writer().id());
+  }
+
+  private @Nullable Write writeOf(Read read) {
+    return transactions.writeOf(read.key(), read.access().value());
+  }
+
+  private @Nullable Operation writerOf(Read read) {
+    Write write = writeOf(read);
+    return write == null ? null : write.writer().operation();
   }
 
   private void checkIsNewest(Read finalRead) {
@@ -130,10 +144,8 @@ final class FinalReadCheck {
         continue;
       }
       if (causalCheck.isOlder(finalValue, write)) {
-        Operation writer = write.writer().operation();
         findings.add(
-            new Clue("lost-write", writer, finalRead.operation(), key, write.value()),
-            new LostWrite(writer, write.value(), finalRead));
+            "lost-write", new LostWrite(write.writer().operation(), write.value(), finalRead));
       } else {
         dependencies.addWriteOrder(key, write.value(), finalValue);
       }

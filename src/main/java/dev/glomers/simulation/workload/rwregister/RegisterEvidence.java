@@ -8,7 +8,7 @@ import dev.glomers.simulation.workload.transaction.Read;
 import dev.glomers.simulation.workload.transaction.ReadEvidence;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The evidence records for the anomalies that show in a history of transactions on registers. */
 final class RegisterEvidence {
@@ -22,29 +22,30 @@ final class RegisterEvidence {
           .formatted(
               read, previous.isWrite() ? "written" : "read", Datatype.REGISTER.valueOf(previous));
     }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return previous.values().isEmpty() ? OptionalLong.empty() : OptionalLong.of(previous.value());
+    }
   }
 
   /** A transaction saw one write of another transaction, but missed a second write of it. */
-  record FracturedRead(Read read, int missedValue, Operation writer)
-      implements ReadEvidence.WithWriter {
+  record FracturedRead(Read read, int value, Operation writer) implements ReadEvidence.WithWriter {
     @Override
     public String summary() {
-      return ("%s and missed the newer value %d,"
-              + " although the reader saw another write of the transaction that wrote %d")
-          .formatted(read, missedValue, missedValue);
+      return "%s and missed the newer value %d, but saw another write of that transaction of %s"
+          .formatted(read, value, writer.node());
     }
   }
 
   /** A read returned an older version than a write that causally precedes the read. */
-  record StaleRead(Read read, int missedValue, Operation writer)
-      implements ReadEvidence.WithWriter {
+  record StaleRead(Read read, int value, Operation writer) implements ReadEvidence.WithWriter {
     @Override
     public String summary() {
       return writer.process() == read.operation().process()
-          ? "%s, but the same client had already written the newer value %d"
-              .formatted(read, missedValue)
-          : "%s, but the write of the newer value %d causally precedes that read"
-              .formatted(read, missedValue);
+          ? "%s, but the same client had already written the newer value %d".formatted(read, value)
+          : "%s, but %s's write of the newer value %d causally precedes that read"
+              .formatted(read, writer.node(), value);
     }
   }
 
@@ -63,8 +64,8 @@ final class RegisterEvidence {
     }
 
     @Override
-    public List<String> details() {
-      return writers.stream().map(Operation::toString).toList();
+    public OptionalLong subjectKey() {
+      return OptionalLong.of(key);
     }
 
     @Override
@@ -74,45 +75,41 @@ final class RegisterEvidence {
   }
 
   /**
-   * The nodes returned different values for one key at the end of the run.
+   * Two nodes returned different values for one key at the end of the run.
    *
-   * @param finalReads one read for each of the values
+   * @param read the final read whose version seems to be the older one
+   * @param otherWriter the transaction that wrote the value of {@code otherRead}, or null if none
+   *     did
+   * @param writer the same for {@code read}
    */
-  record Diverged(List<Read> finalReads) implements Evidence {
+  record Diverged(
+      Read read, Read otherRead, @Nullable Operation otherWriter, @Nullable Operation writer)
+      implements ReadEvidence {
     @Override
     public String summary() {
-      return "the nodes disagree at the end of the run: "
-          + finalReads.stream().map(Read::toString).collect(Collectors.joining(", "));
+      return "the final reads disagree: %s, but %s returned %s"
+          .formatted(read, otherRead.operation().node(), otherRead.result());
     }
 
     @Override
     public List<Operation> operations() {
-      return finalReads.stream().map(Read::operation).toList();
-    }
-  }
-
-  /** The reads at the end of the run returned an older version than an acknowledged write. */
-  record LostWrite(Operation writer, int value, Read finalRead) implements Evidence {
-    @Override
-    public String summary() {
-      return ("%s acknowledged the write of %d to key %d,"
-              + " but the final reads show an older state: %s")
-          .formatted(writer.node(), value, finalRead.key(), finalRead);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of("the write: " + writer);
-    }
-
-    @Override
-    public List<Operation> operations() {
-      return List.of(writer, finalRead.operation());
+      return Evidence.distinct(read.operation(), otherWriter, otherRead.operation(), writer);
     }
 
     @Override
     public OptionalLong subjectValue() {
-      return OptionalLong.of(value);
+      return otherWriter == null
+          ? OptionalLong.empty()
+          : OptionalLong.of(otherRead.access().value());
+    }
+  }
+
+  /** The reads at the end of the run returned an older version than an acknowledged write. */
+  record LostWrite(Operation writer, int value, Read read) implements ReadEvidence.WithWriter {
+    @Override
+    public String summary() {
+      return "%s acknowledged the write of %d to key %d, but %s's final read returned the older %s"
+          .formatted(writer.node(), value, read.key(), read.operation().node(), read.result());
     }
   }
 }

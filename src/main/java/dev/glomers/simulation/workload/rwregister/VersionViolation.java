@@ -15,6 +15,13 @@ sealed interface VersionViolation extends Evidence {
   /** Returns the kind of the anomaly that this evidence proves. */
   String kind();
 
+  int key();
+
+  @Override
+  default OptionalLong subjectKey() {
+    return OptionalLong.of(key());
+  }
+
   @Override
   default List<Operation> operations() {
     return List.of();

@@ -8,7 +8,6 @@ import dev.glomers.simulation.workload.Checker;
 import dev.glomers.simulation.workload.EndState;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.History;
-import dev.glomers.simulation.workload.History.Clue;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
@@ -99,9 +98,7 @@ final class SetChecker implements Checker {
 
   private void reportAbsence(String kind, ElementHistory element, Operation read) {
     Operation knownBy = Objects.requireNonNull(element.knownBy());
-    findings.add(
-        new Clue(kind, element.add(), read, element.element()),
-        new SetEvidence.Absent(element.element(), knownBy, read, element.lastPresent()));
+    findings.add(kind, new SetEvidence.Absent(element.element(), element.add(), knownBy, read));
   }
 
   /** Finds {@code phantom}, {@code duplicate} and {@code refused} in one read. */
@@ -118,7 +115,8 @@ final class SetChecker implements Checker {
     }
     Integer duplicate = result.firstDuplicate();
     if (duplicate != null) {
-      findings.add("duplicate", new SetEvidence.Duplicate(duplicate, read));
+      Operation add = history.addOf(duplicate).orElse(null);
+      findings.add("duplicate", new SetEvidence.Duplicate(duplicate, read, add));
     }
     BitSet refused = intersection(result.elements(), refusedElements);
     if (!refused.isEmpty()) {
@@ -150,16 +148,9 @@ final class SetChecker implements Checker {
 
   private void reportVanished(
       int[] elements, Operation previousRead, Operation read, SetHistory history) {
-    // The diagnosis starts from the first of these elements that a client really added.
     for (int element : elements) {
-      Optional<Operation> add = history.addOf(element);
-      if (add.isPresent()) {
-        findings.addClue(new Clue("went-back", add.get(), read, element));
-        break;
-      }
-    }
-    for (int element : elements) {
-      findings.add("went-back", new SetEvidence.WentBack(element, previousRead, read));
+      Operation add = history.addOf(element).orElse(null);
+      findings.add("went-back", new SetEvidence.WentBack(element, add, previousRead, read));
     }
   }
 
@@ -178,11 +169,12 @@ final class SetChecker implements Checker {
         .ifPresent(this::noteSlowest);
   }
 
-  /** Gives the diagnosis the element that took longest to reach all nodes. */
+  /** Records the element that took longest to reach all nodes. */
   private void noteSlowest(ElementHistory slowest) {
     Operation lastAbsent = slowest.lastAbsent();
     if (lastAbsent != null) {
-      findings.addClue(new Clue(Clue.SLOWEST, slowest.add(), lastAbsent, slowest.element()));
+      findings.setSlowestValue(
+          new SetEvidence.Slowest(slowest.element(), slowest.add(), lastAbsent));
     }
   }
 

@@ -1,44 +1,46 @@
 package dev.glomers.simulation.workload.set;
 
+import static dev.glomers.simulation.workload.OperationText.endTime;
+
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.OperationText;
 import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The evidence for the anomalies that {@link SetChecker} finds. */
-sealed interface SetEvidence extends Evidence {
+/** The evidence for the findings of {@link SetChecker}. */
+final class SetEvidence {
+  private SetEvidence() {}
+
+  /** Evidence about one element of the set. */
+  private interface OfElement extends Evidence {
+    int element();
+
+    @Override
+    default OptionalLong subjectValue() {
+      return OptionalLong.of(element());
+    }
+  }
+
   /**
    * A read lacks an element that is known to be in the set: {@code lost} or {@code missing}.
    *
    * @param knownBy the acknowledged add or the read that first proved the element to be in the set
-   * @param read the read that lacks the element
-   * @param lastPresent the last read that returned the element, or null if no read did
    */
-  record Absent(int element, Operation knownBy, Operation read, @Nullable Operation lastPresent)
-      implements SetEvidence {
+  record Absent(int element, Operation add, Operation knownBy, Operation read)
+      implements OfElement {
     @Override
     public String summary() {
-      return "%d was in the set when %s, but was missing when %s".formatted(element, knownBy, read);
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of(
-          lastPresent == null
-              ? "no read ever returned " + element
-              : "%d was last returned when %s".formatted(element, lastPresent));
+      String verb = knownBy.equals(add) ? "acknowledged" : "returned";
+      return "%s's read at %s lacks %d, which %s %s at %s"
+          .formatted(read.node(), endTime(read), element, knownBy.node(), verb, endTime(knownBy));
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(knownBy, read);
-    }
-
-    @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(element);
+      return Evidence.distinct(read, add, knownBy);
     }
   }
 
@@ -47,36 +49,25 @@ sealed interface SetEvidence extends Evidence {
    *
    * @param laterAdd the add of that integer that began after the read, or null if there is none
    */
-  record Phantom(int element, Operation read, @Nullable Operation laterAdd) implements SetEvidence {
+  record Phantom(int element, Operation read, @Nullable Operation laterAdd) implements OfElement {
     @Override
     public String summary() {
-      return "%d was returned when %s, but no client had added it".formatted(element, read);
-    }
-
-    @Override
-    public List<String> details() {
-      return laterAdd == null
-          ? List.of()
-          : List.of("%d was added only later: %s".formatted(element, laterAdd));
+      return "%s's read returned %d, which no client had added".formatted(read.node(), element)
+          + (laterAdd == null ? "" : " yet");
     }
 
     @Override
     public List<Operation> operations() {
-      return laterAdd == null ? List.of(read) : List.of(read, laterAdd);
-    }
-
-    @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(element);
+      return Evidence.distinct(read, laterAdd);
     }
   }
 
   /** A read returned a value of a form that clients never add, such as a string. */
-  record InvalidValue(Json value, Operation read) implements SetEvidence {
+  record InvalidValue(Json value, Operation read) implements Evidence {
     @Override
     public String summary() {
-      return "%s was returned when %s, but clients add only integers, counting up from 0"
-          .formatted(value, read);
+      return "%s's read returned %s, but clients add only integers, counting up from 0"
+          .formatted(read.node(), OperationText.quote(value));
     }
 
     @Override
@@ -85,58 +76,68 @@ sealed interface SetEvidence extends Evidence {
     }
   }
 
-  /** A read returned the same element twice. */
-  record Duplicate(int element, Operation read) implements SetEvidence {
+  /** A read returned the same element twice. The add is null if no client added the element. */
+  record Duplicate(int element, Operation read, @Nullable Operation add) implements OfElement {
     @Override
     public String summary() {
-      return "%d was returned twice when %s".formatted(element, read);
+      return "%s's read returned %d twice".formatted(read.node(), element);
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(read);
-    }
-
-    @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(element);
+      return Evidence.distinct(read, add);
     }
   }
 
   /** A read returned an element whose add had failed with a definite error. */
-  record Refused(int element, Operation read, Operation add) implements SetEvidence {
+  record Refused(int element, Operation read, Operation add) implements OfElement {
     @Override
     public String summary() {
-      return "%d was returned when %s, although %s".formatted(element, read, add);
+      return "%s's read returned %d, although %s refused to add it"
+          .formatted(read.node(), element, add.node());
     }
 
     @Override
     public List<Operation> operations() {
       return List.of(read, add);
     }
-
-    @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(element);
-    }
   }
 
-  /** A read lacks an element that the same client's previous read had returned. */
-  record WentBack(int element, Operation previousRead, Operation read) implements SetEvidence {
+  /**
+   * A read lacks an element that the same client's previous read had returned.
+   *
+   * @param add null if no client added the element
+   */
+  record WentBack(int element, @Nullable Operation add, Operation previousRead, Operation read)
+      implements OfElement {
     @Override
     public String summary() {
-      return "a client received %d when %s, but no longer when %s"
-          .formatted(element, previousRead, read);
+      return "%s's read at %s lacks %d, which the same client's previous read had returned"
+          .formatted(read.node(), endTime(read), element);
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(read, previousRead);
+      return Evidence.distinct(read, add, previousRead);
+    }
+  }
+
+  /**
+   * The element that took longest to reach all nodes. This is not an anomaly.
+   *
+   * @param read the last read that lacked the element
+   */
+  record Slowest(int element, Operation add, Operation read) implements OfElement {
+    @Override
+    public String summary() {
+      long millis = (read.invokedAtNanos() - add.invokedAtNanos()) / 1_000_000;
+      return "%d was the slowest value: %s still lacked it %d ms after it was sent"
+          .formatted(element, read.node(), millis);
     }
 
     @Override
-    public OptionalLong subjectValue() {
-      return OptionalLong.of(element);
+    public List<Operation> operations() {
+      return List.of(read, add);
     }
   }
 }

@@ -4,6 +4,7 @@ import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Evidence that transactions depend on each other in a cycle, so that no serial order explains
@@ -24,10 +25,9 @@ public record Cycle(List<Step> steps) implements Evidence {
       return switch (type) {
         case WW -> "%s wrote key %d before %s did (ww)".formatted(first, key, second);
         case WR -> "%s wrote the value that %s read from key %d (wr)".formatted(first, second, key);
-        case RW ->
-            "%s read key %d and did not see the write of %s (rw)".formatted(first, key, second);
+        case RW -> "%s read key %d and missed the write of %s (rw)".formatted(first, key, second);
         case SESSION ->
-            "the same client sent %s before %s (session order)".formatted(first, second);
+            "%s preceded %s in the same client (session order)".formatted(first, second);
         case REAL_TIME -> "%s completed before %s began (real time)".formatted(first, second);
       };
     }
@@ -55,12 +55,13 @@ public record Cycle(List<Step> steps) implements Evidence {
 
   @Override
   public String summary() {
-    return ("%d transactions form a cycle in which each must come before the next,"
-            + " so no order explains them")
+    return "no serial order explains %d transactions, because each must precede the next"
         .formatted(steps.size());
   }
 
-  /** Returns one line for each step, which shows its first transaction and explains the edge. */
+  /**
+   * Returns one line for each step, which identifies its first transaction and explains the edge.
+   */
   @Override
   public List<String> details() {
     List<String> lines = new ArrayList<>();
@@ -68,7 +69,9 @@ public record Cycle(List<Step> steps) implements Evidence {
       Step step = steps.get(i);
       String label = "T" + (i + 1);
       String nextLabel = "T" + ((i + 1) % steps.size() + 1);
-      lines.add("%s: %s; %s".formatted(label, step.from(), step.explain(label, nextLabel)));
+      Operation from = step.from();
+      String sent = "%s at %.3f s".formatted(from.node(), from.invokedAtNanos() / 1e9);
+      lines.add(step.explain("%s (%s)".formatted(label, sent), nextLabel));
     }
     return lines;
   }
@@ -76,5 +79,12 @@ public record Cycle(List<Step> steps) implements Evidence {
   @Override
   public List<Operation> operations() {
     return steps.stream().map(Step::from).toList();
+  }
+
+  @Override
+  public OptionalLong subjectKey() {
+    int[] keys =
+        steps.stream().mapToInt(Step::key).filter(key -> key != Edge.NO_KEY).distinct().toArray();
+    return keys.length == 1 ? OptionalLong.of(keys[0]) : OptionalLong.empty();
   }
 }

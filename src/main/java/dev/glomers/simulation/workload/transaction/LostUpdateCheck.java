@@ -3,10 +3,12 @@ package dev.glomers.simulation.workload.transaction;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.OperationText;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * Finds {@code lost-update}: two committed transactions read the same version of a key, and both
@@ -16,22 +18,25 @@ public final class LostUpdateCheck {
   private LostUpdateCheck() {}
 
   /** Evidence that the transactions of two reads with the same result both went on to write. */
-  public record LostUpdate(Read first, Read second) implements Evidence {
+  record LostUpdate(Read first, Read second) implements Evidence {
     @Override
     public String summary() {
-      return ("two transactions read %s from key %d and then wrote to it;"
-              + " neither saw the other's write")
-          .formatted(first.result(), first.key());
-    }
-
-    @Override
-    public List<String> details() {
-      return List.of("the first: " + first.operation(), "the second: " + second.operation());
+      return "transactions at %s and %s both read %s from key %d and then wrote to it"
+          .formatted(
+              first.operation().node(),
+              second.operation().node(),
+              OperationText.quote(first.result()),
+              first.key());
     }
 
     @Override
     public List<Operation> operations() {
-      return List.of(first.operation(), second.operation());
+      return List.of(second.operation(), first.operation());
+    }
+
+    @Override
+    public OptionalLong subjectKey() {
+      return OptionalLong.of(first.key());
     }
   }
 

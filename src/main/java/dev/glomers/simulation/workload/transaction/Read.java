@@ -1,6 +1,7 @@
 package dev.glomers.simulation.workload.transaction;
 
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.OperationText;
 import org.jspecify.annotations.Nullable;
 
 /** A completed read of one key, together with the client operation that contained it. */
@@ -17,6 +18,7 @@ public record Read(Operation operation, KeyAccess access) {
   /** Returns a clause such as {@code n1 returned [3, 4] for key 7}. */
   @Override
   public String toString() {
-    return "%s returned %s for key %d".formatted(operation.node(), result(), key());
+    return "%s returned %s for key %d"
+        .formatted(operation.node(), OperationText.quote(result()), key());
   }
 }

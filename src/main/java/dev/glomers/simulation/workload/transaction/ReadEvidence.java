@@ -16,8 +16,8 @@ public interface ReadEvidence extends Evidence {
   }
 
   @Override
-  default List<String> details() {
-    return List.of("the read: " + read().operation());
+  default OptionalLong subjectKey() {
+    return OptionalLong.of(read().key());
   }
 
   /** Evidence against a read that also involves the write of another transaction. */
@@ -25,14 +25,17 @@ public interface ReadEvidence extends Evidence {
     /** Returns the other transaction, whose write the read wrongly saw or missed. */
     Operation writer();
 
+    /** Returns the value of that write. */
+    int value();
+
     @Override
     default List<Operation> operations() {
       return List.of(read().operation(), writer());
     }
 
     @Override
-    default List<String> details() {
-      return List.of("the read: " + read().operation(), "the write: " + writer());
+    default OptionalLong subjectValue() {
+      return OptionalLong.of(value());
     }
   }
 
@@ -53,8 +56,8 @@ public interface ReadEvidence extends Evidence {
   record AbortedRead(Read read, int value, Operation writer) implements WithWriter {
     @Override
     public String summary() {
-      return "%s, but the transaction that wrote %d aborted, so its writes must not be visible"
-          .formatted(read, value);
+      return "%s, but %s refused the transaction that wrote %d"
+          .formatted(read, writer.node(), value);
     }
   }
 
@@ -62,8 +65,8 @@ public interface ReadEvidence extends Evidence {
   record IntermediateRead(Read read, int value, Operation writer) implements WithWriter {
     @Override
     public String summary() {
-      return "%s, an intermediate state: the transaction that wrote %d then wrote to that key again"
-          .formatted(read, value);
+      return "%s, but the transaction that wrote %d at %s then wrote to that key again"
+          .formatted(read, value, writer.node());
     }
   }
 
@@ -72,6 +75,11 @@ public interface ReadEvidence extends Evidence {
     @Override
     public String summary() {
       return "%s, but the same transaction writes %d only after that read".formatted(read, value);
+    }
+
+    @Override
+    public OptionalLong subjectValue() {
+      return OptionalLong.of(value);
     }
   }
 }

@@ -8,7 +8,6 @@ import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.HandmadeHistory;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.kafka.KafkaEvidence.Predecessor;
-import dev.glomers.simulation.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.ListCommitted;
 import dev.glomers.simulation.workload.kafka.KafkaWorkload.Poll;
@@ -222,31 +221,35 @@ class KafkaCheckerTest {
   @Test
   void duplicateEvidenceHasTheSendAndThePollThatContradictsIt() {
     play("0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1");
-    Observation polled = new Observation.Polled(new LogEntry(1, 1), polledBatch(2));
-    assertThat(onlyEvidence())
-        .isEqualTo(new KafkaEvidence.Duplicate(1, operation(0), acknowledged(0), polled));
-    assertThat(onlyEvidence().operations()).containsExactly(operation(0), operation(2));
+    Observation polled = new Observation.Polled(new LogEntry(1, 1), operation(0), polledBatch(2));
+    assertThat(onlyEvidence()).isEqualTo(new KafkaEvidence.Duplicate(1, acknowledged(0), polled));
+    assertThat(onlyEvidence().operations()).containsExactly(operation(2), operation(0));
     assertThat(onlyEvidence().subjectValue()).isEqualTo(OptionalLong.of(1));
   }
 
   @Test
-  void duplicateEvidenceDescribesCommittedAndUncommittedPolls() {
+  void evidenceHasAPollWhoseCommitFailed() {
     play("0 s1=1?; 1 uncommitted p1@0 0=1; 2 p1@1 1=1");
-    assertThat(onlyEvidence().details())
-        .containsExactly(
-            "n1 was polled for key 1 from offset 0 by a client whose commit then failed,"
-                + " and returned the [offset, message] pairs [[0, 1]]",
-            "n2 was polled for key 1 from offset 1 at 0.005 s,"
-                + " and returned the [offset, message] pairs [[1, 1]]");
-    assertThat(onlyEvidence().operations()).containsExactly(operation(0), operation(2));
+    assertThat(onlyEvidence().operations())
+        .containsExactly(operation(2), operation(1), operation(0));
   }
 
   @Test
-  void lostWriteEvidenceHasTheSendAndTheOffsetThatPollsReached() {
-    play("0 s1=1@0; 0 s1=2@1; 1 p1@1 1=2");
-    assertThat(onlyEvidence())
-        .isEqualTo(new KafkaEvidence.LostWrite(1, new LogEntry(0, 1), operation(0), 1));
-    assertThat(onlyEvidence().operations()).containsExactly(operation(0));
+  void lostWriteEvidenceHasThePollThatWentAcrossTheMessage() {
+    play("0 s1=7@0; 0 s1=8@1; 1 p1@0 1=8; 1 p");
+    Evidence lostWrite = firstEvidenceOf("lost-write");
+    assertThat(lostWrite.operations()).containsExactly(operation(2), operation(0));
+    assertThat(lostWrite.subjectKey()).hasValue(1);
+    assertThat(lostWrite.subjectValue()).hasValue(7);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0 l1, commit-went-back", "heal 0 1 2; 1 l1, lost-commit"})
+  void evidenceOfAForgottenCommitHasTheListingAndThePollThatCommitted(String listing, String kind) {
+    play("0 s1=1@5; 0 p1@0 5=1; 0 c1=5; 1 p1@0 5=1; " + listing);
+    Evidence evidence = firstEvidenceOf(kind);
+    assertThat(evidence.operations()).containsExactly(operation(3), operation(1));
+    assertThat(evidence.subjectValue()).hasValue(5);
   }
 
   @Test
@@ -258,10 +261,11 @@ class KafkaCheckerTest {
   }
 
   @Test
-  void unreachedEvidenceHasTheOperationThatRevealedTheEndOfTheLog() {
-    play("0 s1=1@0; 0 s1=2@1; heal 0 1 2; 1 p1@0 0=1; 2 p1@0 0=1 1=2");
-    assertThat(onlyEvidence())
-        .isEqualTo(new KafkaEvidence.Unreached(1, 0L, new KnownOffset(operation(1), 1, 1)));
+  void unreachedEvidenceHasTheLastPollAndTheFirstMessageThatItLacks() {
+    play("0 s1=1@0; 0 s1=2@1; 0 s1=3@2; heal 0 1 2; 1 p1@0 0=1; 2 p1@0 0=1 1=2 2=3");
+    assertThat(onlyEvidence().operations())
+        .containsExactly(operation(3), operation(1), operation(2));
+    assertThat(onlyEvidence().subjectValue()).hasValue(2);
   }
 
   @Test
@@ -276,24 +280,24 @@ class KafkaCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1; 2 p1@0 0=2 | offset 0 of key 1 holds both message 1 and message 2
-          0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1           | message 1 of key 1 was sent once, but is at both offset 0 and offset 1
-          1 p1@0 0=7                                 | a poll returned message 7 for key 1, but no client sent that message to that key
-          1 p1@0 0=7; 0 s1=7@0                       | a poll returned message 7 of key 1 before a client sent that message at 0.003 s
-          0 s1=1@0; 1 p1@1 0=1                       | a poll of key 1 returned offset 0 although the client requested offsets from 1
-          0 s1=1@0; 1 p1@0 0=1; 1 p1@1 0=1           | a poll of key 1 returned offset 0 although the client's previous poll ended at offset 0
-          0 s1=1@0; 1 p1@0 0=1 0=1                   | a poll of key 1 returned offset 0 after offset 0 in the same reply
-          0 s1=7@0; 0 s1=8@1; 1 p1@0 1=8; 2 p1@0 0=7 | a poll of key 1 skipped message 7 at offset 0 and continued at offset 1
-          0 s1=7!; 1 p1@0 0=7                        | the send of message 7 to key 1 was refused, but a poll returned it at offset 0
-          0 s1=7@1; 0 s1=8@0                         | a client sent message 7 and then message 8 to key 1, but they got offsets 1 and 0
-          0 s1=7@0; 0 s1=8@1; 1 p1@1 1=8             | message 7 of key 1 was acknowledged at offset 0, but no successful poll returned it, although polls reached offset 1
-          0 s1=7@0; heal 0 1 2                       | message 7 of key 1 was acknowledged at offset 0, but no successful poll returned it
-          0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p      | the log of key 1 extends to offset 0, but the final polls of client thread 2 returned no message
-          0 l1=1                                     | n0 listed committed offset 1 for key 1 at 0.002 s, but no client had tried to commit any offset
-          0 c1=1; 0 l1=2                             | n0 listed committed offset 2 for key 1 at 0.002 s, but no client had tried to commit an offset above 1
-          0 c1=1; 0 l1=0                             | n0 listed committed offset 0 for key 1 at 0.002 s, but had already listed or acknowledged offset 1
-          0 c1=1; heal 0 1 2; 1 l1                   | n1 listed no committed offset for key 1 at 0.002 s, but a commit of offset 1 had been acknowledged
-          0 s1=1@0; 1 c1=0; 2 a1=0                   | n2 listed committed offset 0 for key 1 at 0.004 s, but no poll had returned message 1 at offset 0 yet
+          0 s1=1@0; 2 s1=2@0; 1 p1@0 0=1; 2 p1@0 0=2 | offset 0 of key 1 holds message 1 at n0 and message 2 at n2
+          0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1           | message 1 of key 1 was sent once, but has offset 0 at n0 and offset 1 at n2
+          1 p1@0 0=7                                 | n1's poll of key 1 returned message 7, which no client sent to that key
+          1 p1@0 0=7; 0 s1=7@0                       | n1's poll of key 1 returned message 7 before a client sent that message
+          0 s1=1@0; 1 p1@1 0=1                       | n1's poll of key 1 returned offset 0, although the client requested offsets from 1
+          0 s1=1@0; 1 p1@0 0=1; 1 p1@1 0=1           | n1's poll of key 1 returned offset 0, although the client's previous poll ended at offset 0
+          0 s1=1@0; 1 p1@0 0=1 0=1                   | n1's poll of key 1 returned offset 0 after offset 0 in the same reply
+          0 s1=7@0; 0 s1=8@1; 1 p1@0 1=8; 2 p1@0 0=7 | n1's poll of key 1 skipped message 7 at offset 0 and continued at offset 1
+          0 s1=7!; 1 p1@0 0=7                        | n1's poll of key 1 returned message 7, although n0 refused its send
+          0 s1=7@1; 0 s1=8@0                         | a client of n0 sent message 7 and then message 8 to key 1, but they got offsets 1 and 0
+          0 s1=7@0; 0 s1=8@1; 1 p1@1 1=8             | n0 acknowledged message 7 of key 1 at offset 0, but no successful poll returned it, although polls reached offset 1
+          0 s1=7@0; heal 0 1 2                       | n0 acknowledged message 7 of key 1 at offset 0, but no successful poll returned it
+          0 s1=1@0; 1 p1@0 0=1; heal 0 1 2; 2 p      | a client's final polls of key 1 at n2 got no message, but n0 had shown that the log extends to offset 0
+          0 l1=1                                     | n0 listed committed offset 1 for key 1, but no client had tried to commit any offset
+          0 c1=1; 0 l1=2                             | n0 listed committed offset 2 for key 1, but no client had tried to commit an offset above 1
+          0 c1=1; 0 l1=0                             | n0 listed committed offset 0 for key 1, although it had already acknowledged or listed offset 1
+          0 c1=1; heal 0 1 2; 1 l1                   | n1 listed no committed offset for key 1 at the end, although a commit of offset 1 had been acknowledged
+          0 s1=1@0; 1 c1=0; 2 a1=0                   | n2 listed committed offset 0 for key 1, but no poll had returned message 1 at offset 0 yet
           """)
   void anomalySummaryNamesTheKeyMessagesAndOffsetsInvolved(String steps, String summary) {
     play(steps);
@@ -308,6 +312,14 @@ class KafkaCheckerTest {
     List<Anomaly> anomalies = history.check(checker()).anomalies();
     assertThat(anomalies).hasSize(1);
     return anomalies.get(0).evidence();
+  }
+
+  private Evidence firstEvidenceOf(String kind) {
+    return history.check(checker()).anomalies().stream()
+        .filter(anomaly -> anomaly.kind().equals(kind))
+        .findFirst()
+        .orElseThrow()
+        .evidence();
   }
 
   private Operation operation(int index) {
@@ -348,6 +360,7 @@ class KafkaCheckerTest {
     if (first.equals("uncommitted")) {
       receivePollReply(process, tokens.subList(1, tokens.size()));
       history.timeOut(process, new Poll());
+      operation(history.history().operations().size() - 1).markFailedRequest("commit_offsets");
       return;
     }
     String argument = first.substring(1);
@@ -395,7 +408,7 @@ class KafkaCheckerTest {
         batches.get(batches.size() - 1).entries().add(entry);
       }
     }
-    PollReply reply = PollReply.of(pollReplies.size(), nodeOf(process), batches);
+    PollReply reply = PollReply.of(pollReplies.size(), process, nodeOf(process), batches);
     if (!reply.batches().isEmpty()) {
       pollReplies.add(reply);
     }

@@ -42,7 +42,7 @@ class KafkaOperationsTest {
   private void recordPoll(int key, long... offsets) {
     List<LogEntry> entries =
         LongStream.of(offsets).mapToObj(offset -> new LogEntry(offset, 1)).toList();
-    workload.recordCommittedPoll(0, PollReply.of(0, "n0", List.of(new Batch(key, 0, entries))));
+    workload.recordCommittedPoll(PollReply.of(0, 0, "n0", List.of(new Batch(key, 0, entries))));
   }
 
   /** Draws operations without advancing the clock, so that at most one of them is a crash. */
@@ -168,7 +168,7 @@ class KafkaOperationsTest {
     messages.put("1", List.of(List.of(3L, 9), List.of(5L, 10)));
     messages.put("2", List.of());
     Batch batch = new Batch(1, 0, List.of(new LogEntry(3, 9), new LogEntry(5, 10)));
-    PollReply reply = PollReply.of(0, "n0", List.of(new Batch(2, 0, List.of()), batch));
+    PollReply reply = PollReply.of(0, 0, "n0", List.of(new Batch(2, 0, List.of()), batch));
     assertThat(new Poll().completionValue(reply))
         .isEqualTo(List.of(Arrays.asList(newKeyword("poll"), messages)));
     assertThat(reply).hasToString("{key 1: [[3, 9], [5, 10]]}");

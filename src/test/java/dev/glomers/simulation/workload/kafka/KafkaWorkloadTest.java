@@ -124,11 +124,12 @@ class KafkaWorkloadTest {
             KafkaEvidence.Duplicate.class,
             duplicate -> {
               assertThat(duplicate.first())
-                  .isEqualTo(new Observation.Acknowledged(new LogEntry(3, 3), duplicate.send()));
+                  .isEqualTo(
+                      new Observation.Acknowledged(new LogEntry(3, 3), duplicate.first().send()));
               assertThat(duplicate.second().entry()).isEqualTo(new LogEntry(2, 3));
               assertThat(duplicate.operations())
                   .map(Operation::name)
-                  .containsExactly("send", "poll");
+                  .containsExactly("poll", "send");
             });
   }
 

@@ -85,28 +85,46 @@ class LinKvCheckerTest {
   void evidenceOfAnInventedValueHasNoWriterForThatValue() {
     play("0 w3; 1 r4");
     assertThat(onlyEvidence())
-        .isEqualTo(new LinKvEvidence(1, operation(1), List.of(version(3, 0)), neverWritten(4)));
-    assertThat(onlyEvidence().details())
-        .containsExactly(
-            "the key could hold 3 because " + operation(0), "no other operation had written 4");
+        .isEqualTo(
+            new LinKvEvidence(1, operation(1), List.of(version(3, 0)), neverWritten(4), null));
+    assertThat(onlyEvidence().summary())
+        .isEqualTo("n1's read of key 1 returned 4, but the key could only be 3 then");
   }
 
   @Test
   void evidenceOfAStaleReadHasTheWriteOfTheStaleValue() {
     play("0 w3; 0 w4; 1 r3");
     assertThat(onlyEvidence())
-        .isEqualTo(new LinKvEvidence(1, operation(2), List.of(version(4, 1)), version(3, 0)));
-    assertThat(onlyEvidence().details())
-        .endsWith("the last write of 3 that may precede it: " + operation(0));
+        .isEqualTo(new LinKvEvidence(1, operation(2), List.of(version(4, 1)), version(3, 0), null));
+    assertThat(onlyEvidence().operations())
+        .containsExactly(operation(2), operation(0), operation(1));
+    assertThat(onlyEvidence().subjectKey()).hasValue(1);
+    assertThat(onlyEvidence().subjectValue()).hasValue(4);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0 w3; 2 w4!; 1 r4, write", "0 w3; 2 c1>4!; 1 r4, cas"})
+  void evidenceNamesARefusedOperationThatWouldExplainTheResult(String steps, String type) {
+    play(steps);
     assertThat(onlyEvidence().operations())
         .containsExactly(operation(2), operation(1), operation(0));
+    assertThat(onlyEvidence().subjectValue()).hasValue(4);
+    assertThat(onlyEvidence().summary())
+        .endsWith("unless a %s that n2 refused took effect".formatted(type));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0 w3; 2 w5!; 1 r4", "2 w4!; 0 w3; 1 r4"})
+  void evidenceOmitsARefusedWriteOfAnotherValueOrBeforeTheLastWrite(String steps) {
+    play(steps);
+    assertThat(onlyEvidence().operations()).hasSize(2).noneMatch(Operation::isRefused);
   }
 
   @Test
   void evidenceOfAStaleReadHasTheLastOfSeveralWritesOfTheStaleValue() {
     play("0 w3; 0 w3; 0 w4; 0 r3");
     assertThat(onlyEvidence())
-        .isEqualTo(new LinKvEvidence(1, operation(3), List.of(version(4, 2)), version(3, 1)));
+        .isEqualTo(new LinKvEvidence(1, operation(3), List.of(version(4, 2)), version(3, 1), null));
   }
 
   @Test
@@ -114,8 +132,8 @@ class LinKvCheckerTest {
     play("0 r3; 0 w3");
     Version absent = new Version(RegisterOperation.ABSENT, null);
     assertThat(onlyEvidence())
-        .isEqualTo(new LinKvEvidence(1, operation(0), List.of(absent), neverWritten(3)));
-    assertThat(onlyEvidence().summary()).contains("key 1 could only have been absent");
+        .isEqualTo(new LinKvEvidence(1, operation(0), List.of(absent), neverWritten(3), null));
+    assertThat(onlyEvidence().summary()).contains("the key could only be absent");
   }
 
   @ParameterizedTest
@@ -123,7 +141,7 @@ class LinKvCheckerTest {
   void evidenceOfAWrongRefusalHasNoObservedValue(String steps) {
     play(steps);
     assertThat(onlyEvidence())
-        .isEqualTo(new LinKvEvidence(1, operation(1), List.of(version(3, 0)), null));
+        .isEqualTo(new LinKvEvidence(1, operation(1), List.of(version(3, 0)), null, null));
   }
 
   @Test

@@ -38,7 +38,7 @@ class ListAppendWorkloadTest {
             anomaly ->
                 anomaly.kind().equals("lost-append")
                     && anomaly.evidence() instanceof LostAppend lost
-                    && lost.element() == 9
-                    && lost.lastRead().access().values().size() == 8);
+                    && lost.value() == 9
+                    && lost.read().access().values().size() == 8);
   }
 }

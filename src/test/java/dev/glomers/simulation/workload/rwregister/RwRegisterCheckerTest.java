@@ -1,7 +1,6 @@
 package dev.glomers.simulation.workload.rwregister;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
@@ -224,11 +223,15 @@ class RwRegisterCheckerTest {
   }
 
   @Test
-  void divergenceEvidenceHasAFinalReadForEachValue() {
-    play("0 w1=1; heal 0 1 2; 1 r1; 2 r1=1");
-    assertThat(onlyEvidence(Diverged.class).finalReads())
-        .extracting(read -> read.operation().node(), Read::key, Read::result)
-        .containsExactly(tuple("n1", 1, null), tuple("n2", 1, 1));
+  void divergenceEvidenceBeginsWithTheReadThatIsBehindAndTheWriteThatItLacks() {
+    play("0 w1=1; 0 w1=2; heal 0 1 2; 1 r1=2; 2 r1=1");
+    Diverged diverged = onlyEvidence(Diverged.class);
+    assertThat(diverged.operations())
+        .containsExactly(operation(3), operation(1), operation(2), operation(0));
+    assertThat(diverged.subjectKey()).hasValue(1);
+    assertThat(diverged.subjectValue()).hasValue(2);
+    assertThat(diverged.summary())
+        .isEqualTo("the final reads disagree: n2 returned 1 for key 1, but n1 returned 2");
   }
 
   @Test

@@ -173,22 +173,20 @@ class SetCheckerTest {
   }
 
   @Test
-  void lostEvidenceHasTheAddAndTheLastReadsWithAndWithoutTheElement() {
-    play("0 +0; 1 =0; 2 =; heal 0 1 2");
-    assertThat(onlyEvidence())
-        .isEqualTo(new SetEvidence.Absent(0, operation(0), operation(2), operation(1)));
+  void lostEvidenceHasTheReadThatLacksTheElementAndTheAdd() {
+    play("0 +7; heal 0 1 2; 1 =");
+    assertThat(onlyEvidence().operations()).containsExactly(operation(1), operation(0));
+    assertThat(onlyEvidence().subjectValue()).hasValue(7);
     assertThat(onlyEvidence().summary())
-        .isEqualTo("0 was in the set when %s, but was missing when %s", operation(0), operation(2));
-    assertThat(onlyEvidence().details())
-        .containsExactly("0 was last returned when " + operation(1));
+        .isEqualTo("n1's read at 0.004 s lacks 7, which n0 acknowledged at 0.002 s");
   }
 
   @Test
-  void lostEvidenceSaysIfNoReadEverReturnedTheElement() {
-    play("0 +7; heal 0 1 2; 1 =");
-    assertThat(onlyEvidence())
-        .isEqualTo(new SetEvidence.Absent(7, operation(0), operation(1), null));
-    assertThat(onlyEvidence().details()).containsExactly("no read ever returned 7");
+  void lostEvidenceHasTheReadThatShowedAnUnacknowledgedElement() {
+    play("0 +7?; 1 =7; heal 0 1 2; 2 =");
+    assertThat(onlyEvidence().operations())
+        .containsExactly(operation(2), operation(0), operation(1));
+    assertThat(onlyEvidence().summary()).endsWith("lacks 7, which n1 returned at 0.004 s");
   }
 
   @Test
@@ -218,14 +216,15 @@ class SetCheckerTest {
   @Test
   void duplicateEvidenceHasTheElementAndTheRead() {
     play("0 +0; 1 =0,0");
-    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.Duplicate(0, operation(1)));
-    assertThat(onlyEvidence().operations()).containsExactly(operation(1));
+    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.Duplicate(0, operation(1), operation(0)));
+    assertThat(onlyEvidence().operations()).containsExactly(operation(1), operation(0));
   }
 
   @Test
   void wentBackEvidenceHasTheVanishedElementAndBothReads() {
     play("0 +0; 0 +5; 1 =5; 1 =0");
-    assertThat(onlyEvidence()).isEqualTo(new SetEvidence.WentBack(5, operation(2), operation(3)));
+    assertThat(onlyEvidence())
+        .isEqualTo(new SetEvidence.WentBack(5, operation(1), operation(2), operation(3)));
   }
 
   private Evidence onlyEvidence() {
