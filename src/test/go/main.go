@@ -5,7 +5,7 @@
 //	glomers simulate 4 --go src/test/go --seeds 20 -- lossy-counter
 //
 // The package avoids large imports, which would slow down every build. The directory "network" has
-// the node that needs them.
+// the node that needs them, and the directory "library" has a node that uses a library.
 package main
 
 import (
@@ -25,6 +25,7 @@ var behaviors = map[string]func(*Node){
 	"durable":        durableBroadcast,
 	"pid-ids":        idsFromProcessID,
 	"optional-tool":  beforeEcho(startProgram),
+	"busy-wait":      busyWait,
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,
@@ -33,6 +34,8 @@ var behaviors = map[string]func(*Node){
 	"panic":         beforeEcho(writeToNilMap),
 	"missing-state": beforeEcho(func() { must(os.ReadFile("never-written.state")) }),
 	"deadlock":      deadlockedBroadcast,
+	"endless-retry": endlessRetry,
+	"origins":       origins,
 
 	// Nodes on which the simulator must not give a verdict
 	"ids-from-tool":  idsFromProgram,

@@ -32,9 +32,14 @@ final class Waits {
     List<String> nodes = new ArrayList<>(dumps.keySet());
     nodes.sort(Comparator.comparing(node -> focus.failingNode().filter(node::equals).isEmpty()));
     for (String node : nodes) {
-      for (Stack stack : dumps.getOrDefault(node, new ThreadDump(List.of())).stacks()) {
+      List<Stack> stacks = dumps.getOrDefault(node, new ThreadDump(List.of())).stacks();
+      boolean hasLockWait =
+          stacks.stream().anyMatch(stack -> waitsForLock(stack) && isSuspect(stack));
+      for (Stack stack : stacks) {
         Place place = new Place(stack.activity(), stack.origin().stack());
-        if (isSuspect(stack) && nodesByPlace.computeIfAbsent(place, unused -> node).equals(node)) {
+        // Any blocked goroutine may hold the lock. One that seems to run is reading stdin.
+        boolean isShown = isSuspect(stack) || (hasLockWait && stack.activity() != Activity.RUNS);
+        if (isShown && nodesByPlace.computeIfAbsent(place, unused -> node).equals(node)) {
           stacksByPlace.computeIfAbsent(place, unused -> new ArrayList<>()).add(stack);
         }
       }
@@ -53,16 +58,29 @@ final class Waits {
           case WAITS_FOR_LOCK, WAITS_TO_SEND, WAITS_ON_NIL_CHANNEL, WAITS_FOR_REPLY ->
               isReplyMissing || focus.gravity() == Gravity.MISSING_DATA;
           case WAITS_TO_RECEIVE, WAITS_FOR_THREADS, WAITS_FOR_STAGE, SLEEPS, RUNS ->
-              isReplyMissing && stack.isHandler();
+              isReplyMissing && stack.isHandler() && !hasReplied(stack);
         };
+  }
+
+  private boolean hasReplied(Stack stack) {
+    return causeOf(stack).flatMap(RecordedMessage::reply).isPresent();
+  }
+
+  private Optional<RecordedMessage> causeOf(Stack stack) {
+    return focus.run().message(stack.origin().causeId());
+  }
+
+  private static boolean waitsForLock(Stack stack) {
+    return stack.activity() == Activity.WAITS_FOR_LOCK;
   }
 
   /** Returns the places, those with the fewest goroutines first: a queue forms behind a culprit. */
   List<Wait> describe() {
     List<Wait> waits = new ArrayList<>();
     stacksByPlace.entrySet().stream()
-        .sorted(Comparator.comparingInt(entry -> entry.getValue().size()))
+        .sorted(Comparator.comparing(entry -> !isSuspect(entry.getValue().get(0))))
         .limit(MAX_PLACES)
+        .sorted(Comparator.comparingInt(entry -> entry.getValue().size()))
         .forEachOrdered(
             entry -> {
               Place place = entry.getKey();
@@ -95,32 +113,57 @@ final class Waits {
   }
 
   /**
-   * Returns the first message whose goroutine waits for a lock, and the last message that its node
-   * sent before that message arrived. A lock does not record its holder, but the code that ran last
-   * is the first suspect.
+   * Returns the first message whose goroutine waits for a lock, and what its node did last before
+   * that wait. A lock does not record its holder, but the code that ran last is the first suspect.
    */
   List<RecordedMessage> messagesBeforeLockWait() {
     Optional<RecordedMessage> firstWaiter =
         stacksByPlace.values().stream()
             .flatMap(List::stream)
-            .filter(stack -> stack.activity() == Activity.WAITS_FOR_LOCK)
-            .flatMap(stack -> focus.run().message(stack.origin().causeId()).stream())
+            .filter(Waits::waitsForLock)
+            .flatMap(stack -> causeOf(stack).stream())
+            .filter(cause -> !cause.type().equals("init") || cause.reply().isEmpty())
             .min(Comparator.comparingLong(RecordedMessage::arrivedNanos));
     if (firstWaiter.isEmpty()) {
       return List.of();
     }
     RecordedMessage waiter = firstWaiter.get();
     List<RecordedMessage> messages = new ArrayList<>(List.of(waiter));
+    Optional<RecordedMessage> lastSent = findLastSentBefore(waiter);
+    lastSent.ifPresent(
+        last -> {
+          messages.addAll(last.exchange());
+          focus.run().causeOf(last).ifPresent(cause -> messages.addAll(cause.exchange()));
+        });
+    // A handler that keeps the lock may have sent nothing.
     focus.run().messages().stream()
-        .takeWhile(message -> !waiter.arrivedBefore(message))
+        .filter(message -> message.dest().equals(waiter.dest()))
+        .filter(message -> message.arrivedNanos() < waiter.arrivedNanos())
+        .max(Comparator.comparingLong(RecordedMessage::arrivedNanos))
+        .filter(received -> lastSent.filter(received::arrivedBefore).isEmpty())
+        .filter(received -> !received.isFromClient() || received.operation().isPresent())
+        .ifPresent(messages::add);
+    return messages;
+  }
+
+  /**
+   * Finds the last message that the waiter's node sent before the waiter arrived, or on behalf of a
+   * request that was already in progress then. The waiter itself is such a request.
+   */
+  private Optional<RecordedMessage> findLastSentBefore(RecordedMessage waiter) {
+    return focus.run().messages().stream()
         .filter(message -> message.src().equals(waiter.dest()))
         .filter(message -> !message.origin().stack().isEmpty())
-        .reduce((earlier, later) -> later)
-        .ifPresent(
-            last -> {
-              messages.addAll(last.exchange());
-              focus.run().causeOf(last).ifPresent(messages::add);
-            });
-    return messages;
+        .filter(message -> !waiter.arrivedBefore(message) || servesEarlierRequest(message, waiter))
+        .reduce((earlier, later) -> later);
+  }
+
+  private boolean servesEarlierRequest(RecordedMessage message, RecordedMessage waiter) {
+    return focus
+        .run()
+        .causeOf(message)
+        .filter(request -> request.arrivedNanos() <= waiter.arrivedNanos())
+        .filter(request -> request.reply().filter(reply -> reply.id() < message.id()).isEmpty())
+        .isPresent();
   }
 }

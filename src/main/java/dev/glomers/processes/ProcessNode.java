@@ -1,6 +1,7 @@
 package dev.glomers.processes;
 
 import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.world.World;
 import java.time.Duration;
 import java.util.List;
@@ -76,7 +77,7 @@ final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
   }
 
   @Override
-  void writeToStdin(long packetId, byte[] line) {
+  void writeToStdin(Packet packet, byte[] line) {
     if (Objects.requireNonNull(child).write(line) > maxUnreadBytes) {
       abortRun(new ProtocolViolation.NotReadingStdin(id(), maxUnreadBytes, lastStderrLines()));
     }

@@ -43,7 +43,7 @@ abstract class ProgramNode extends ServerNode {
   abstract void suspendProgram();
 
   /** Passes the line of a packet, which includes its newline, to the program's stdin. */
-  abstract void writeToStdin(long packetId, byte[] line);
+  abstract void writeToStdin(Packet packet, byte[] line);
 
   /** Returns the beginning of what the program has written to stdout since its last newline. */
   abstract String unterminatedLine();
@@ -122,7 +122,7 @@ abstract class ProgramNode extends ServerNode {
     String line = new String(packet.line(), StandardCharsets.UTF_8);
     // Maelstrom adds the field "id" to the envelope of each message.
     String withId = "{\"id\":" + packet.id() + "," + line.substring(1) + "\n";
-    writeToStdin(packet.id(), withId.getBytes(StandardCharsets.UTF_8));
+    writeToStdin(packet, withId.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Sends the message in a line of stdout, or reports why the line is not a message. */

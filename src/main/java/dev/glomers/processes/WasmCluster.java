@@ -16,6 +16,7 @@ final class WasmCluster {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
   private final EnginePool engines;
+  private final LoopThrottle throttle = new LoopThrottle();
 
   /** The engine of this run, from the first step until the end of the run. */
   private @Nullable Engine engine;
@@ -41,6 +42,10 @@ final class WasmCluster {
 
   WasmModule module() {
     return engines.module();
+  }
+
+  LoopThrottle throttle() {
+    return throttle;
   }
 
   Step.Result step(Step.Request request) {

@@ -7,6 +7,7 @@ import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -32,6 +33,9 @@ final class WasmLimits {
       Pattern.compile(
           "[Nn]ot implemented (on|for) wasip1|Connection refused|unknown time zone"
               + "|executable file not found|failed to spawn thread|not supported on this platform");
+
+  private static final Set<String> FAILED_OPERATION_KINDS =
+      Set.of("availability", "late-answer", "never-ok", "unanswered");
 
   private WasmLimits() {}
 
@@ -117,6 +121,20 @@ final class WasmLimits {
           "the nodes issued an ID twice, but that may be because os.Getpid returns 3 on every node"
               + " after a plain go build. To get a verdict, use --go instead of --bin, or build"
               + " with -gcflags=syscall=-l and without -ldflags=-s.");
+    }
+  }
+
+  /**
+   * Throws if a run may have failed only because the {@link LoopThrottle} has delayed a loop that
+   * was not endless. A delay can make an operation fail, but it excuses no wrong data.
+   */
+  static void checkThrottledLoop(StdoutLine example, List<Anomaly> anomalies) {
+    if (anomalies.stream().allMatch(anomaly -> FAILED_OPERATION_KINDS.contains(anomaly.kind()))) {
+      throw limit(
+          ("the nodes were in a message storm: %s repeated this message to %s over and over"
+                  + " while a client waited: %s. The simulator delayed the repetitions, and that"
+                  + " may be why an operation failed. Sleep before each retry")
+              .formatted(example.src(), example.dest(), StdoutLine.abbreviate(example.body())));
     }
   }
 

@@ -7,12 +7,15 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
+import dev.glomers.simulation.network.Origin;
+import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.World;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
@@ -114,9 +117,10 @@ final class WasmNode extends ProgramNode {
   }
 
   @Override
-  void writeToStdin(long packetId, byte[] line) {
+  void writeToStdin(Packet packet, byte[] line) {
+    cluster.throttle().onReceived(packet);
     if (world.recordsOrigins()) {
-      guest.observations.addInput(packetId);
+      guest.observations.addInput(packet.id());
     }
     guest.newInput.add(line);
     wakeForInput();
@@ -206,10 +210,27 @@ final class WasmNode extends ProgramNode {
   private void onStdoutLine(String text) {
     StdoutLine line = guest.stdout.parse(text);
     cluster.countMessage(line, nowNanos());
-    guest
-        .observations
-        .takeOriginOf(line)
-        .ifPresent(origin -> world.trace().writes(nowNanos(), id(), origin));
+    Optional<Origin> origin = guest.observations.takeOriginOf(line);
+    long delayNanos = cluster.throttle().delayNanos(line, nowNanos());
+    if (delayNanos == 0) {
+      emit(line, origin);
+      return;
+    }
+    int incarnation = startCount();
+    world.clock.after(
+        delayNanos,
+        () -> {
+          if (isAlive() && incarnation == startCount()) {
+            emit(line, origin);
+          }
+        });
+    if (cluster.throttle().hasEndlessLoop(nowNanos())) {
+      world.reportEndlessLoop();
+    }
+  }
+
+  private void emit(StdoutLine line, Optional<Origin> origin) {
+    origin.ifPresent(known -> world.trace().writes(nowNanos(), id(), known));
     handleStdoutLine(line);
   }
 
@@ -241,6 +262,10 @@ final class WasmNode extends ProgramNode {
   public void requireFairRun(String workload, List<Anomaly> anomalies) {
     WasmLimits.checkRefusal(id(), refusal, anomalies.get(0));
     WasmLimits.checkProcessIds(workload, anomalies, cluster.module());
+    cluster
+        .throttle()
+        .messageOfFinishedLoop(nowNanos())
+        .ifPresent(message -> WasmLimits.checkThrottledLoop(message, anomalies));
   }
 
   @Override

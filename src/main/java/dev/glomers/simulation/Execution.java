@@ -2,14 +2,18 @@ package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.fault.Nemesis;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Findings;
 import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.InvariantChecker;
@@ -106,6 +110,20 @@ final class Execution {
     nemesis = new Nemesis(world, servers, test, killableNodes);
     interventions = new InterventionRunner(world, servers, clients);
     healedNodes = Heal.of(test).drawNodes(world.nodeIds(), random.of("core"));
+    world.onEndlessLoop(this::abortUnlessFaultsExplainLoop);
+  }
+
+  /** Ends a run whose nodes are in an endless loop. After a fault, the usual checks decide. */
+  private void abortUnlessFaultsExplainLoop() {
+    if (!nemesis.occurrences().isEmpty() || interventions.appliedAny() || isNetworkSlow()) {
+      return;
+    }
+    for (Operation operation : clients.history().operations()) {
+      if (operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash()) {
+        Evidence evidence = new FailedOperation.InEndlessLoop(operation);
+        throw new Violation(new Anomaly("unanswered", evidence, /* beyondMaelstrom= */ true));
+      }
+    }
   }
 
   /** Makes the run stop once all events up to and including the given time have run. */

@@ -2,6 +2,7 @@ package dev.glomers.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import java.util.Collections;
 import java.util.stream.Stream;
@@ -56,5 +57,26 @@ class StderrBufferTest {
     StderrExcerpt excerpt = stderr.explainExit();
     assertThat(excerpt.headline()).endsWith(headlineEnd);
     assertThat(excerpt.context()).hasSizeLessThan(7).startsWith(firstContextLine);
+  }
+
+  @Test
+  void fatalErrorOfGoNamesTheOwnLinesOfTheFirstGoroutine() {
+    StderrBuffer stderr = new StderrBuffer();
+    """
+    fatal error: sync: unlock of unlocked mutex
+
+    goroutine 5 [running]:
+    sync.(*Mutex).Unlock(...)
+    \t/usr/local/go/src/sync/mutex.go:65
+    main.add(0x1)
+    \t/home/me/node/main.go:12 +0x1d
+
+    goroutine 1 [syscall]:
+    main.main()
+    \t/home/me/node/main.go:40 +0x1d
+    """
+        .lines()
+        .forEach(stderr::add);
+    assertThat(stderr.linesOfPanic()).containsExactly(new SourceLine("/home/me/node/main.go", 12));
   }
 }

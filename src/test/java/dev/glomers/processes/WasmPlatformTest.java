@@ -235,6 +235,19 @@ class WasmPlatformTest {
   }
 
   @Test
+  @Tag("long")
+  void endlessRetryLeavesItsClientUnanswered() throws IOException {
+    Run run = simulation(ECHO, shared("endless-retry")).run(1);
+    assertThat(Tests.anomalyKinds(run)).contains("unanswered");
+  }
+
+  @Test
+  @Tag("long")
+  void busyWaitThatEndsIsValid() throws IOException {
+    assertThat(simulation(ECHO, shared("busy-wait")).run(1).anomalies()).isEmpty();
+  }
+
+  @Test
   void preemptionExposesAnUnguardedMapRepeatably() throws IOException {
     GoNodes.assumePreemption();
     Simulation simulation = simulation(PREEMPTED_BROADCASTS, shared("unguarded-map"));

@@ -41,6 +41,16 @@ public sealed interface FailedOperation extends Evidence {
     }
   }
 
+  /**
+   * An operation timed out without any fault, and the nodes kept repeating a message long after.
+   */
+  record InEndlessLoop(Operation operation) implements FailedOperation {
+    @Override
+    public String summary() {
+      return operation + ", and the nodes kept sending messages in a loop";
+    }
+  }
+
   /** Every operation of one type failed in a run without faults. */
   record NeverSucceeded(Operation operation) implements FailedOperation {
     @Override

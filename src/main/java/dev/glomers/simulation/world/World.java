@@ -40,6 +40,7 @@ public final class World {
   private final List<String> challengeLogLines = new ArrayList<>();
   private int nextClientNumber;
   private boolean recordsOrigins;
+  private Runnable endlessLoopListener = () -> {};
 
   /**
    * Creates a world for the nodes with the given IDs. {@link Servers} creates the nodes themselves.
@@ -94,6 +95,16 @@ public final class World {
 
   public boolean recordsOrigins() {
     return recordsOrigins;
+  }
+
+  /** Sets the listener of {@link #reportEndlessLoop}, which may throw a {@link Violation}. */
+  public void onEndlessLoop(Runnable listener) {
+    endlessLoopListener = listener;
+  }
+
+  /** Reports that the nodes are still repeating a message, long after a client has timed out. */
+  public void reportEndlessLoop() {
+    endlessLoopListener.run();
   }
 
   public ActiveFaults faults() {
