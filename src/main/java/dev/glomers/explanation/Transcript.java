@@ -161,6 +161,11 @@ public final class Transcript implements Trace {
   }
 
   @Override
+  public void keptStderr(long timeNanos, String node, String line) {
+    log.add(new LogEntry(timeNanos, node, line, List.of()));
+  }
+
+  @Override
   public void raised(long timeNanos, String node, String error, List<String> frames) {
     errors.add(new LogEntry(timeNanos, node, error, frames));
   }

@@ -55,6 +55,7 @@ final class ChildProcess {
   private final String nodeId;
   private final boolean echoStderr;
   private final StderrFilter stderrFilter;
+  private final StderrTail stderrTail;
   private final Executor simulationThread;
   private final Listener listener;
   private final CompletableFuture<Process> process = new CompletableFuture<>();
@@ -110,12 +111,14 @@ final class ChildProcess {
       ProcessBuilder command,
       boolean echoStderr,
       StderrFilter stderrFilter,
+      StderrTail stderrTail,
       @Nullable ChildProcess predecessor,
       Executor simulationThread,
       Listener listener) {
     this.nodeId = nodeId;
     this.echoStderr = echoStderr;
     this.stderrFilter = stderrFilter;
+    this.stderrTail = stderrTail;
     this.simulationThread = simulationThread;
     this.listener = listener;
     daemonThread(nodeId + " stdin", () -> startAndFeed(command, predecessor)).start();
@@ -218,6 +221,7 @@ final class ChildProcess {
     if (echoStderr) {
       System.err.println(nodeId + ": " + line);
     }
+    stderrTail.add(line);
     stderr.add(line);
     stderrErrors
         .accept(line)

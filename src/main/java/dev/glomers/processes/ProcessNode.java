@@ -16,6 +16,7 @@ final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
   private final ProcessBuilder command;
   private final boolean echoStderr;
   private final StderrFilter stderrFilter;
+  private final StderrTail stderrTail;
 
   /** The latest incarnation; null before the first start. */
   private @Nullable ChildProcess child;
@@ -31,12 +32,14 @@ final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
     this.command = command;
     this.echoStderr = echoStderr;
     this.stderrFilter = stderrFilter;
+    stderrTail = new StderrTail(id, world);
   }
 
   @Override
   void startProgram() {
     child =
-        new ChildProcess(id(), command, echoStderr, stderrFilter, child, world.clock::post, this);
+        new ChildProcess(
+            id(), command, echoStderr, stderrFilter, stderrTail, child, world.clock::post, this);
   }
 
   @Override
@@ -124,6 +127,7 @@ final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
       child
           .threadDump()
           .ifPresent(dump -> world.trace().dumpedThreads(world.nowNanos(), id(), dump));
+      stderrTail.report();
     }
   }
 }

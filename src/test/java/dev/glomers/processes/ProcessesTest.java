@@ -72,13 +72,19 @@ class ProcessesTest {
   }
 
   @Test
-  void exceptionOnStderrOfARunningProgramIsReportedWithItsFrames() throws IOException {
+  void exceptionOnStderrOfARunningProgramIsReportedWithItsFramesAndKeptAsLines() throws IOException {
     List<String> reported = new ArrayList<>();
+    List<String> kept = new ArrayList<>();
     Trace trace =
         new Trace() {
           @Override
           public void raised(long timeNanos, String node, String error, List<String> frames) {
             reported.add(error + " " + frames);
+          }
+
+          @Override
+          public void keptStderr(long timeNanos, String node, String line) {
+            kept.add(line);
           }
         };
     run(Behavior.THROWS_AND_KEEPS_RUNNING, ECHO, trace);
@@ -86,6 +92,7 @@ class ProcessesTest {
         .first()
         .asString()
         .contains("IllegalStateException: no total", "EchoProgram");
+    assertThat(kept).anyMatch(line -> line.matches("n0: .*IllegalStateException: no total"));
   }
 
   @Test

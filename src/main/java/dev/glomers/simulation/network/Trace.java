@@ -154,6 +154,12 @@ public interface Trace {
   /** Reports what the threads of a node's process were doing at the end of a failed run. */
   default void dumpedThreads(long timeNanos, String node, ThreadDump dump) {}
 
+  /**
+   * Reports one of the last lines that a real process wrote to its stderr. These events come after
+   * the run has ended, and each has the time at which its line was read.
+   */
+  default void keptStderr(long timeNanos, String node, String line) {}
+
   /** Reports a log line from a node or a service, or from the simulator about a node. */
   default void logged(long timeNanos, String node, String line) {}
 }
