@@ -59,7 +59,7 @@ record OptionGroup(String heading, String note, List<String> names) {
               GENERAL);
       case "test" ->
           List.of(
-              group("Program options", "--bin --solution --workload"),
+              group("Program options", "--bin --go --solution --workload"),
               TEST,
               group("Node name options", "--node --nodes-file"),
               FAULTS.withNote(

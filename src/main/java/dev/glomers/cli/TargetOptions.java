@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.module.ModuleSource;
 import dev.glomers.cli.sweep.TestText;
 import dev.glomers.cli.sweep.UserError;
 import dev.glomers.cli.test.Program;
@@ -24,7 +25,7 @@ final class TargetOptions {
       paramLabel = "<name>",
       description =
           "Test a workload, such as broadcast, with Maelstrom's default options instead of"
-              + " a part's. Requires --bin.")
+              + " a part's. Requires --bin or --go.")
   @Nullable String workload;
 
   /** The part, unless a workload is given, followed by the arguments for the program. */
@@ -35,8 +36,8 @@ final class TargetOptions {
       description =
           "Without -w, the first argument selects the tests: a part, such as 3d; a"
               + " challenge, such as 3, whose parts run until one fails; or 'all', which with"
-              + " --bin means every part whose workload the program implements. Arguments after --"
-              + " go to the program.")
+              + " --bin or --go means every part whose workload the program implements. Arguments"
+              + " after -- go to the program.")
   List<String> positionals = new ArrayList<>();
 
   @Option(
@@ -47,8 +48,19 @@ final class TargetOptions {
               + " solution to the part.")
   @Nullable Path bin;
 
-  /** Throws a {@link UserError} unless the arguments select both a program and a test. */
-  void validate() {
+  @Option(
+      names = "--go",
+      paramLabel = "<directory>",
+      description =
+          "Build this Go main package, and test it. If it fails, the simulator looks for the"
+              + " same anomaly, and explains it with source lines. That step needs Node.js.")
+  @Nullable Path goPackage;
+
+  /** The executable of {@link #goPackage}; null until it has been built. */
+  private @Nullable Path goExecutable;
+
+  /** Throws a {@link UserError} unless the arguments select both one program and a test. */
+  void validate(SolutionOption solution) {
     for (String argument : positionals) {
       UserError.throwUnless(
           !argument.matches(TYPOGRAPHIC_DASH),
@@ -56,13 +68,36 @@ final class TargetOptions {
     }
     UserError.throwUnless(
         workload != null || !positionals.isEmpty(), "specify a part, or a workload with -w");
-    if (bin == null && !programArguments().isEmpty()) {
+    UserError.throwUnless(
+        bin == null || goPackage == null,
+        "--go and --bin both select the program to test; give only one of them");
+    UserError.throwUnless(
+        usersProgram().isEmpty() || solution.name == null,
+        "--solution and %s both select the program to test; give only one of them"
+            .formatted(programOption()));
+    if (usersProgram().isEmpty() && !programArguments().isEmpty()) {
       String argument = programArguments().get(0);
       throw new UserError(
           "unexpected argument: %1$s; did you mean --bin %1$s?".formatted(argument));
     }
     UserError.throwUnless(
-        bin != null || workload == null, "-w requires --bin, the program to test");
+        usersProgram().isPresent() || workload == null,
+        "-w requires --bin or --go, the program to test");
+  }
+
+  /** Returns the user's executable or Go package, or empty if our own solutions are tested. */
+  Optional<Path> usersProgram() {
+    return Optional.ofNullable(goPackage == null ? bin : goPackage);
+  }
+
+  private String programOption() {
+    return goPackage == null ? "--bin" : "--go";
+  }
+
+  /** Returns the package that {@code --go} names, with the program's arguments. */
+  Optional<ModuleSource> goSource() {
+    return Optional.ofNullable(goPackage)
+        .map(path -> new ModuleSource(path, /* isGoPackage= */ true, programArguments()));
   }
 
   /** Returns the argument that names a part, a challenge or all parts; empty with {@code -w}. */
@@ -74,8 +109,14 @@ final class TargetOptions {
     return partArgument().filter(PartArgument.ALL::equals).isPresent();
   }
 
-  /** Finds the user's program or, without {@code --bin}, our own node for the part. */
-  Program findProgram(Part part) throws IOException {
+  /** Finds or builds the user's program. Without one, finds our own node for the part. */
+  Program findOrBuildProgram(Part part) throws IOException {
+    if (goPackage != null) {
+      if (goExecutable == null) {
+        goExecutable = goSource().orElseThrow().buildExecutable();
+      }
+      return Program.find(goExecutable, programArguments());
+    }
     return Program.find(
         bin == null ? Parts.find().findOrCreateLauncher(part.name()) : bin, programArguments());
   }
@@ -88,16 +129,16 @@ final class TargetOptions {
   String replayCommand(Part part, String testOptions, long seed) {
     StringBuilder command = new StringBuilder("glomers test ");
     command.append(workload == null ? part.name() : "-w " + workload);
-    if (bin != null) {
-      command.append(" --bin ").append(TestText.shellQuote(bin.toString()));
-    }
+    usersProgram()
+        .ifPresent(
+            path ->
+                command.append(" " + programOption() + " " + TestText.shellQuote(path.toString())));
     command.append(testOptions).append(ConfigOptions.propertiesAsCommandLine());
-    return command.append(" --seed ").append(seed).append(argumentsAsCommandLine()).toString();
-  }
-
-  /** Returns the program's arguments for the end of a command, preceded by a space, or else "". */
-  String argumentsAsCommandLine() {
-    return TestText.nodeArguments(programArguments());
+    return command
+        .append(" --seed ")
+        .append(seed)
+        .append(TestText.nodeArguments(programArguments()))
+        .toString();
   }
 
   private List<String> programArguments() {

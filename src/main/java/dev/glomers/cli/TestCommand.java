@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.CommandLayout;
+import dev.glomers.cli.module.ModuleSource;
 import dev.glomers.cli.sweep.FailureReport;
 import dev.glomers.cli.sweep.Layout;
 import dev.glomers.cli.sweep.ResultTable;
@@ -54,6 +54,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "glomers test 3d --bin ./my-node",
       "glomers test 3 --bin ./my-node",
+      "glomers test 4 --go ./cmd/counter",
       "glomers test -w broadcast --bin ./my-node --node-count 5 --time-limit 20",
       "glomers test -w g-set --bin ./my-node --nemesis kill --report report.html",
       "glomers test -w echo --bin python3 -- /home/me/echo.py",
@@ -86,8 +87,8 @@ final class TestCommand implements Callable<Integer> {
       paramLabel = "<time>",
       converter = TimeConverter.class,
       description =
-          "Roughly how long to search for a smaller test that fails in the same way."
-              + " Default: 60s, or 0s (no search) with --json or --watch.")
+          "Roughly how long to search for a smaller test that fails in the same way, with --go"
+              + " first in the simulator. Default: 60s, or 0s (no search) with --json or --watch.")
   @Nullable Duration shrinkBudget;
 
   @Override
@@ -114,10 +115,7 @@ final class TestCommand implements Callable<Integer> {
     UserError.throwUnless(
         processOptions.watch || !listenOptions.isGiven(), "--host and --port require --watch");
     UserError.throwUnless(processOptions.runsPerTest > 0, "--test-count must be positive");
-    target.validate();
-    UserError.throwUnless(
-        target.bin == null || solution.name == null,
-        "--solution and --bin both select the program to test; give only one of them");
+    target.validate(solution);
   }
 
   private ExitStatus testAndReport(LiveRun liveRun)
@@ -158,7 +156,7 @@ final class TestCommand implements Callable<Integer> {
     if (isChallenge && !processOptions.json) {
       ChallengeGuide.printProgress(challengeParts, sweeps, out);
     }
-    suggestSimulator(sweeps, out);
+    suggestGoOption(sweeps, out);
     out.flush();
     archive.printLocation();
     if (runner.hadError()) {
@@ -173,11 +171,11 @@ final class TestCommand implements Callable<Integer> {
       return List.of(Parts.find().ofWorkload(target.workload));
     }
     List<Part> parts = PartArgument.resolve(target.partArgument().orElseThrow());
-    if (!target.selectsAllParts() || target.bin == null) {
+    if (!target.selectsAllParts() || target.usersProgram().isEmpty()) {
       return parts;
     }
     return WorkloadDetector.selectAndAnnounce(
-        target.bin.toString(), target.findProgram(parts.get(0)), parts);
+        target.usersProgram().get().toString(), target.findOrBuildProgram(parts.get(0)), parts);
   }
 
   /**
@@ -199,7 +197,7 @@ final class TestCommand implements Callable<Integer> {
       Sweep sweep =
           new Sweep(testCase, seed -> target.replayCommand(part, changes, seed), official);
       String fileSuffix = testCase.fileSuffix(isChallenge || target.selectsAllParts());
-      runner.run(sweep, target.findProgram(part), fileSuffix);
+      runner.run(sweep, target.findOrBuildProgram(part), fileSuffix);
       sweeps.add(sweep);
       overview.ifPresent(table -> table.printRow(sweep.toRow()));
       if (isChallenge && !sweep.passed()) {
@@ -209,44 +207,29 @@ final class TestCommand implements Callable<Integer> {
     return sweeps;
   }
 
-  /** If a Go program has failed, says how to run it in the simulator. */
-  private void suggestSimulator(List<Sweep> sweeps, PrintWriter out) throws IOException {
-    Optional<Part> failedPart =
-        sweeps.stream()
-            .filter(sweep -> !sweep.passed())
-            .map(sweep -> sweep.testCase().part())
-            .findFirst();
-    if (failedPart.isEmpty()
-        || !GoExecutable.isGoExecutable(target.findProgram(failedPart.get()).file())) {
-      return;
+  /** If a Go executable has failed, names the option that would have explained it better. */
+  private void suggestGoOption(List<Sweep> sweeps, PrintWriter out) throws IOException {
+    for (Sweep sweep : sweeps) {
+      if (target.bin != null
+          && sweep.invalidCount() > 0
+          && GoExecutable.isGoExecutable(
+              target.findOrBuildProgram(sweep.testCase().part()).file())) {
+        out.println();
+        Layout.current()
+            .paragraph(
+                "", "With --go <package> instead of --bin, each message shows its source line.")
+            .forEach(out::println);
+        return;
+      }
     }
-    String workload = failedPart.get().tests().get(0).workload();
-    // The simulator needs a part, so the first part of a workload stands in for that workload.
-    String part =
-        target.workload == null
-            ? failedPart.get().name()
-            : Parts.find().matching(PartArgument.ALL).stream()
-                .filter(each -> each.tests().get(0).workload().equals(workload))
-                .map(Part::name)
-                .findFirst()
-                .orElse(workload);
-    Layout layout = Layout.current();
-    out.println();
-    layout
-        .paragraph(
-            "",
-            "The simulator can run this Go node unchanged, with many seeds and an exact replay of"
-                + " each failure. In the directory of its main package, run:")
-        .forEach(out::println);
-    String command =
-        "glomers simulate " + part + testOptions.asCommandLine() + " --go . --seeds 100";
-    CommandLayout.wrap("  ", command + target.argumentsAsCommandLine(), layout)
-        .forEach(out::println);
   }
 
-  /** Prints one explanation for each failed test. Shrinking is slow, so only one test is shrunk. */
+  /**
+   * Prints one explanation for each failed test. Shrinking real processes is slow, so only one test
+   * is shrunk that way.
+   */
   private void explainFailures(ProcessTestRunner runner, OutputWriter writer, PrintWriter out)
-      throws InterruptedException, ExecutionException {
+      throws IOException, InterruptedException, ExecutionException {
     Duration defaultBudget =
         processOptions.json || processOptions.watch ? Duration.ZERO : DEFAULT_SHRINK_BUDGET;
     Duration budget = shrinkBudget == null ? defaultBudget : shrinkBudget;
@@ -254,8 +237,9 @@ final class TestCommand implements Callable<Integer> {
     boolean mayShrink = !budget.isZero() && !testOptions.isGiven(TestOption.FAULTS);
     for (Map.Entry<Sweep, ShrinkableFailure> entry : runner.failures().entrySet()) {
       ShrinkableFailure failure = entry.getValue();
-      Optional<FailureReport> shrunk = Optional.empty();
-      if (mayShrink && failure.isWorthShrinking()) {
+      Optional<FailureReport> shrunk =
+          reproduceInSimulator(failure, budget.dividedBy(runner.failures().size()), out);
+      if (shrunk.isEmpty() && mayShrink && failure.isWorthShrinking()) {
         shrunk = failure.shrink(budget, target::replayCommand);
         mayShrink = false;
       }
@@ -264,5 +248,25 @@ final class TestCommand implements Callable<Integer> {
       report.print(spec.commandLine(), out);
       writer.replaceExplanation(entry.getKey(), report);
     }
+  }
+
+  /** With {@code --go}, looks for an anomaly in the simulator, and says why if that fails. */
+  private Optional<FailureReport> reproduceInSimulator(
+      ShrinkableFailure failure, Duration budget, PrintWriter out) throws IOException {
+    Optional<ModuleSource> source = target.goSource();
+    if (source.isEmpty() || budget.isZero() || failure.run().valid()) {
+      return Optional.empty();
+    }
+    return SimulatorSearch.reproduce(
+        source.get(),
+        failure,
+        budget,
+        reason -> {
+          out.println();
+          Layout.current()
+              .paragraph("", "The native run is explained below, because " + reason + ".")
+              .forEach(out::println);
+          out.flush();
+        });
   }
 }

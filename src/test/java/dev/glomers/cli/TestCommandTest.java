@@ -45,6 +45,7 @@ class TestCommandTest {
         "--nodes-file no-file   | --nodes-file: cannot read no-file",
         "--leave-db-running     | nodes always end with the test",
         "\u2013-nemesis partition | type ASCII hyphens",
+        "--go .                 | --go and --bin both select",
         "--test-count 0         | --test-count must be positive",
         "--rate -1              | rate: .*-1",
         "--availability lots    | availability: .*total.*lots",

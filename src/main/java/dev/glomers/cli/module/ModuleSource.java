@@ -43,13 +43,30 @@ public record ModuleSource(Path path, boolean isGoPackage, List<String> argument
   }
 
   private byte[] build() throws IOException {
-    UserError.throwUnless(
-        Files.isDirectory(path) || isGoFile(),
-        "--go: " + path + " is not Go source: name the directory of your main package");
+    requireGoSource();
     try (Progress progress = Progress.start(shortName())) {
       progress.show("go build");
       return GoCompiler.build(path, System.err::println);
     }
+  }
+
+  /** Builds the Go package for this machine, as a temporary file that lasts until the JVM exits. */
+  public Path buildExecutable() throws IOException {
+    requireGoSource();
+    Path executable = Files.createTempFile("glomers-node-", "");
+    executable.toFile().deleteOnExit();
+    try (Progress progress = Progress.start(shortName())) {
+      progress.show("go build");
+      GoCompiler.buildExecutable(path, executable, System.err::println);
+    }
+    return executable;
+  }
+
+  private void requireGoSource() {
+    UserError.throwUnless(Files.exists(path), "--go: " + path + " does not exist");
+    UserError.throwUnless(
+        Files.isDirectory(path) || isGoFile(),
+        "--go: " + path + " is not Go source: name the directory of your main package");
   }
 
   private byte[] read() throws IOException {

@@ -50,6 +50,11 @@ public final class UserModule implements AutoCloseable {
     return Simulation.of(test, new WasmPlatform(engines, variation));
   }
 
+  /** Returns whether the fault {@code preemption} is available. */
+  public boolean canBePreempted() {
+    return module.preemptionObstacle().isEmpty();
+  }
+
   public ModuleSource source() {
     return source;
   }

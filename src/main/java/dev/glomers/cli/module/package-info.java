@@ -1,5 +1,5 @@
 /**
- * The parts of {@code glomers simulate} and {@code glomers watch} that run the user's own node as a
- * WebAssembly module. Begin with {@link dev.glomers.cli.module.UserModule}.
+ * The parts of the commands that build the user's own node, and run it as a WebAssembly module.
+ * Begin with {@link dev.glomers.cli.module.UserModule}.
  */
 package dev.glomers.cli.module;

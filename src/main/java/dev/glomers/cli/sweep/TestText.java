@@ -21,7 +21,7 @@ public final class TestText {
   }
 
   /** Returns a count with a noun whose plural ends in "s". */
-  static String count(long count, String noun) {
+  public static String count(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 

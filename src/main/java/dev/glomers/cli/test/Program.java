@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 
 /** The executable that {@code glomers test} starts for each node, with its arguments. */
 public record Program(Path file, List<String> arguments) implements TestRunner {
-  private static final Pattern SOURCE_FILE =
-      Pattern.compile(".*\\.(go|rs|java|kt|c|cpp|cs|zig|hs)");
+  private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(rs|java|kt|c|cpp|cs|zig|hs)");
   private static final int MAX_SHEBANG_BYTES = 256;
 
   /**
@@ -31,12 +30,16 @@ public record Program(Path file, List<String> arguments) implements TestRunner {
     Path file = Files.exists(name) ? name : findOnPath(name);
     UserError.throwUnless(
         !Files.isDirectory(file),
-        name + " is a directory: pass the executable that you built there to --bin");
+        name
+            + " is a directory: pass the executable that you built there to --bin, or a Go package to --go");
 
     if (!Files.isExecutable(file) || !Files.isRegularFile(file)) {
       UserError.throwUnless(
           !name.toString().endsWith(".wasm"),
           name + " is a WebAssembly module: run it with glomers simulate --bin");
+      UserError.throwUnless(
+          !name.toString().endsWith(".go"),
+          name + " is Go source: pass the directory of its package to --go instead of --bin");
       UserError.throwUnless(
           !SOURCE_FILE.matcher(name.toString()).matches(),
           name + " is source code: build it, and pass the executable to --bin");

@@ -1,14 +1,21 @@
 package dev.glomers.processes.wasm;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Builds a Go program as a WebAssembly module, with the user's own {@code go} command. */
+/**
+ * Builds a Go program as a WebAssembly module or as an executable, with the user's own {@code go}
+ * command.
+ */
 public final class GoCompiler {
   private static final String INSTALL_GO =
       "--go needs Go 1.21 or later on the PATH: install it from https://go.dev/dl, or with brew"
@@ -28,6 +35,9 @@ public final class GoCompiler {
    */
   private static final String PORTABLE_TAG = "appengine";
 
+  /** The first bytes of the file that Go builds from a package other than {@code main}. */
+  private static final byte[] ARCHIVE_HEADER = "!<arch>".getBytes(StandardCharsets.US_ASCII);
+
   /** What a {@code go} command has printed, and whether it has succeeded. */
   private record Result(boolean succeeded, String printed) {}
 
@@ -45,7 +55,7 @@ public final class GoCompiler {
   public static byte[] build(Path source, Consumer<String> messages) throws IOException {
     Path output = Files.createTempFile("glomers-node", ".wasm");
     try {
-      ProcessBuilder command = command(source.toAbsolutePath(), output);
+      ProcessBuilder command = moduleCommand(source.toAbsolutePath(), output);
       Result build = run(command);
       if (build.printed().contains(UNKNOWN_TARGET)) {
         throw new WasmException(INSTALL_GO);
@@ -62,7 +72,7 @@ public final class GoCompiler {
       }
       byte[] module = Files.readAllBytes(output);
       if (!WasmModule.isModule(module)) {
-        throw new WasmException(source + " is not a main package: name the directory of func main");
+        throw notMainPackage(source);
       }
       return module;
     } finally {
@@ -71,27 +81,58 @@ public final class GoCompiler {
   }
 
   /**
+   * Builds a main package for this machine. The executable keeps the whole paths of its source, so
+   * that the files in its stack traces can be read.
+   *
+   * @param source the package's directory, or its only file
+   * @param messages receives the lines that the compiler prints
+   * @throws WasmException if Go is missing or the build fails
+   */
+  public static void buildExecutable(Path source, Path output, Consumer<String> messages)
+      throws IOException {
+    ProcessBuilder command = goBuild(source.toAbsolutePath(), output);
+    command.environment().keySet().removeAll(List.of("GOOS", "GOARCH"));
+    Result build = run(command);
+    build.printed().lines().forEach(messages);
+    if (!build.succeeded()) {
+      throw new WasmException("go build failed for " + source);
+    }
+    try (InputStream built = Files.newInputStream(output)) {
+      if (Arrays.equals(built.readNBytes(ARCHIVE_HEADER.length), ARCHIVE_HEADER)) {
+        throw notMainPackage(source);
+      }
+    }
+  }
+
+  private static WasmException notMainPackage(Path source) {
+    return new WasmException(source + " is not a main package: name the directory of func main");
+  }
+
+  /**
    * Go finds the module of a package through its working directory, so it runs beside the source.
    */
-  private static ProcessBuilder command(Path source, Path output) {
+  private static ProcessBuilder goBuild(Path source, Path output, String... flags) {
     boolean isDirectory = Files.isDirectory(source);
-    String target = isDirectory ? "." : "./" + source.getFileName();
+    List<String> command = new ArrayList<>(List.of("go", "build", "-buildvcs=false"));
+    command.addAll(List.of(flags));
+    command.addAll(
+        List.of("-o", output.toString(), isDirectory ? "." : "./" + source.getFileName()));
+    return new ProcessBuilder(command)
+        .directory((isDirectory ? source : source.resolveSibling(".")).toFile())
+        .redirectErrorStream(true);
+  }
+
+  private static ProcessBuilder moduleCommand(Path source, Path output) {
     ProcessBuilder builder =
-        new ProcessBuilder(
-                "go",
-                "build",
-                "-trimpath",
-                "-buildvcs=false",
-                // GoStubs finds only the functions of these packages that have not been inlined.
-                "-gcflags=net=-l",
-                "-gcflags=os/exec=-l",
-                // The module records only its last -gcflags, and GoSystemCalls looks for this one.
-                KEEP_SYSTEM_CALLS,
-                "-o",
-                output.toString(),
-                target)
-            .directory((isDirectory ? source : source.resolveSibling(".")).toFile())
-            .redirectErrorStream(true);
+        goBuild(
+            source,
+            output,
+            "-trimpath",
+            // GoStubs finds only the functions of these packages that have not been inlined.
+            "-gcflags=net=-l",
+            "-gcflags=os/exec=-l",
+            // The module records only its last -gcflags, and GoSystemCalls looks for this one.
+            KEEP_SYSTEM_CALLS);
     builder.environment().putAll(Map.of("GOOS", "wasip1", "GOARCH", "wasm", "CGO_ENABLED", "0"));
     return builder;
   }

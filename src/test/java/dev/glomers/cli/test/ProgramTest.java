@@ -19,7 +19,8 @@ class ProgramTest {
     "., is a directory",
     "absent, is the program built",
     "not-executable, chmod +x",
-    "main.go, is source code",
+    "main.go, to --go instead",
+    "main.rs, is source code",
     "crlf, line endings",
     "bad-shebang, /no/python"
   })
