@@ -33,8 +33,7 @@ class NativeGoNodeTest extends ModuleFixture {
   }
 
   @Test
-  void failureSuggestsTheSameTestInTheSimulator() throws IOException {
-    assertThat(output())
-        .containsPattern("glomers simulate 3b\\S* --node-count 2 .*--go \\. .*-- deadlock");
+  void failureSuggestsTestingThePackage() throws IOException {
+    assertThat(output()).contains("With --go <package> instead of --bin");
   }
 }

@@ -101,6 +101,19 @@ class TestCommandTest {
 
   @ParameterizedTest
   @CsvSource({
+    "test 3b --go . --solution textbook, --solution and --go both select",
+    "test -w echo --go absent, --go: absent does not exist",
+    "test 3 --go pom.xml, is not Go source"
+  })
+  void unusableGoOptionIsRejectedWithAReason(
+      String command, String reason, QuarkusMainLauncher launcher) {
+    LaunchResult result = launcher.launch(command.split(" "));
+    assertThat(result.exitCode()).isEqualTo(2);
+    assertThat(result.getErrorStream()).singleElement().asString().contains(reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
     "test 3b ./my-node, --bin ./my-node?",
     "test -w Broadcast --bin sh, broadcast?",
     "test 3B, 3b-broadcast?",

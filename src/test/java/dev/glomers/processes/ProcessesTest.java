@@ -72,7 +72,8 @@ class ProcessesTest {
   }
 
   @Test
-  void exceptionOnStderrOfARunningProgramIsReportedWithItsFramesAndKeptAsLines() throws IOException {
+  void exceptionOnStderrOfARunningProgramIsReportedWithItsFramesAndKeptAsLines()
+      throws IOException {
     List<String> reported = new ArrayList<>();
     List<String> kept = new ArrayList<>();
     Trace trace =

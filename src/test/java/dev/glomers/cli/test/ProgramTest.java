@@ -28,6 +28,7 @@ class ProgramTest {
       String name, String expectedMessage, @TempDir Path directory) throws IOException {
     Files.createFile(directory.resolve("not-executable"));
     Files.createFile(directory.resolve("main.go"));
+    Files.createFile(directory.resolve("main.rs"));
     Files.writeString(directory.resolve("crlf"), "#!/bin/sh\r\n").toFile().setExecutable(true);
     Files.writeString(directory.resolve("bad-shebang"), "#!/no/python\n")
         .toFile()
