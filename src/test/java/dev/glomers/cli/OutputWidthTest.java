@@ -89,7 +89,7 @@ class OutputWidthTest {
 
   @Test
   void figuresWithoutRoomForAColumnMoveUnderTheRow() {
-    String command = "simulate 5b --time-limit 1 --rate 10 --seeds 2";
+    String command = "simulate 5b --time-limit 1 --rate 10 --seeds 2 --availability 0.1";
     assertThat(run(120, command).getOutputStream().get(0)).endsWith("available");
     assertThat(run(80, command).getOutput()).containsPattern("\n  available: \\d");
   }

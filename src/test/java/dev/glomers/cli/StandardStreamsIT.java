@@ -65,7 +65,7 @@ class StandardStreamsIT extends LauncherFixture {
     String report = Files.readString(workDirectory.resolve("r.html"));
     for (String language : List.of("ar -Duser.country=EG", "de -Duser.country=DE", "tr")) {
       Map<String, String> localized = Map.of("JAVA_TOOL_OPTIONS", "-Duser.language=" + language);
-      assertThat(run(localized, "", command).out()).isEqualTo(english.out()).contains("1.0000");
+      assertThat(run(localized, "", command).out()).isEqualTo(english.out()).containsPattern("\\d\\.\\d");
       assertThat(Files.readString(workDirectory.resolve("r.html"))).isEqualTo(report);
     }
   }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Help.Ansi.Style;
  * goals stand in rows of their own, under the measurements that they apply to.
  *
  * <pre>
- * part          verdict  msgs/op  median ms  max ms  all msgs/op  available
- * 3d-broadcast  valid       1.16        219     445         3.21     1.0000
+ * part          verdict  msgs/op  median ms  max ms  all msgs/op
+ * 3d-broadcast  valid       1.16        219     445         3.21
  *   limit                     30        400     600
  * </pre>
  *
@@ -124,7 +124,12 @@ public final class ResultTable {
     Map<Figure, String> goals =
         format(showsGoals && !overview ? testCase.part().goal() : Figures.NONE);
     Map<Figure, String> measured = format(row.figures());
-    // A run that ended early has no measurements to compare with a bound.
+    if (row.faults().isEmpty() && testCase.test().availability().isEmpty()) {
+      // Without faults, the figure would count expected failures, such as a client's deliberate
+      // crash.
+      measured.remove(Figure.AVAILABILITY);
+    }
+    // A run that is invalid or ended early has no measurements to compare with a bound.
     limits.keySet().retainAll(measured.keySet());
     goals.keySet().retainAll(measured.keySet());
     return new Entry(Layout.printable(testCase.name()), row, measured, limits, goals);

@@ -250,9 +250,14 @@ public final class Sweep {
     return List.copyOf(skippedChecks);
   }
 
-  /** Returns the results so far as a row of the table. */
+  /**
+   * Returns the results so far as a row of the table. The row of an invalid sweep has only its
+   * verdict, because the measurements of a wrong solution mean nothing.
+   */
   public ResultRow toRow() {
-    return new ResultRow(testCase, verdict(), passed(), worstFigures, describeFaults());
+    return invalidCount() > 0
+        ? new ResultRow(testCase, verdict(), false, Figures.NONE, "")
+        : new ResultRow(testCase, verdict(), passed(), worstFigures, describeFaults());
   }
 
   private String verdict() {

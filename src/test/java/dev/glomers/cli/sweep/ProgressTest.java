@@ -1,5 +1,6 @@
 package dev.glomers.cli.sweep;
 
+import java.io.StringWriter;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,6 +60,22 @@ class ProgressTest {
         .isEqualTo(
             "<erase>[###-------] 3b: 3 of 10 seeds (0:01)<erase>a row\n"
                 + "<erase>[###-------] 3b: 3 of 10 seeds (0:03)<erase>");
+  }
+
+  @Test
+  void tableShowsAvailabilityOnlyIfItIsRequiredOrThereAreFaults() {
+    assertThat(tableOf("1-echo", "")).doesNotContain("available");
+    assertThat(tableOf("1-echo", "kill 1")).contains("available", "0.5000");
+    assertThat(tableOf("2-unique-ids", "")).contains("available", "0.5000", "total");
+  }
+
+  private static String tableOf(String part, String faults) {
+    StringWriter table = new StringWriter();
+    CommandLine command = new CommandLine(CommandSpec.create()).setOut(new PrintWriter(table));
+    Figures figures = new Figures(Map.of(Figure.AVAILABILITY, 0.5));
+    ResultRow row = new ResultRow(TestCase.named(part), "valid", true, figures, faults);
+    ResultTable.print(List.of(row), /* showsGoals= */ false, command);
+    return table.toString();
   }
 
   @Test

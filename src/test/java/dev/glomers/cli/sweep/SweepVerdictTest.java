@@ -1,5 +1,8 @@
 package dev.glomers.cli.sweep;
 
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.part.Figures;
+import dev.glomers.simulation.Run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Echo;
@@ -25,5 +28,17 @@ class SweepVerdictTest {
     sweep.add(simulation.run(2));
     assertThat(sweep.toRow().verdict()).isEqualTo("1 valid, 1 inconclusive");
     assertThat(sweep.passed()).isTrue();
+  }
+
+  @Test
+  void rowOfAnInvalidSweepHasNeitherFiguresNorFaults() {
+    OfficialTest test = Tests.of("echo", 1, 5, 2, 0);
+    TestCase testCase = TestCase.named("1-echo");
+    Sweep sweep = new Sweep(testCase, seed -> "glomers simulate 1", /* official= */ false);
+
+    Run run = Simulation.of(test, collaborators -> new Echo()).run(1);
+    sweep.add(run.with(new Anomaly("wrong-echo", "planted")));
+
+    assertThat(sweep.toRow()).isEqualTo(new ResultRow(testCase, "invalid", false, Figures.NONE, ""));
   }
 }
