@@ -65,7 +65,9 @@ class StandardStreamsIT extends LauncherFixture {
     String report = Files.readString(workDirectory.resolve("r.html"));
     for (String language : List.of("ar -Duser.country=EG", "de -Duser.country=DE", "tr")) {
       Map<String, String> localized = Map.of("JAVA_TOOL_OPTIONS", "-Duser.language=" + language);
-      assertThat(run(localized, "", command).out()).isEqualTo(english.out()).containsPattern("\\d\\.\\d");
+      assertThat(run(localized, "", command).out())
+          .isEqualTo(english.out())
+          .containsPattern("\\d\\.\\d");
       assertThat(Files.readString(workDirectory.resolve("r.html"))).isEqualTo(report);
     }
   }

@@ -1,15 +1,15 @@
 package dev.glomers.cli.sweep;
 
-import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.part.Figures;
-import dev.glomers.simulation.Run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Echo;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
+import dev.glomers.simulation.workload.Anomaly;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +39,7 @@ class SweepVerdictTest {
     Run run = Simulation.of(test, collaborators -> new Echo()).run(1);
     sweep.add(run.with(new Anomaly("wrong-echo", "planted")));
 
-    assertThat(sweep.toRow()).isEqualTo(new ResultRow(testCase, "invalid", false, Figures.NONE, ""));
+    assertThat(sweep.toRow())
+        .isEqualTo(new ResultRow(testCase, "invalid", false, Figures.NONE, ""));
   }
 }
