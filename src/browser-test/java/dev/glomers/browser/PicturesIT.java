@@ -202,14 +202,15 @@ class PicturesIT {
     String newLeader = ".server:has(.leader)";
     goTo(8.5);
     assertTexts(oldLeader + " .cell b", "1", "1", "1");
-    assertTexts(oldLeader + " .pending small", "1\u21906");
-    assertTexts(oldLeader + " .commit-mark small", "1\u21905");
+    assertTexts(oldLeader + " .pending small", "key 1: 6");
+    assertTexts(oldLeader + " .commit-mark small", "key 1: 5");
     tab.assertShows(newLeader, "term 2", "commit index 4");
     assertTexts(newLeader + " .cell b", "1", "1", "2", "2");
-    assertTexts(newLeader + " .cell small", "no-op", "1\u21905", "no-op", "1:5\u21927");
+    assertTexts(newLeader + " .cell small", "", "key 1: 5", "", "key 1: 5\u21927");
+    assertTexts(newLeader + " .cell > span", "1 no-op", "1 write", "2 no-op", "2 cas");
     tab.press("End");
     tab.assertShows(oldLeader, "term 2", "no-op");
-    assertThat(tab.page.locator(oldLeader)).not().containsText("1\u21906");
+    assertThat(tab.page.locator(oldLeader)).not().containsText("key 1: 6");
   }
 
   @Test
@@ -233,7 +234,7 @@ class PicturesIT {
     tab.page.setViewportSize(1280, 800);
     tab.open("part=" + part + "&v=2&rate=50&latency=20&time-limit=3&nemesis=none&at=5.9");
     assertThat(tab.page.locator("#pictures figure").first()).isVisible();
-    assertThat(tab.page.evaluate("ui.stage.getBoundingClientRect().bottom < 800")).isEqualTo(true);
+    assertThat(tab.page.evaluate("ui.diagram.getBoundingClientRect().bottom < 800")).isEqualTo(true);
     assertThat(overflowingTexts()).isEqualTo(List.of());
 
     tab.page.setViewportSize(390, 844);

@@ -152,7 +152,9 @@ final class InterventionRunner {
               ? Partition.isolating(Set.copyOf(nodes), world.nodeIds())
               : Partition.split(name, nodes, 1);
       world.partition(name, partition.blockedSenders());
-      world.trace().faultStarted(world.nowNanos(), name, "by hand");
+      String others = nodes.size() == 1 ? "the other nodes" : nodes.get(1);
+      String description = "you partition " + nodes.get(0) + " from " + others;
+      world.trace().faultStarted(world.nowNanos(), name, description);
     }
   }
 

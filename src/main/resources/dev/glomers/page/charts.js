@@ -2,7 +2,7 @@
 
 import { axisTicks, completionRates } from "./modules/rates.js";
 
-const LEFT = 58, RIGHT = 14, MOST_LINES = 4000;
+const LEFT = 58, RIGHT = 14, MOST_LINES = 4000, MOST_LABELLED = 24;
 const charts = { diagram: [], latencies: [], hiddenTypes: new Set(), hiddenKinds: new Set() };
 const outcomeInk = outcome => ({ ok: ink.good, fail: ink.bad, info: ink.warn })[outcome];
 
@@ -85,10 +85,17 @@ function drawDiagram(run) {
     const at = y.get(name);
     pen.use(status === "killed" ? ink.bad : ink.warn, 1, 4, true).line({ x: x(Math.max(time, from - span)), y: at }, { x: x(clamp(end, from - span, from + span)), y: at });
   }
-  for (const operation of inside(run.operations, 5 * SECOND)) {
+  const operations = inside(run.operations, 5 * SECOND), labelEnds = new Map();
+  for (const operation of operations) {
     const start = { x: x(operation.time) - 1, y: y.get(operation.node) + 1 }, to = { x: x(Math.min(operation.end, run.end)) + 2, y: start.y };
     pen.use(outcomeInk(operation.outcome), 0.7).box(start.x, start.y, to.x - start.x, clamp(lane / 3, 1, 3));
     charts.diagram.push({ from: start, to, operation });
+    // Without messages around them, a few operations would be nothing but dots.
+    if (operations.length + messages.length <= MOST_LABELLED && lane >= 20 && start.x >= (labelEnds.get(operation.node) ?? LEFT)) {
+      const label = brief(describeTask(operation), 40);
+      pen.use(ink.text).text(label, start.x, start.y - 9, "left");
+      labelEnds.set(operation.node, start.x + pen.context.measureText(label).width + 8);
+    }
   }
   pen.use(ink.back).box(0, 0, LEFT, bottom);
   run.lanes.filter((id, i) => i % Math.ceil(12 / lane) === 0).forEach(id => pen.use(ink.dim).text(id, LEFT - 8, y.get(id), "right"));
@@ -97,7 +104,7 @@ function drawDiagram(run) {
 function labelCharts(run) {
   chips(ui.types, run.types, colourOfType, charts.hiddenTypes, changed);
   legend(ui.marks, [["▪", ink.good, "operation ok"], ["▪", ink.bad, "failed"], ["▪", ink.warn, "unknown"], ["┅", ink.bad, "killed"],
-    ["┅", ink.warn, "paused"], ["█", ink.bad + "30", "fault"], ["▂▅", ink.dim, "messages"], ["▼", ink.accent, "by hand"], ["▼", ink.bad, "anomaly"]]);
+    ["┅", ink.warn, "paused"], ["█", ink.bad + "30", "fault"], ["▂▅", ink.dim, "messages"], ["▼", ink.accent, "injected by you"], ["▼", ink.bad, "anomaly"]]);
 }
 
 function drawLatencies(run) {

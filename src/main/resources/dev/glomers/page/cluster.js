@@ -68,16 +68,17 @@ const isUnheard = (from, to) => Object.values(latest(view.run.cuts).unheard).som
 const gauge = (value, most) =>
   make("span.gauge", make(value < most ? "i.behind" : "i", { style: `width:${value >= most ? 100 : clamp(value / most, 0, 1) * 100}%` }));
 
-/** The nodes outside the largest group that still hears each other. */
+/** The nodes whose group, in which messages pass both ways, holds no majority of the cluster. */
 function cutOff({ ids }) {
-  let largest = new Set();
+  const seen = new Set();
   for (const id of ids) {
-    if (largest.has(id)) continue;
+    if (seen.has(id)) continue;
     const group = new Set([id]);
     for (const one of group) for (const other of ids) if (!isUnheard(one, other) && !isUnheard(other, one)) group.add(other);
-    if (group.size > largest.size) largest = group;
+    if (group.size > ids.length / 2) return ids.filter(each => !group.has(each));
+    group.forEach(each => seen.add(each));
   }
-  return ids.filter(id => !largest.has(id));
+  return ids;
 }
 
 /** Why a follower's figures are ahead of its leader's, or a leader's behind; nothing if they are not. */
@@ -145,11 +146,11 @@ function drawCards(run) {
   const ofLeaves = [...shown.values()].some(isAheadOfHub) ? "A leaf differs from its hub by what the next batches will bring." : "";
   write(ui.remark, run.ids.map(id => whyAhead(run, id)).find(Boolean)?.replace(/^/, "* ") ?? ofLeaves);
   const [unit] = [...shown.values()].map(progressOf).find(Boolean) ?? [];
-  const fullGauge = run.ids.some(id => describeNode(run, id, view.index)) ? "up to date" : unit && unit + ": the most";
+  const fullGauge = run.ids.some(id => describeNode(run, id, view.index)) ? "up to date" : unit && "behind no other node";
   legend(ui.legend, [
     ...run.types.slice(0, 9).map(type => ["●", colourOfType(type), type]), ["✕", ink.bad, "lost"],
     fullGauge && ["▬", ink.good, fullGauge], fullGauge && ["▬", ink.warn, "behind"], ["╌╌", ink.bad, "partition"], ["╌→", ink.bad, "one way"],
-    apart.length > 0 && ["⊘", ink.bad, "isolated"], view.followed && ["■", ink.value, "holds or carries the value"]]);
+    apart.length > 0 && ["⊘", ink.bad, "cut off from a majority"], view.followed && ["■", ink.value, "holds or carries the value"]]);
 }
 
 /** The line from the edge of one card to that of another, shifted to its right. */

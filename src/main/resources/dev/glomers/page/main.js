@@ -84,7 +84,7 @@ function reachGoal({ run, goal, address }) {
     const blow = steps.findLast(step => step.bad && step.time <= found);
     if (steps.length) address.set("follow", missing.number);
     seek(blow?.time ?? found);
-    view.span = blow ? Math.max(SECOND, 2 * (blow.time - missing.time)) : run.end;
+    view.span = Math.max(2 * SECOND, missing ? 2 * (view.now - missing.time) : 0);
   } else if (Number.isNaN(timeOf(goal))) {
     if (!run.phases.length && !run.result) return;
     seek(run.phases[0]?.time ?? 0);

@@ -92,7 +92,10 @@ function drawLists(run) {
     const rows = recent(run.operations, 14).map(operationRow);
     fill(ui.operations, rows, () => rows);
   }
-  const notes = [...run.finds.filter(find => find.time <= view.now), ...[...recent(run.notes, 20), ...recent(run.logs, 3)].sort((a, b) => b.at - a.at)];
+  const finds = run.finds.filter(find => find.time <= view.now);
+  fill(ui.anomalies, finds, () => finds.map(find => row(find)));
+  ui.detected.hidden = !finds.length;
+  const notes = [...recent(run.notes, 20), ...recent(run.logs, 3)].sort((a, b) => b.at - a.at);
   fill(ui.happenings, notes, () => notes.map(step => row(step)));
   const step = latest(run.steps);
   const stopped = !view.playing && step;

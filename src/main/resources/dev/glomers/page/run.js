@@ -176,7 +176,8 @@ const EVENTS = {
   cut(name, unheard) { this.cuts.push({ ...this.here, unheard: { ...this.cuts.at(-1).unheard, [name]: unheard } }); },
   fault(name, what) {
     this.faults.push({ ...this.here, name, what, end: Infinity });
-    if (what !== "by hand") this.note(describeFaultStart(name, what));
+    // The event "hand" already describes a partition that the user has injected.
+    if (!name.startsWith("cut ")) this.note(describeFaultStart(name, what));
   },
   ended(name) {
     this.cuts.push({ ...this.here, unheard: merged(this.cuts.at(-1).unheard, { [name]: null }) });
@@ -192,7 +193,7 @@ const EVENTS = {
     this.step(() => `${id} logs: ${line.replace(id + ": ", "")}`);
     this.logs.push(this.steps.at(-1));
   },
-  found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `The checker finds the anomaly “${kind}”: ${words}` }); },
+  found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `The checker finds the anomaly “${kind}”: ${words.split("\n")[0]}` }); },
   explained(failure) { this.failures.push(failure); },
   shrinking() { this.isShrinking = this.isWhole = true; },
   end(valid, unchecked, result) { this.result = { ...result, unchecked }; },

@@ -2,6 +2,8 @@ package dev.glomers.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.diagram.SequenceDiagram;
+import dev.glomers.explanation.Explainer;
 import dev.glomers.part.BuildVersion;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -82,6 +84,22 @@ class RecordingTest {
                       Json.of(anomaly.words()),
                       anomaly.beyondMaelstrom()));
     }
+  }
+
+  @Test
+  void failedRunHasItsOwnDiagramUntilAnotherReplacesIt() {
+    runAndRecord(Simulation.of(Tests.of("broadcast", 1, 0, 1, 1), unused -> (cluster, on) -> {}));
+    assertThat(recording.diagram().orElseThrow().runTitle()).isEqualTo("3c-broadcast, seed 1");
+
+    SequenceDiagram shrunk =
+        new SequenceDiagram("the shrunk run", Explainer.withoutMessages(List.of("too slow")));
+    recording.explain(shrunk, /* isOfAnotherRun= */ true);
+    assertThat(recording.diagram()).contains(shrunk);
+    assertThat(recording.linesFrom(0))
+        .last()
+        .asString()
+        .startsWith("[\"explained\"")
+        .contains("\"isOfAnotherRun\":true", "the shrunk run");
   }
 
   private Run runAndRecord(Simulation simulation) {

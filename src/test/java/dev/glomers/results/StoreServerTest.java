@@ -3,6 +3,8 @@ package dev.glomers.results;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.diagram.SequenceDiagram;
+import dev.glomers.explanation.Explainer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -10,6 +12,7 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,6 +61,24 @@ class StoreServerTest {
             row -> assertThat(row).contains(">invalid<", "kafka").doesNotContain("report.html"),
             row -> assertThat(row).contains(">valid<", "/files/" + RUN + "/results.edn"),
             row -> assertThat(row).contains(">unknown<", "T120000.000%2B0900"));
+  }
+
+  @Test
+  void runIsListedWithItsPartAndTheBeginningOfItsFailure() throws IOException {
+    String sentence = "n0 lost <b>7</b> & " + "more ".repeat(500);
+    SequenceDiagram diagram =
+        new SequenceDiagram("", Explainer.withoutMessages(List.of(sentence)));
+    store(RUN + "/messages.svg", diagram.toSvg(SequenceDiagram.Size.WIDE));
+    store(RUN + "/report.html", "<head>\n<title>3c-broadcast, seed 7: invalid</title>");
+    // Maelstrom's diagram has the same name, and its titles are those of single messages.
+    store("kafka/20260314T080000.000Z/messages.svg", "<svg><g><title>n0 to n1</title>");
+    assertThat(get("/").lines().filter(line -> line.startsWith("<tr><td")))
+        .satisfiesExactly(
+            row ->
+                assertThat(row)
+                    .contains(">3c-broadcast<small>limit: n0 lost &lt;b>7&lt;/b> &amp; more")
+                    .contains("\u2026</small>", "/files/" + RUN + "/messages.svg"),
+            row -> assertThat(row).contains(">kafka<").doesNotContain("<small>"));
   }
 
   @ParameterizedTest

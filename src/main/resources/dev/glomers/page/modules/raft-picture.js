@@ -4,8 +4,11 @@ import { cellRow, choosePositions, element, picture, tint } from "./picture-elem
 import { Timeline, getOrCreate } from "./timeline.js";
 import { parseJson, shorten } from "./value-text.js";
 
-const CELL_WIDTH = 42;
+const CELL_WIDTH = 70;
 const MAX_ROWS = 9;
+
+/** The number of characters that fit into the second line of a cell. */
+const MAX_OPERANDS_LENGTH = 11;
 
 /**
  * The state that a Raft server shows (see SafetyInvariants.java).
@@ -132,14 +135,16 @@ export class RaftPicture {
     const isInSnapshot = index <= server.snapshot;
     const term = termAt(server, index);
     const command = this.#commands.get(`${term} ${index}`);
+    const { name, operands } = describeCommand(command);
+    const heading = element("span", element("b", String(term)), ` ${name}`);
     const cell = isInSnapshot
-      ? element("span.cell.snapshot", element("small", "snap"), element("small", "shot"))
-      : element("span.cell", element("b", String(term)), element("small", labelOf(command)));
+      ? element("span.cell.snapshot", element("small", "snapshot"))
+      : element("span.cell", heading, element("small", shorten(operands, MAX_OPERANDS_LENGTH)));
     cell.classList.toggle("pending", index > server.committed);
     cell.classList.toggle("commit-mark", index === server.committed);
     cell.title = isInSnapshot
       ? `The snapshot has replaced entry ${index}.`
-      : `Entry ${index}, term ${term}: ${shorten(command || labelOf(command), 200)}`;
+      : `Entry ${index}, term ${term}: ${shorten(command || name, 200)}`;
     return tint(cell, term);
   }
 }
@@ -173,23 +178,25 @@ function termAt(server, index) {
 }
 
 /**
- * Abbreviates a command of lin-kv or txn-list-append. Any other command has no label.
+ * Describes a command of lin-kv or txn-list-append. Any other command has an empty description.
  *
  * @param {string | undefined} json
  */
-function labelOf(json) {
+function describeCommand(json) {
   if (json === "") {
-    return "no-op";
+    return { name: "no-op", operands: "" };
   }
   const command = parseJson(json ?? "") ?? {};
   const [key, value, from, to] = ["key", "value", "from", "to"].map((name) =>
     JSON.stringify(command[name]),
   );
   if (!key) {
-    return command.txn ? "txn" : "";
+    return { name: command.txn ? "txn" : "", operands: "" };
   }
   if (to) {
-    return shorten(`${key}:${from}→${to}`, 6);
+    return { name: "cas", operands: `key ${key}: ${from}→${to}` };
   }
-  return shorten(value ? `${key}←${value}` : `read ${key}`, 6);
+  return value
+    ? { name: "write", operands: `key ${key}: ${value}` }
+    : { name: "read", operands: `key ${key}` };
 }

@@ -94,6 +94,8 @@ export class RegisterPicture {
         " is filled in, and ",
         element("span.differs", "≠"),
         " marks a key on which nodes differ.",
+        isInspectable &&
+          " The write with the greater timestamp wins, even if it was requested earlier.",
       ],
       element(
         "table",
@@ -134,7 +136,13 @@ export class RegisterPicture {
       version.append(element("small", `T${writer.number}`));
       const latestChange = this.history.latestChange(node, eventCount);
       version.classList.toggle("fresh", changedAt === latestChange?.changedAt);
-      const remark = isOlderValue && nodes.length <= 2 && element("small.older", " outdated");
+      const otherNode = nodes.find((each) => each !== node) ?? node;
+      const winner = this.history.register(otherNode, key, eventCount)?.writer;
+      const remark =
+        isOlderValue &&
+        this.#run.ids.length === 2 &&
+        winner &&
+        element("small.older", ` loses to T${winner.number}`);
       return element("td", tint(version, writer.number), remark);
     });
     const differs = behindNodes.length > 0;
