@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import java.io.IOException;
@@ -30,6 +31,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PageIT {
   /** Address options for a short run without faults. */
   private static final String NO_FAULTS = "&v=2&rate=10&latency=60&nemesis=none&time-limit=4";
+
+  private static final String FAILING_LOG =
+      "part=5b&v=2&solution=textbook-local-log&time-limit=1&rate=2&key-count=1&concurrency=2&seed=15";
 
   private static final Path RELEASED = Path.of("src/test/resources/released/bb1b943");
 
@@ -64,7 +68,7 @@ class PageIT {
 
   @Test
   void visualizerFileStaysWithinItsSizeLimit() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_700_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_400_000);
   }
 
   @Test
@@ -72,6 +76,43 @@ class PageIT {
     Object run = takeTour(tab);
     tab.open(readUrlFrom(startGlomers("watch", tab.clickAndReadClipboard("#link"))));
     assertThat(tab.runSnapshot()).isEqualTo(run);
+  }
+
+  @Test
+  void failureOpensAsItsDiagramAndTheAnimationFitsTheScreen() {
+    tab.page.setViewportSize(1280, 800);
+    tab.open(FAILING_LOG);
+    tab.assertShows("#sequence svg", "inconsistent-offsets", "send_ok offset=0");
+    assertThat(tab.page.locator("#stage")).isHidden();
+    assertThat(tab.clickAndReadClipboard("#link")).contains("at=failure");
+
+    tab.page.click("#toAnimation");
+    tab.assertShows("#anomalies", "inconsistent-offsets");
+    assertThat(tab.page.locator("#sequence")).isHidden();
+    for (String selector : List.of("#anomalies", "#diagram")) {
+      assertThat(tab.page.locator(selector))
+          .isInViewport(new LocatorAssertions.IsInViewportOptions().setRatio(1));
+    }
+    assertThat(tab.clickAndReadClipboard("#link")).doesNotContain("at=failure");
+  }
+
+  @Test
+  @Tag("long")
+  void watchReplacesTheDiagramWithThatOfTheShrunkRun() throws IOException {
+    tab.page.setViewportSize(390, 844);
+    tab.open(readUrlFrom(startGlomers("watch", "#" + FAILING_LOG)));
+    tab.assertShows("#provenance", "shows a shrunk run");
+    tab.assertShows("#sequence svg", "shrunk to", "LocalLog.java");
+    assertThat(tab.clippedElements()).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  void onlyNodesWithoutAMajorityAreMarkedAsCutOff() {
+    tab.open("part=3c" + NO_FAULTS + "&do=3 cut n1&do=3 cut n2 n3&at=4");
+    tab.assertShows("#legend", "cut off from a majority");
+    assertThat(tab.page.locator(".node:has(b.bad)")).containsText(new String[] {"n1"});
+    assertThat(tab.page.locator(".node:has(b.bad)")).hasCount(1);
   }
 
   @Test
@@ -394,6 +435,8 @@ class PageIT {
     tab.page.navigate(Tab.VISUALIZER_FILE.toUri().toString());
     tab.page.setInputFiles(
         "#saved", Files.writeString(directory.resolve("failure.json"), text, UTF_16));
+    tab.assertShows("#sequence svg", "is killed");
+    tab.page.click("#toAnimation");
     tab.assertShows("#time", "5.907 s");
     tab.assertShows("#followed", "broadcast 9", "No node holds it", "is killed, and forgets it");
   }
@@ -405,6 +448,7 @@ class PageIT {
     startGlomers("simulate", "--replay", RELEASED + "/failure.json", "--report", report.toString())
         .waitFor();
     tab.open(report.toUri().toString());
+    tab.assertShows("#sequence svg", "n0 is killed");
     tab.assertShows("#verdict", "invalid");
     tab.assertShows(
         "#results",
@@ -442,7 +486,8 @@ class PageIT {
     tab.open(address);
     assertThat(test.inputReader(UTF_8).lines().anyMatch(line -> line.contains("Ctrl-C"))).isTrue();
     tab.open(address);
-    tab.press("End");
+    tab.assertShows("#sequence svg", "read_ok");
+    tab.press("d", "End");
     tab.node("n1").click();
     tab.assertShows("#held", "last answer", "n1 replies that it");
     assertThat(tab.node("n1")).containsText("lacks 0");

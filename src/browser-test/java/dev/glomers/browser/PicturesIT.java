@@ -234,7 +234,8 @@ class PicturesIT {
     tab.page.setViewportSize(1280, 800);
     tab.open("part=" + part + "&v=2&rate=50&latency=20&time-limit=3&nemesis=none&at=5.9");
     assertThat(tab.page.locator("#pictures figure").first()).isVisible();
-    assertThat(tab.page.evaluate("ui.diagram.getBoundingClientRect().bottom < 800")).isEqualTo(true);
+    assertThat(tab.page.evaluate("ui.diagram.getBoundingClientRect().bottom < 800"))
+        .isEqualTo(true);
     assertThat(overflowingTexts()).isEqualTo(List.of());
 
     tab.page.setViewportSize(390, 844);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that the WebAssembly simulator, run in Node.js, produces exactly the same output as the
@@ -100,6 +101,20 @@ class SimulatorIT {
     List<String> lines = new ArrayList<>();
     jvmRunAt(address).streamTo(lines::add);
     assertSameLines(callWebAssembly("run", address), lines);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "3c&solution=textbook-flooding&nemesis=none&do=3.5+cut+n1&do=5+kill+n0",
+        "4&solution=textbook-read-write-counter&latency=100",
+        "5b&solution=textbook-local-log"
+      })
+  void browserBuildDrawsTheSameDiagramOfAFailureAsTheJvm(String failingPart) throws IOException {
+    List<String> lines = new ArrayList<>();
+    jvmRunAt(SHORT_RUN + failingPart).streamTo(lines::add);
+    assertThat(lines).anyMatch(line -> line.startsWith("[\"explained\""));
+    assertSameLines(callWebAssembly("run", SHORT_RUN + failingPart), lines);
   }
 
   @ParameterizedTest

@@ -12,6 +12,7 @@ import java.util.function.IntBinaryOperator;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Patches for JDK methods that TeaVM's class library lacks or implements differently. A run must
@@ -91,6 +92,14 @@ public final class JdkPatches {
     for (int i = 1; i < numbers.length; i++) {
       numbers[i] = operator.applyAsInt(numbers[i - 1], numbers[i]);
     }
+  }
+
+  @Patch(String.class)
+  public static Stream<String> lines(String self) {
+    String[] lines = self.split("\r\n|\r|\n", -1);
+    // A line end at the end of the text begins no further line.
+    int count = lines[lines.length - 1].isEmpty() ? lines.length - 1 : lines.length;
+    return Arrays.asList(lines).subList(0, count).stream();
   }
 
   @Patch(Integer.class)

@@ -15,6 +15,9 @@
  *       file.
  * </ul>
  *
+ * <p>The diagram of a failure is drawn by {@link dev.glomers.diagram.SequenceDiagram}, and reaches
+ * the scripts as SVG in one of the events.
+ *
  * <p>The simulator is deterministic, so the {@linkplain dev.glomers.page.RunAddress address of a
  * run} determines every event of that run, and simulated runs are never stored. When the user
  * injects a fault or a request (an <em>intervention</em>), the visualizer adds the intervention to

@@ -66,8 +66,7 @@ class StoreServerTest {
   @Test
   void runIsListedWithItsPartAndTheBeginningOfItsFailure() throws IOException {
     String sentence = "n0 lost <b>7</b> & " + "more ".repeat(500);
-    SequenceDiagram diagram =
-        new SequenceDiagram("", Explainer.withoutMessages(List.of(sentence)));
+    SequenceDiagram diagram = new SequenceDiagram("", Explainer.withoutMessages(List.of(sentence)));
     store(RUN + "/messages.svg", diagram.toSvg(SequenceDiagram.Size.WIDE));
     store(RUN + "/report.html", "<head>\n<title>3c-broadcast, seed 7: invalid</title>");
     // Maelstrom's diagram has the same name, and its titles are those of single messages.
