@@ -33,11 +33,13 @@ final class BodyText {
     if (message.isToService()) {
       names.remove("create_if_not_exists");
     }
+    // Once the key is known, another number that equals it says nothing about relevance.
+    BodyText values = message.exchange().stream().anyMatch(subject::namesKey) ? withoutKey() : this;
     String text = "";
     for (int valueLength = length; valueLength >= MIN_VALUE_LENGTH; valueLength--) {
       text = message.type();
       for (String name : names) {
-        text += " " + name + "=" + describe(body.get(name), valueLength);
+        text += " " + name + "=" + values.describe(body.get(name), valueLength);
       }
       if (text.length() <= length) {
         break;
@@ -77,7 +79,8 @@ final class BodyText {
   private String describeElement(JsonTree container, int index, int length) {
     String name = container.isObject() ? cut(container.fieldNames().get(index), length) + ":" : "";
     return name
-        + describe(container.get(index), Math.max(MIN_VALUE_LENGTH, length - name.length()));
+        + (isNamedByKey(container, index) ? withoutKey() : this)
+            .describe(container.get(index), Math.max(MIN_VALUE_LENGTH, length - name.length()));
   }
 
   /**
@@ -95,11 +98,17 @@ final class BodyText {
     List<JsonTree> element = List.of(container.get(index));
     boolean hasValue = subject.value().stream().anyMatch(value -> Subject.contains(element, value));
     boolean hasKey = subject.key().stream().anyMatch(key -> Subject.contains(element, key));
-    boolean isNamedByKey =
-        container.isObject()
-            && subject.key().stream()
-                .anyMatch(key -> Subject.appearsIn(container.fieldNames().get(index), key));
-    return (isNamedByKey ? 4 : 0) + (hasValue ? 2 : 0) + (hasKey ? 1 : 0);
+    return (isNamedByKey(container, index) ? 4 : 0) + (hasKey ? 2 : 0) + (hasValue ? 1 : 0);
+  }
+
+  private boolean isNamedByKey(JsonTree container, int index) {
+    return container.isObject()
+        && subject.key().stream()
+            .anyMatch(key -> Subject.appearsIn(container.fieldNames().get(index), key));
+  }
+
+  private BodyText withoutKey() {
+    return new BodyText(subject.withoutKey());
   }
 
   static String cut(String text, int length) {

@@ -8,27 +8,28 @@ import java.util.Set;
 
 /**
  * Estimates which fields of the nodes' own messages hold the clients' data. A round or a term often
- * equals some client's value by chance, but the field with the data holds the most such values.
+ * equals some client's value by chance. A field with data, however, holds several different numbers
+ * over time, and never one that no client has sent yet.
  */
 final class DataFields {
   /** The number of messages of each type that the estimate is based on. */
   private static final int SAMPLE_SIZE = 100;
 
   private final Focus focus;
-  private final Set<Long> clientNumbers = new HashSet<>();
 
-  /** For each type of message, the clients' numbers that appear in each field. */
-  private final Map<String, Map<String, Set<Long>>> numbersByTypeAndField = new HashMap<>();
+  /**
+   * For each number, the ID of the first request in which a client sent it. Filled on first use.
+   */
+  private final Map<Long, Long> firstRequestIds = new HashMap<>();
+
+  private final Map<String, Set<String>> dataFieldsByType = new HashMap<>();
 
   DataFields(Focus focus) {
     this.focus = focus;
   }
 
-  /** Returns whether a field could hold a client's value. */
+  /** Returns whether a field could hold a client's value. In doubt, every field could. */
   boolean mayHoldData(RecordedMessage message, String field) {
-    if (message.isError()) {
-      return false;
-    }
     if (message.isToService()) {
       return field.equals("value") || field.equals("to");
     }
@@ -36,30 +37,39 @@ final class DataFields {
     if (focus.subject().key().isPresent()) {
       return true;
     }
-    Map<String, Set<Long>> numbersByField =
-        numbersByTypeAndField.computeIfAbsent(message.type(), this::sample);
-    int most = numbersByField.values().stream().mapToInt(Set::size).max().orElse(0);
-    return !numbersByField.containsKey(field) || numbersByField.get(field).size() == most;
+    Set<String> dataFields = dataFieldsByType.computeIfAbsent(message.type(), this::findDataFields);
+    return dataFields.isEmpty() || dataFields.contains(field);
   }
 
-  private Map<String, Set<Long>> sample(String type) {
-    if (clientNumbers.isEmpty()) {
-      focus.run().calls().forEach(call -> clientNumbers.addAll(call.request().numbers()));
-    }
+  private Set<String> findDataFields(String type) {
     Map<String, Set<Long>> numbersByField = new HashMap<>();
+    Set<String> fieldsWithOwnNumbers = new HashSet<>();
     List<RecordedMessage> messages =
         focus.serverMessages().stream().filter(message -> message.type().equals(type)).toList();
-    int stride = messages.size() / SAMPLE_SIZE + 1;
-    for (int index = 0; index < messages.size(); index += stride) {
-      JsonTree body = messages.get(index).body();
+    for (int index = 0; index < messages.size(); index += messages.size() / SAMPLE_SIZE + 1) {
+      RecordedMessage message = messages.get(index);
+      JsonTree body = message.body();
       for (String field : RecordedMessage.payloadFields(body)) {
-        body.get(field).integers().stream()
-            .filter(clientNumbers::contains)
-            .forEach(
-                number ->
-                    numbersByField.computeIfAbsent(field, unused -> new HashSet<>()).add(number));
+        List<Long> numbers = body.get(field).integers();
+        numbersByField.computeIfAbsent(field, unused -> new HashSet<>()).addAll(numbers);
+        if (!numbers.stream().allMatch(number -> wasSentBefore(number, message))) {
+          fieldsWithOwnNumbers.add(field);
+        }
       }
     }
-    return numbersByField;
+    numbersByField.keySet().removeAll(fieldsWithOwnNumbers);
+    numbersByField.values().removeIf(numbers -> numbers.size() < 2);
+    return numbersByField.keySet();
+  }
+
+  private boolean wasSentBefore(long number, RecordedMessage message) {
+    if (firstRequestIds.isEmpty()) {
+      for (Call call : focus.run().calls()) {
+        call.request()
+            .numbers()
+            .forEach(sent -> firstRequestIds.putIfAbsent(sent, call.request().id()));
+      }
+    }
+    return firstRequestIds.getOrDefault(number, Long.MAX_VALUE) < message.id();
   }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,13 @@ public final class Explainer {
 
   private static final int MAX_LOG_LINES = 3;
   private static final int MAX_LOG_LINE_LENGTH = 200;
+
+  private static final Set<Fact.Kind> FACTS_OF_LOCAL_BUGS =
+      Set.of(
+          Fact.Kind.VALUE_RECEIVED,
+          Fact.Kind.VALUE_NOT_SENT,
+          Fact.Kind.UNANSWERED,
+          Fact.Kind.TRAFFIC);
 
   private Explainer() {}
 
@@ -96,7 +104,7 @@ public final class Explainer {
         rows,
         facts,
         blocked,
-        lastLogLines(focus),
+        blocked.isEmpty() && pointsToLocalState(facts) ? lastLogLines(focus) : List.of(),
         citedLines(linesOfViolation(focus), blocked, rows),
         Hints.choose(focus, anomaly.kind(), facts, waits));
   }
@@ -117,8 +125,9 @@ public final class Explainer {
    * last one whose type the node's own words name, or else the last one that it received.
    */
   private static Optional<RecordedMessage> findTrigger(Focus focus) {
+    // A violation that concerns a reply to a client already shows that call.
     if (focus.violator().isEmpty()
-        || focus.calls().stream().anyMatch(call -> call.reply().isPresent())) {
+        || focus.calls().stream().anyMatch(call -> call.reply().isPresent() || call.timedOut())) {
       return Optional.empty();
     }
     List<RecordedMessage> received =
@@ -141,6 +150,13 @@ public final class Explainer {
     List<SourceLine> lines = new ArrayList<>(violation.sourceLines());
     lines.addAll(focus.run().transcript().stackOfRejectedOutput(violation.node()));
     return lines;
+  }
+
+  /**
+   * Returns whether no fact finds fault with a message, so that only the node's log can say more.
+   */
+  private static boolean pointsToLocalState(List<Fact> facts) {
+    return facts.stream().map(Fact::kind).allMatch(FACTS_OF_LOCAL_BUGS::contains);
   }
 
   /** Returns what the failing node logged last, unless the anomaly already quotes its stderr. */

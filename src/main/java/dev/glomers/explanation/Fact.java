@@ -36,6 +36,9 @@ public record Fact(
     /** A store or the nodes refused every request of one type. */
     ALL_REFUSED,
 
+    /** A node received many errors while a client waited for it in vain. */
+    REFUSED_REPEATEDLY,
+
     /** A node acknowledged a request, and was killed before the failing operation. */
     KILLED,
 
@@ -78,7 +81,10 @@ public record Fact(
     /** No message with the value was addressed to the failing node. */
     VALUE_NOT_SENT,
 
-    /** The failing node had received the value before it replied without that value. */
+    /** The value was still on its way to a node when that node replied without it. */
+    VALUE_LATE,
+
+    /** A node had received the value before it sent a reply that lacks the value. */
     VALUE_RECEIVED,
 
     /** A node replied without receiving anything from a store or a peer after the request. */

@@ -34,7 +34,7 @@ final class Focus {
     this.run = run;
     this.gravity = gravity;
     this.evidence = evidence;
-    evidence.operations().stream().distinct().limit(MAX_OPERATIONS).forEach(this::addCallsOf);
+    evidence.operations().stream().distinct().limit(MAX_OPERATIONS).forEach(this::addCallOf);
     if (calls.isEmpty()) {
       addCallOfViolation();
     }
@@ -53,16 +53,19 @@ final class Focus {
   }
 
   /**
-   * Adds the calls of an operation. Of several calls, a failed operation needs only the last, and a
-   * successful one only those that contain the anomaly's value, if any does.
+   * Adds the call of an operation that matters. An operation with several calls fails at the last
+   * one, and has its result from the first one, unless a later one sends the anomaly's value.
    */
-  private void addCallsOf(Operation operation) {
+  private void addCallOf(Operation operation) {
     List<Call> own = run.calls().stream().filter(call -> call.belongsTo(operation)).toList();
-    if (own.size() > 1 && !gravity.isAboutData()) {
-      calls.add(own.get(own.size() - 1));
-    } else {
-      calls.addAll(own);
-    }
+    Subject named = new Subject(evidence.subjectKey(), evidence.subjectValue());
+    boolean endsLast =
+        evidence.operations().stream().noneMatch(other -> operation.endedBefore(other));
+    own.stream()
+        .filter(call -> !gravity.isAboutData() || (!endsLast && named.isPairedIn(call.request())))
+        .reduce((earlier, later) -> later)
+        .or(() -> own.stream().findFirst())
+        .ifPresent(calls::add);
   }
 
   /** Some violations concern a call but name no operation: a failed set-up, or a surplus reply. */
@@ -177,6 +180,13 @@ final class Focus {
     return serverMessages.stream()
         .filter(message -> message.involves(call.node()) && call.spans(message))
         .toList();
+  }
+
+  /** Returns whether a call's node sent a request during the call, and had its reply in time. */
+  boolean receivesReplyDuring(Call call) {
+    return messagesDuring(call).stream()
+        .filter(message -> message.src().equals(call.node()))
+        .anyMatch(request -> request.reply().filter(call::endsAfterArrivalOf).isPresent());
   }
 
   /** Returns whether the node had no other client's request to serve during a call. */

@@ -14,7 +14,7 @@ final class Hints {
   static final String TOO_SLOW = "Use fewer hops, or wait less before each hop.";
 
   private static final String LOCAL_STATE =
-      "No message explains this, so look at how the node stores and reads its own state.";
+      "No fact points to a message, so look at how the nodes update and read their own state.";
 
   private Hints() {}
 
@@ -55,10 +55,12 @@ final class Hints {
               "Each node has only its own memory, so it must learn of the others from messages or"
                   + " from its ID.";
           case ALL_REFUSED -> "Compare the request with the error: a retry of it cannot succeed.";
+          case REFUSED_REPEATEDLY ->
+              "A retry needs a fresh read, and can still starve if many handlers compete for one key.";
           case KILLED -> "A kill erases a node's memory. Store data durably before you reply.";
           case VALUE_CHOSEN_LOCALLY ->
-              "A value that must be unique needs one authority: a single node, or a cas whose"
-                  + " success decides it.";
+              "A unique value needs one authority. Let one node choose it, or derive it from the stored"
+                  + " value and use it only once a cas of that value succeeds.";
           case OVERWRITE ->
               "Another write can come between a read and a write. Use cas, and start again when it"
                   + " fails.";
@@ -83,12 +85,15 @@ final class Hints {
           case VALUE_RECEIVED ->
               "Look at what the node does with the value after it arrives, and at how it builds the"
                   + " reply.";
-          case ANSWERED_ALONE -> "A node's own copy of the data may be behind.";
+          case VALUE_LATE, ANSWERED_ALONE -> "A node's own copy of the data may be behind.";
           case UNANSWERED, TRAFFIC -> null;
         });
   }
 
   private static String forAnomaly(Gravity gravity, String kind) {
+    if (kind.equals("late-answer")) {
+      return "Reply before the client's timeout, or not at all.";
+    }
     return gravity.isAboutData() && !kind.equals("invariant") ? LOCAL_STATE : "";
   }
 }

@@ -103,8 +103,6 @@ final class ProtocolHints {
       return reply.requestType().equals("init")
           ? "Reply to init once. Go's library does it for you, so a handler of init must not reply."
           : "Reply to each request once.";
-    } else if (violation instanceof ProtocolViolation.LateReply) {
-      return "Reply before the client's timeout, or not at all.";
     } else if (violation instanceof ProtocolViolation.ClosedStdout) {
       return "Keep stdout open as long as the node runs.";
     } else if (violation instanceof ProtocolViolation.NotReadingStdin) {

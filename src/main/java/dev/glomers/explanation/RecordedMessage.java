@@ -220,10 +220,12 @@ final class RecordedMessage {
 
   /** Returns whether another message has the same route, type and payload, whatever its IDs. */
   boolean isCopyOf(RecordedMessage other) {
-    return src().equals(other.src())
-        && dest().equals(other.dest())
-        && type().equals(other.type())
-        && payload().toString().equals(other.payload().toString());
+    return src().equals(other.src()) && dest().equals(other.dest()) && hasContentOf(other);
+  }
+
+  /** Returns whether another message has the same type and payload. */
+  boolean hasContentOf(RecordedMessage other) {
+    return type().equals(other.type()) && payload().toString().equals(other.payload().toString());
   }
 
   private Message decoded() {

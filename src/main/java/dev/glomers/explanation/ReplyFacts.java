@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** Checks the facts about requests that got no reply, or an error, or a misaddressed reply. */
 final class ReplyFacts {
+  private static final int MIN_REPEATED_REFUSALS = 5;
+
   private final Focus focus;
 
   ReplyFacts(Focus focus) {
@@ -28,7 +30,9 @@ final class ReplyFacts {
       facts.add(findErrorPassedOn(focus.failingCall().get()));
       if (focus.run().transcript().isComplete()) {
         facts.add(findPeerThatNeverReplies(focus.failingCall().get()));
-        facts.add(findUnansweredCalls());
+        facts.add(findRepeatedRefusals(focus.failingCall().get()));
+        // After a violation of the protocol, no reply of that node is read any more.
+        facts.add(findUnansweredCalls().filter(unused -> focus.violator().isEmpty()));
       }
     }
     return facts.stream().flatMap(Optional::stream);
@@ -94,9 +98,7 @@ final class ReplyFacts {
     }
     return repliesByRequestType.values().stream()
         .filter(replies -> replies.stream().allMatch(RecordedMessage::isError))
-        // A read fails until the key is written, so the refused writes say more.
-        .filter(
-            replies -> replies.get(0).access().filter(read -> read.type().equals("read")).isEmpty())
+        .filter(this::isNotableRefusal)
         .findFirst()
         .map(
             replies -> {
@@ -109,6 +111,36 @@ final class ReplyFacts {
               return Fact.of(Kind.ALL_REFUSED, sentence, replies.get(0))
                   .withContext(List.of(request));
             });
+  }
+
+  /**
+   * A store refuses reads until their key is written, and nodes refuse requests for many good
+   * reasons. Such refusals matter only if an operation failed.
+   */
+  private boolean isNotableRefusal(List<RecordedMessage> errors) {
+    return errors
+        .get(0)
+        .access()
+        .map(access -> !access.type().equals("read"))
+        .orElse(errors.size() > 1 && focus.gravity() == Gravity.FAILED_OPERATION);
+  }
+
+  /** Finds a node whose requests were refused again and again while its client waited in vain. */
+  private Optional<Fact> findRepeatedRefusals(Call failing) {
+    List<RecordedMessage> errors =
+        focus.messagesDuring(failing).stream()
+            .filter(message -> message.isError() && message.dest().equals(failing.node()))
+            .toList();
+    if (!failing.timedOut() || errors.size() < MIN_REPEATED_REFUSALS) {
+      return Optional.empty();
+    }
+    RecordedMessage last = errors.get(errors.size() - 1);
+    String sentence =
+        "While %s waited for its reply, other servers sent %s to %s."
+            .formatted(
+                failing.request().src(), Phrases.count(errors.size(), "error"), failing.node());
+    return Optional.of(
+        Fact.of(Kind.REFUSED_REPEATEDLY, sentence, last).withContext(last.exchange()));
   }
 
   private static String describeReceiver(RecordedMessage request) {

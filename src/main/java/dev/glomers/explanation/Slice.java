@@ -163,16 +163,21 @@ final class Slice {
 
   /**
    * Returns the messages that a real process sent during a call, and that may concern the call: all
-   * of them if no other call was open, and otherwise those that contain all numbers of the request.
-   * Nothing ties these messages to the call, so their rows are not marked as caused.
+   * of them if no other call was open, and otherwise those that contain all numbers of the request,
+   * or the anomaly's key. Nothing ties these messages to the call, so their rows are not marked as
+   * caused.
    */
   private List<RecordedMessage> companionsOf(Call call) {
     boolean isOnlyCall = focus.isOnlyOpenCall(call);
     List<Long> numbers = call.request().numbers();
     return focus.messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()) && message.request().isEmpty())
-        .filter(message -> isOnlyCall || containsAll(message, numbers))
+        .filter(message -> isOnlyCall || containsAll(message, numbers) || hasKey(message))
         .toList();
+  }
+
+  private boolean hasKey(RecordedMessage message) {
+    return focus.subject().key().isPresent() && focus.subject().sharesKeyWith(message);
   }
 
   private static boolean containsAll(RecordedMessage message, List<Long> numbers) {

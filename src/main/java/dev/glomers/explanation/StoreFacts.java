@@ -31,7 +31,7 @@ final class StoreFacts {
 
   StoreFacts(Focus focus) {
     this.focus = focus;
-    bodyText = new BodyText(focus.subject());
+    bodyText = new BodyText(focus.subject().withoutKey());
     List<StoreCall> all = StoreCall.among(focus.serverMessages());
     Set<String> locations = new HashSet<>();
     for (StoreCall call : all) {
@@ -122,14 +122,35 @@ final class StoreFacts {
       return false;
     }
     if (replaced.node().equals(write.node())) {
-      // A node knows its own value, unless two of its handlers began with the same older value.
-      int count = reads.size();
-      return count >= 2
-          && hasSameResult(reads.get(count - 1), reads.get(count - 2))
-          && reads.get(count - 1).reply().id() < replaced.reply().id();
+      // A node knows its own value, unless it wrote that value between another handler's read and
+      // write.
+      return !reads.isEmpty()
+          && overlapsOwnWrite(reads.get(reads.size() - 1), replaced, write)
+          && readsBeforeEachWrite(siblingsOf(write));
     }
     // Writing a key that nobody reads is a common way to make seq-kv catch up, and loses nothing.
     return readLocations.contains(write.location());
+  }
+
+  private boolean overlapsOwnWrite(StoreCall read, StoreCall replaced, StoreCall write) {
+    return read.reply().id() < replaced.reply().id()
+        && focus.run().calls().stream()
+            .filter(call -> call.node().equals(write.node()))
+            .anyMatch(call -> call.spans(read.request()) && call.spans(write.request()));
+  }
+
+  /**
+   * Returns whether each write among some calls, apart from an initial one, has a read of its own.
+   */
+  private static boolean readsBeforeEachWrite(List<StoreCall> calls) {
+    int unusedReads = 1;
+    for (StoreCall call : calls) {
+      unusedReads += call.isRead() ? 1 : -1;
+      if (unusedReads < 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean hasSameResult(StoreCall first, StoreCall second) {
@@ -229,8 +250,8 @@ final class StoreFacts {
 
   /**
    * Returns the successful reply to a client that a node sent after a refusal and before its next
-   * write of the key. Only calls that were open during the whole cas count, or else the failing
-   * call, and a cas that would have changed nothing needs no retry.
+   * write of the key. Only calls with a payload that were open during the whole cas count, or else
+   * the failing call, and a cas that would have changed nothing needs no retry.
    */
   private Optional<RecordedMessage> findReplyWithoutRetry(StoreCall refused) {
     JsonTree body = refused.request().body();
@@ -246,6 +267,7 @@ final class StoreFacts {
     Stream<Call> open =
         focus.run().calls().stream()
             .filter(call -> call.node().equals(refused.node()) && call.spans(refused.request()))
+            .filter(call -> !call.request().payload().isEmpty())
             .filter(call -> focus.subject().sharesKeyWith(call.request()));
     return Stream.concat(open, focus.failingCall().stream())
         .flatMap(call -> call.reply().stream())

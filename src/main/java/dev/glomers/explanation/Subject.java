@@ -1,6 +1,8 @@
 package dev.glomers.explanation;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,7 +14,6 @@ import java.util.regex.Pattern;
  * the number appears anywhere in its payload: as a value, in a field's name, or inside a string.
  */
 record Subject(OptionalLong key, OptionalLong value) {
-  static final Subject NONE = new Subject(OptionalLong.empty(), OptionalLong.empty());
 
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
@@ -25,6 +26,51 @@ record Subject(OptionalLong key, OptionalLong value) {
    */
   boolean isCarriedBy(RecordedMessage message) {
     return value.isPresent() && contains(message, value.getAsLong()) && sharesKeyWith(message);
+  }
+
+  /**
+   * Returns whether a message has the value in a place that belongs to the key, such as {@code
+   * ["w",key,value]} or <code>{"key":[value]}</code>. Small numbers are everywhere, so a message
+   * that merely {@linkplain #isCarriedBy contains} both may not mean them as a pair.
+   */
+  boolean isPairedIn(RecordedMessage message) {
+    if (!isCarriedBy(message)) {
+      return false;
+    }
+    if (key.isEmpty() || message.request().filter(this::namesKey).isPresent()) {
+      return true;
+    }
+    return isPairedAmong(message.payload())
+        || message.payload().stream()
+            .flatMap(field -> field.unquoted().descendants().stream())
+            .anyMatch(part -> isPairedAmong(part.elements()) || hasValueUnderKey(part));
+  }
+
+  /** Returns whether the key is one of a message's own fields, and so applies to the whole. */
+  boolean namesKey(RecordedMessage message) {
+    return message.payload().stream().anyMatch(this::isKey);
+  }
+
+  private boolean isKey(JsonTree tree) {
+    return tree.elements().isEmpty() && key.stream().anyMatch(k -> contains(List.of(tree), k));
+  }
+
+  /** Returns whether one of some siblings is the key, and another contains the value. */
+  private boolean isPairedAmong(List<JsonTree> siblings) {
+    List<JsonTree> others = new ArrayList<>(siblings);
+    Optional<JsonTree> keySibling = siblings.stream().filter(this::isKey).findFirst();
+    keySibling.ifPresent(others::remove);
+    return keySibling.isPresent() && contains(others, value.orElseThrow());
+  }
+
+  private boolean hasValueUnderKey(JsonTree object) {
+    return object.fieldNames().stream()
+        .filter(name -> appearsIn(name, key.orElseThrow()))
+        .anyMatch(name -> contains(List.of(object.get(name)), value.orElseThrow()));
+  }
+
+  Subject withoutKey() {
+    return new Subject(OptionalLong.empty(), value);
   }
 
   /** Returns whether a message or its request contains the key, or there is no key. */
@@ -64,7 +110,7 @@ record Subject(OptionalLong key, OptionalLong value) {
     return false;
   }
 
-  /** Names the value for a sentence, such as {@code 7} or {@code 7 and key 2}. */
+  /** Names the value for a sentence, such as {@code 7} or {@code 7 with key 2}. */
   String describe() {
     return value.orElseThrow() + (key.isPresent() ? " with key " + key.getAsLong() : "");
   }

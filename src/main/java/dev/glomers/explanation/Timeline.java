@@ -1,5 +1,6 @@
 package dev.glomers.explanation;
 
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,7 +94,10 @@ final class Timeline {
     boolean needsReply = message.isFromClient() || focus.gravity() == Gravity.FAILED_OPERATION;
     boolean lacksReply =
         message.isRequest() && message.reply().isEmpty() && focus.run().transcript().isComplete();
-    return needsReply && lacksReply ? "NO REPLY" : "";
+    boolean isReplyLate =
+        focus.evidence() instanceof ProtocolViolation violation
+            && violation.closedClient().filter(message.src()::equals).isPresent();
+    return needsReply && lacksReply && !isReplyLate ? "NO REPLY" : "";
   }
 
   /** Returns the start of each fault that dropped a message, and its end if that came in time. */

@@ -1,6 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.Fact.Kind;
+import dev.glomers.simulation.network.Packet;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -37,6 +38,8 @@ final class TrafficFacts {
       if (focus.gravity().isAboutData()) {
         facts.add(findIsolation(failing));
         facts.add(findRepeatedDelivery());
+      } else {
+        facts.add(findTrafficWithoutProgress());
       }
       // The path of a value says more than any dropped message, so ValueFacts takes over.
       if (focus.subject().value().isEmpty()) {
@@ -57,7 +60,24 @@ final class TrafficFacts {
         .toList();
   }
 
-  /** Counts the messages of a run that has exceeded a limit on their number. */
+  /**
+   * If the nodes talk to each other but never serve a client, their traffic shows how far they get.
+   */
+  private Optional<Fact> findTrafficWithoutProgress() {
+    RecordedRun run = focus.run();
+    boolean neverSucceeds =
+        run.calls().stream()
+            .filter(call -> call.request().operation().isPresent())
+            .allMatch(Call::hasFailed);
+    boolean nodesTalk =
+        run.serverMessages().stream()
+            .anyMatch(message -> Packet.isNode(message.src()) && Packet.isNode(message.dest()));
+    return neverSucceeds && nodesTalk && focus.violator().isEmpty() && run.transcript().isComplete()
+        ? Optional.of(countByType(run))
+        : Optional.empty();
+  }
+
+  /** Counts all messages between servers by their types, and cites one of each frequent type. */
   static Fact countByType(RecordedRun run) {
     List<List<RecordedMessage>> types =
         byFrequency(run.serverMessages()).stream().limit(MAX_LISTED_TYPES).toList();
@@ -66,7 +86,7 @@ final class TrafficFacts {
             .formatted(
                 Phrases.count(run.serverMessages().size(), "message"),
                 types.stream()
-                    .map(ofOneType -> ofOneType.size() + " are " + ofOneType.get(0).type())
+                    .map(ofOneType -> ofOneType.size() + " had the type " + ofOneType.get(0).type())
                     .collect(Collectors.joining(", ")));
     return Fact.of(
         Kind.TRAFFIC,
@@ -126,6 +146,7 @@ final class TrafficFacts {
     // A replica that learns by gossip always answers alone, and the path of its value says more.
     boolean isNotable =
         focus.serverMessages().stream().anyMatch(RecordedMessage::isToService)
+            || focus.calls().stream().anyMatch(focus::receivesReplyDuring)
             || (involvesOtherNode && focus.gravity() == Gravity.WRONG_DATA);
     boolean receivedAny =
         focus.serverMessages().stream()

@@ -1,6 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.Fact.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,9 +26,10 @@ final class ValueFacts {
     Optional<Fact> aboutValue = Optional.empty();
     if (subject.value().isPresent() && focus.isFullyRecorded()) {
       aboutValue =
-          failing.reply().filter(subject::isCarriedBy).isPresent()
-              ? findRefusedSource(failing).or(this::findLocalChoice)
-              : path.source().flatMap(source -> followValue(source, failing));
+          path.target()
+              .flatMap(this::followValue)
+              .or(() -> findRefusedSource(failing))
+              .or(this::findLocalChoice);
     }
     return Stream.of(findHugeNumber(failing), findKill(failing), aboutValue)
         .flatMap(Optional::stream);
@@ -70,7 +72,8 @@ final class ValueFacts {
 
   private Optional<Fact> findRefusedSource(Call failing) {
     return focus.calls().stream()
-        .filter(call -> !call.equals(failing) && subject.isCarriedBy(call.request()))
+        .filter(unused -> failing.reply().filter(subject::isPairedIn).isPresent())
+        .filter(call -> !call.equals(failing) && subject.isPairedIn(call.request()))
         .filter(call -> call.request().operation().filter(sent -> sent.isRefused()).isPresent())
         .flatMap(call -> call.reply().stream())
         .findFirst()
@@ -87,15 +90,18 @@ final class ValueFacts {
                     refusal));
   }
 
-  /** Finds a node that replied with a value that came from neither a client nor another server. */
+  /** If two replies have the same value, finds one whose node had that value from nobody else. */
   private Optional<Fact> findLocalChoice() {
-    if (path.source().isPresent() || focus.serverMessages().isEmpty()) {
+    List<Call> choosers =
+        focus.calls().stream()
+            .filter(call -> call.reply().filter(subject::isPairedIn).isPresent())
+            .toList();
+    if (choosers.size() < 2 || focus.serverMessages().isEmpty()) {
       return Optional.empty();
     }
-    return focus.calls().stream()
-        .filter(call -> path.firstArrivalFor(call).isEmpty())
+    return choosers.stream()
+        .filter(call -> path.arrivalsFor(call).isEmpty() && !subject.isPairedIn(call.request()))
         .flatMap(call -> call.reply().stream())
-        .filter(subject::isCarriedBy)
         .findFirst()
         .map(
             reply ->
@@ -110,42 +116,79 @@ final class ValueFacts {
                     reply));
   }
 
-  /** Returns whether the failing node itself received the value, and does not rely on a store. */
-  private boolean isKeptInMemory(Call source, Call failing) {
-    return failing.endsAfterArrivalOf(source.request())
-        && focus.evidence().subjectValue().isPresent()
-        && focus.serverMessages().stream().noneMatch(RecordedMessage::isToService);
+  /** Says how far a value came on its way to a node whose reply lacks it. */
+  private Optional<Fact> followValue(Call target) {
+    // A sum or another result that the checker names no value for need not contain the value.
+    if (focus.evidence().subjectValue().isEmpty() && focus.gravity() != Gravity.MISSING_DATA) {
+      return Optional.empty();
+    }
+    Call source = path.source().orElseThrow();
+    return findArrival(source, target)
+        .map(
+            arrival ->
+                Fact.of(
+                    Kind.VALUE_RECEIVED,
+                    "%s had received %s from %s before it replied to the %s."
+                        .formatted(target.node(), subject.describe(), arrival.src(), target.type()),
+                    arrival))
+        .or(() -> findMissingDelivery(source, target));
   }
 
-  /** Says how far a value came on its way to a node whose reply lacks it. */
-  private Optional<Fact> followValue(Call source, Call failing) {
-    String node = failing.node();
-    Optional<RecordedMessage> arrival =
-        path.firstArrivalFor(failing)
-            .or(
-                () ->
-                    Optional.of(source.request())
-                        .filter(unused -> isKeptInMemory(source, failing)));
-    if (arrival.isPresent()) {
-      String sentence =
-          "%s had received %s from %s, but its reply does not contain %d."
-              .formatted(
-                  node, subject.describe(), arrival.get().src(), subject.value().orElseThrow());
-      // A reply may well contain the number for another key.
-      boolean lacksNumber =
-          failing.reply().stream()
-              .noneMatch(reply -> Subject.contains(reply.payload(), subject.value().orElseThrow()));
-      return Optional.of(Fact.of(Kind.VALUE_RECEIVED, sentence, arrival.get()))
-          .filter(unused -> lacksNumber && failing.reply().isPresent());
+  /**
+   * Finds the message from which a node had the value. A node that asks other servers during a call
+   * relies on their replies, so nothing that it received earlier counts.
+   */
+  private Optional<RecordedMessage> findArrival(Call source, Call target) {
+    List<RecordedMessage> arrivals = new ArrayList<>(path.arrivalsFor(target));
+    boolean staysAtNode =
+        path.carriers().stream().noneMatch(carrier -> carrier.reply().isPresent());
+    if (staysAtNode
+        && focus.evidence().subjectValue().isPresent()
+        && target.endsAfterArrivalOf(source.request())) {
+      arrivals.add(0, source.request());
     }
+    boolean asksOthers = focus.receivesReplyDuring(target);
+    return arrivals.stream()
+        .filter(subject::isPairedIn)
+        .filter(arrival -> !asksOthers || !arrival.arrivedBefore(target.request()))
+        .findFirst();
+  }
+
+  /** Checks whether the messages with the value that were not dropped all arrived after a reply. */
+  private Optional<Fact> findLateArrival(List<RecordedMessage> addressed, Call target) {
+    RecordedMessage reply = target.reply().orElseThrow();
+    if (addressed.stream().anyMatch(message -> message.arrivedBefore(reply))) {
+      return Optional.empty();
+    }
+    return addressed.stream()
+        .filter(message -> message.hasArrived() && subject.isPairedIn(message))
+        .findFirst()
+        .map(
+            late ->
+                Fact.of(
+                    Kind.VALUE_LATE,
+                    "This %s reached %s only at %s, after the %s."
+                        .formatted(
+                            late.type(),
+                            late.dest(),
+                            Phrases.time(late.arrivedNanos()),
+                            reply.type()),
+                    late));
+  }
+
+  /** Checks whether the messages with the value for a node were all dropped, or never sent. */
+  private Optional<Fact> findMissingDelivery(Call source, Call target) {
+    String node = path.answeringNode(target);
     // TrafficFacts says if no message was sent at all, and a node needs none for its own value.
     if (focus.serverMessages().isEmpty()
         || (source.node().equals(node) && !path.carriers().isEmpty())) {
       return Optional.empty();
     }
-    String since = "Between the %s and the %s".formatted(source.type(), failing.type());
+    String since = "Between the %s and the %s".formatted(source.type(), target.type());
     List<RecordedMessage> addressed =
-        path.carriers().stream().filter(message -> message.dest().equals(node)).toList();
+        path.carriers().stream()
+            .filter(message -> message.dest().equals(node) && target.endsAfter(message))
+            .toList();
     if (addressed.isEmpty()) {
       String messages = path.carriers().isEmpty() ? "between servers" : "from a server to " + node;
       String sentence =
@@ -153,7 +196,7 @@ final class ValueFacts {
       return Optional.of(Fact.of(Kind.VALUE_NOT_SENT, sentence));
     }
     if (!addressed.stream().allMatch(RecordedMessage::wasDropped)) {
-      return Optional.empty();
+      return findLateArrival(addressed, target);
     }
     RecordedMessage last = addressed.get(addressed.size() - 1);
     String sentence =

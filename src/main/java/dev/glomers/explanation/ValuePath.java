@@ -1,6 +1,7 @@
 package dev.glomers.explanation;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,7 @@ final class ValuePath {
     Subject subject = focus.subject();
     source =
         Stream.concat(focus.calls().stream(), focus.supportingCalls().stream())
-            .filter(call -> subject.isCarriedBy(call.request()))
+            .filter(call -> subject.isPairedIn(call.request()))
             .filter(call -> focus.failingCall().filter(call::equals).isEmpty())
             .findFirst();
     long firstId = source.map(call -> call.request().id()).orElse(0L);
@@ -41,7 +42,8 @@ final class ValuePath {
               .filter(
                   name -> Subject.contains(List.of(body.get(name)), subject.value().orElseThrow()))
               .toList();
-      if (fields.stream().anyMatch(name -> dataFields.mayHoldData(message, name))) {
+      if (!message.isError()
+          && fields.stream().anyMatch(name -> dataFields.mayHoldData(message, name))) {
         carriers.add(message);
       } else {
         otherFields.addAll(fields);
@@ -52,6 +54,30 @@ final class ValuePath {
   /** Returns the earlier call in which a client sent the value. */
   Optional<Call> source() {
     return source;
+  }
+
+  /** Returns the anomaly's last call whose reply should have had the value, but lacks it. */
+  Optional<Call> target() {
+    return focus.calls().stream()
+        .filter(
+            call ->
+                source
+                    .filter(sent -> call.endsAfter(sent.request()) && !sent.equals(call))
+                    .isPresent())
+        .filter(call -> call.reply().filter(reply -> !reply.payload().isEmpty()).isPresent())
+        .filter(call -> !focus.subject().isPairedIn(call.reply().orElseThrow()))
+        .max(Comparator.comparingLong(Call::endNanos));
+  }
+
+  /** Returns the node that answered a copy of a call's request, or else the call's own node. */
+  String answeringNode(Call call) {
+    return focus.messagesDuring(call).stream()
+        .filter(message -> message.src().equals(call.node()) && !message.isToService())
+        .filter(message -> message.reply().filter(call::endsAfterArrivalOf).isPresent())
+        .filter(message -> message.hasContentOf(call.request()))
+        .map(RecordedMessage::dest)
+        .reduce((first, second) -> first.equals(second) ? first : call.node())
+        .orElse(call.node());
   }
 
   /** Returns the messages that contain the value, since its source if it has one. */
@@ -67,14 +93,12 @@ final class ValuePath {
     String value = focus.subject().describe();
     return otherFields.isEmpty()
         ? value
-        : value + " (outside " + String.join(", ", otherFields) + ")";
+        : value + " (outside the field " + String.join(" or ", otherFields) + ")";
   }
 
-  /** Returns the first message that brought the value to a call's node before the call ended. */
-  Optional<RecordedMessage> firstArrivalFor(Call call) {
-    return carriers.stream()
-        .filter(call::endsAfterArrivalOf)
-        .reduce((first, other) -> other.arrivedNanos() < first.arrivedNanos() ? other : first);
+  /** Returns the carriers that reached a call's node before the call ended. */
+  List<RecordedMessage> arrivalsFor(Call call) {
+    return carriers.stream().filter(call::endsAfterArrivalOf).toList();
   }
 
   /** Returns the hops by which the value came closest to the failing node, last hop first. */
@@ -82,20 +106,21 @@ final class ValuePath {
     if (source.isEmpty() || focus.failingCall().isEmpty()) {
       return List.of();
     }
-    String failingNode = focus.failingCall().get().node();
+    String failingNode = answeringNode(target().orElse(focus.failingCall().get()));
+    List<RecordedMessage> paired = carriers.stream().filter(focus.subject()::isPairedIn).toList();
     Optional<RecordedMessage> hop =
-        carriers.stream()
+        paired.stream()
             .filter(message -> message.dest().equals(failingNode))
             .reduce((first, other) -> other.arrivedNanos() < first.arrivedNanos() ? other : first);
     if (hop.isEmpty()) {
-      return carriers.stream().limit(MAX_EXAMPLES).toList();
+      return paired.stream().limit(MAX_EXAMPLES).toList();
     }
     List<RecordedMessage> hops = new ArrayList<>();
     while (hop.isPresent()) {
       RecordedMessage later = hop.get();
       hops.add(later);
       hop =
-          carriers.stream()
+          paired.stream()
               .filter(unused -> !later.src().equals(source.get().node()))
               .filter(earlier -> earlier.dest().equals(later.src()) && earlier.arrivedBefore(later))
               .findFirst();
