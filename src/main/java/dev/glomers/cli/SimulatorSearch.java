@@ -113,15 +113,15 @@ final class SimulatorSearch {
    */
   private static TestCase asTestOfPart(TestCase testCase) {
     Parts parts = Parts.find();
-    if (parts.names().contains(testCase.part().name())) {
-      return testCase;
-    }
     OfficialTest test = testCase.test();
+    String name = testCase.part().name();
     Part part =
-        parts.matching(PartArgument.ALL).stream()
-            .filter(each -> each.tests().get(0).workload().equals(test.workload()))
-            .findFirst()
-            .orElse(testCase.part());
+        parts.names().contains(name)
+            ? parts.get(name)
+            : parts.matching(PartArgument.ALL).stream()
+                .filter(each -> each.tests().get(0).workload().equals(test.workload()))
+                .findFirst()
+                .orElse(testCase.part());
     Optional<String> availability =
         test.availability().or(() -> part.tests().get(0).availability().map(required -> "0"));
     return new TestCase(part, testCase.name(), test.but().availability(availability).build());

@@ -237,8 +237,8 @@ final class TestCommand implements Callable<Integer> {
     boolean mayShrink = !budget.isZero() && !testOptions.isGiven(TestOption.FAULTS);
     for (Map.Entry<Sweep, ShrinkableFailure> entry : runner.failures().entrySet()) {
       ShrinkableFailure failure = entry.getValue();
-      Optional<FailureReport> shrunk =
-          reproduceInSimulator(failure, budget.dividedBy(runner.failures().size()), out);
+      Duration shareOfBudget = budget.dividedBy(runner.failures().size());
+      Optional<FailureReport> shrunk = reproduceInSimulator(failure, shareOfBudget, out);
       if (shrunk.isEmpty() && mayShrink && failure.isWorthShrinking()) {
         shrunk = failure.shrink(budget, target::replayCommand);
         mayShrink = false;
