@@ -17,7 +17,7 @@ func (s *server) accept(request maelstrom.Message) error {
 }
 
 func (s *server) refuse(maelstrom.Message) error { // handler
-	return errors.ErrUnsupported
+	return errors.New("not supported")
 }
 
 func main() {

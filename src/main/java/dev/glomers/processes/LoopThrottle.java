@@ -3,8 +3,8 @@ package dev.glomers.processes;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.Packet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * such a loop sends so many messages that the simulation would take minutes to reach the client's
  * timeout. A real network would slow the loop down too.
  *
- * <p>The throttle engages only after a thousand repetitions for each waiting client, lets the first
- * repetitions of each message in each second pass, and disengages when that request is answered.
+ * <p>The throttle engages only if hundreds of repetitions for each waiting client have brought
+ * hardly any reply. It lets the first copies of each message in each second pass, and disengages as
+ * soon as one of the clients that were waiting gets its reply.
  */
 final class LoopThrottle {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -28,9 +29,15 @@ final class LoopThrottle {
   private static final int FREE_COPIES = 50;
 
   /** The repetitions within a second, for each waiting client, at which the throttle engages. */
-  private static final int REPETITIONS_PER_CLIENT = 1000;
+  private static final int REPETITIONS_PER_CLIENT = 500;
 
   private static final int MAX_COUNTED_CLIENTS = 10;
+
+  /**
+   * The repetitions, for each waiting client, that one reply to a client justifies. When clients
+   * compete for a key, each success makes all others read the key and try again.
+   */
+  private static final int REPETITIONS_PER_REPLY = 20;
 
   /** The time between two delayed messages. */
   private static final long SPACING_NANOS = 5_000_000;
@@ -38,12 +45,12 @@ final class LoopThrottle {
   /** A loop counts as endless after this time, which is twice the timeout of most clients. */
   private static final long ENDLESS_NANOS = 10 * NANOS_PER_SECOND;
 
-  /** The IDs of the clients' requests without a reply, oldest first. Timeouts do not remove one. */
-  private final Set<Long> unansweredRequests = new LinkedHashSet<>();
+  /** The IDs of the clients' requests without a reply, including those that timed out. */
+  private final Set<Long> unansweredRequests = new HashSet<>();
 
   private final Map<String, Long> latestRequestByClient = new HashMap<>();
 
-  /** The counts since {@link #countingSinceNanos}, during which the oldest request was the same. */
+  /** The counts since {@link #countingSinceNanos}. */
   private final Map<String, Integer> copiesByContent = new HashMap<>();
 
   private long countingSinceNanos;
@@ -52,6 +59,9 @@ final class LoopThrottle {
 
   private boolean isEngaged;
   private long engagedAtNanos;
+
+  /** The IDs of the requests that were unanswered when the throttle engaged. */
+  private Set<Long> stuckRequests = Set.of();
 
   private @Nullable StdoutLine latestDelayed;
 
@@ -72,7 +82,7 @@ final class LoopThrottle {
       return 0;
     }
     if (Packet.isClient(message.dest())) {
-      onReply(message.dest(), nowNanos);
+      onReply(message.dest());
       return 0;
     }
     if (nowNanos - countingSinceNanos >= NANOS_PER_SECOND) {
@@ -86,6 +96,7 @@ final class LoopThrottle {
     if (!isEngaged && repetitionCount > REPETITIONS_PER_CLIENT * clientCount) {
       isEngaged = true;
       engagedAtNanos = nowNanos;
+      stuckRequests = new HashSet<>(unansweredRequests);
     }
     if (!isEngaged) {
       return 0;
@@ -95,13 +106,18 @@ final class LoopThrottle {
     return latestSendNanos - nowNanos;
   }
 
-  private void onReply(String client, long nowNanos) {
+  private void onReply(String client) {
     Long request = latestRequestByClient.remove(client);
-    if (unansweredRequests.iterator().next().equals(request)) {
-      isEngaged = false;
-      restartCounting(nowNanos);
+    if (request == null) {
+      return;
     }
+    int justified = REPETITIONS_PER_REPLY * unansweredRequests.size();
+    messageCount = Math.max(0, messageCount - justified);
+    repetitionCount = Math.max(0, repetitionCount - justified);
     unansweredRequests.remove(request);
+    if (stuckRequests.contains(request)) {
+      isEngaged = false;
+    }
   }
 
   private void restartCounting(long nowNanos) {

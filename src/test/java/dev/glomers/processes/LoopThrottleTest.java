@@ -30,7 +30,7 @@ class LoopThrottleTest {
 
   /** Sends many messages one after another, and returns whether the last was delayed. */
   private boolean isLoopDelayed(String dest, IntFunction<String> body) {
-    for (int i = 0; i < 1600; i++) {
+    for (int i = 0; i < 1200; i++) {
       send(dest, body.apply(i));
     }
     return send(dest, body.apply(0)) > 0;
@@ -55,6 +55,20 @@ class LoopThrottleTest {
 
     assertThat(isLoopDelayed("lin-kv", i -> "{\"type\":\"read\",\"key\":" + i + "}")).isFalse();
     assertThat(isLoopDelayed("n1", i -> "{\"type\":\"put\",\"value\":" + i + "}")).isFalse();
+  }
+
+  @Test
+  void contentionIsNoLoopEvenIfOneClientStarves() {
+    for (int client = 0; client < 10; client++) {
+      receiveRequest(client, "c" + client);
+    }
+    for (int attempt = 1; attempt <= 7000; attempt++) {
+      assertThat(send("lin-kv", retry(attempt))).isZero();
+      if (attempt % 20 == 0) {
+        send("c9", "{}");
+        receiveRequest(attempt, "c9");
+      }
+    }
   }
 
   @Test
