@@ -45,7 +45,9 @@ final class MessageChart {
   MessageChart(List<Row> rows, int left, int top, int width) {
     this.left = left;
     lanesLeft = left + FONT.widthOf(timeOf(rows.get(rows.size() - 1))) + GAP;
-    sourceWidth = width < MIN_WIDTH_WITH_SOURCE_COLUMN ? 0 : Math.min(width / 4, widestStack(rows));
+    int widestStack = widestStack(rows);
+    boolean fitsColumn = width >= MIN_WIDTH_WITH_SOURCE_COLUMN && widestStack <= width / 3;
+    sourceWidth = fitsColumn ? widestStack : 0;
     lanes = new Lanes(rows, lanesLeft, left + width - sourceWidth - lanesLeft);
     y = top + Lanes.HEADING_HEIGHT + GAP;
     for (Row row : rows) {
@@ -104,28 +106,21 @@ final class MessageChart {
     int to = lanes.positionOf(message.dest());
     int labelLeft = Math.min(from, to) + GAP;
     drawTime(message);
-    int sourceBottom = drawSourceLines(message.stack(), labelLeft);
+    if (!message.stack().isEmpty()) {
+      drawSourceLines(SourceLine.describe(message.stack()), labelLeft);
+    }
     drawLabel(message, labelLeft);
     y += 3;
     drawArrow(message, from, to);
-    y = Math.max(y + ROW_GAP, sourceBottom);
+    y += ROW_GAP;
   }
 
-  /** Writes the lines that sent a message, and returns the lower edge of that text. */
-  private int drawSourceLines(List<SourceLine> stack, int labelLeft) {
-    if (stack.isEmpty()) {
-      return y;
+  private void drawSourceLines(String place, int labelLeft) {
+    if (sourceWidth > 0) {
+      foreground.text(FONT, "source", lanes.right() + GAP, y, place);
+    } else {
+      drawBetweenLanes(place, "source", labelLeft, 0);
     }
-    if (sourceWidth == 0) {
-      drawBetweenLanes(SourceLine.describe(stack), "source", labelLeft, 0);
-      return y;
-    }
-    int top = y;
-    for (String line : FONT.wrap(SourceLine.describe(stack), sourceWidth - GAP)) {
-      foreground.text(FONT, "source", lanes.right() + GAP, top, line);
-      top += FONT.lineHeight();
-    }
-    return top;
   }
 
   /** Writes a message's type and fields, followed by its mishap and the numbers of its facts. */

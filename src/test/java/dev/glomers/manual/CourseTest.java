@@ -143,7 +143,7 @@ class CourseTest {
   }
 
   /** Returns the address in the step's command {@code glomers watch '#<address>'}. */
-  private static String link(Step step) {
+  static String link(Step step) {
     String command = step.shellBlocks().get(1).text();
     return command.substring(command.indexOf('#') + 1, command.lastIndexOf('\''));
   }

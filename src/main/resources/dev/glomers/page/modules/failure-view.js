@@ -44,6 +44,7 @@ export function describeDiagram(failure, isShrinking) {
     return "Glomers is shrinking this run. The diagram of the shrunk run will replace this one.";
   }
   return failure.isOfAnotherRun
-    ? "The diagram shows a shrunk run that fails in the same way. Its times and values may differ from those of the animation."
+    ? "The diagram shows a shrunk run that fails in the same way. " +
+        "Its times and values may differ from those of the animation."
     : "";
 }
