@@ -28,8 +28,10 @@ final class BodyText {
       return cut(("error " + body.get("code") + " " + body.get("text").text()).strip(), length);
     }
     List<String> names = new ArrayList<>(RecordedMessage.payloadFields(body));
-    // Go sorts the fields by name, which would put "from" before "key".
-    names.sort(Comparator.comparing(name -> !name.equals("key")));
+    // Libraries order the fields as they like, but "key, from, to" is the order that reads well.
+    names.sort(
+        Comparator.comparing((String name) -> !name.equals("key"))
+            .thenComparing(name -> name.equals("to")));
     if (message.isToService()) {
       names.remove("create_if_not_exists");
     }

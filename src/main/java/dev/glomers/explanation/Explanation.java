@@ -13,7 +13,7 @@ import java.util.function.Function;
  * @param headline the anomaly, or the limit that the run exceeded
  * @param rows the few messages and faults that led to the anomaly, in the order of their times
  * @param facts the facts that hold. Rows refer to them by their numbers, counted from 1.
- * @param waits the places at which the nodes' goroutines were still blocked at the end
+ * @param waits the places at which goroutines or Java stages were still waiting at the end
  * @param log the last lines that the failing node logged before the anomaly, if they may help
  * @param source the cited lines of the nodes' source code
  * @param hint advice that often helps with such a failure, and that the run does not prove; may be
@@ -39,7 +39,7 @@ public record Explanation(
   public record Headline(String kind, boolean isCause, String sentence, List<String> details) {}
 
   /**
-   * Goroutines of one node that were blocked at the same place.
+   * Goroutines or stages of one node that were waiting at the same place.
    *
    * @param sentence says how many goroutines wait for what, such as {@code At the end, n0 has 2
    *     goroutines waiting for a lock.}

@@ -30,6 +30,9 @@ public record Fact(
     /** The nodes sent hundreds of messages for each operation, most of them of one type. */
     FLOOD,
 
+    /** A node acknowledged a request, and was killed before the failing operation. */
+    KILLED,
+
     /** The nodes sent no message to each other or to a store. */
     NO_COMMUNICATION,
 
@@ -38,9 +41,6 @@ public record Fact(
 
     /** A node received many errors while a client waited for it in vain. */
     REFUSED_REPEATEDLY,
-
-    /** A node acknowledged a request, and was killed before the failing operation. */
-    KILLED,
 
     /** A node replied with a value that it had not received from anyone. */
     VALUE_CHOSEN_LOCALLY,

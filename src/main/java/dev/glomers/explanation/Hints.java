@@ -44,7 +44,8 @@ final class Hints {
   private static Optional<String> forFact(Fact.Kind kind) {
     return Optional.ofNullable(
         switch (kind) {
-          case LOGGED_ERROR -> "An exception that ends a handler or a timer sends nothing.";
+          case LOGGED_ERROR ->
+              "An exception ends the handler or the loop in which it occurs, so fix it first.";
           case MISADDRESSED_REPLY ->
               "A reply goes to the request's src, and has the request's msg_id as its in_reply_to.";
           case HUGE_NUMBER ->
@@ -52,8 +53,7 @@ final class Hints {
                   + " string.";
           case FLOOD -> "Look for a message that is forwarded or retried without end.";
           case NO_COMMUNICATION ->
-              "Each node has only its own memory, so it must learn of the others from messages or"
-                  + " from its ID.";
+              "Nodes share no memory. They must exchange messages, or divide the work by their IDs.";
           case ALL_REFUSED -> "Compare the request with the error: a retry of it cannot succeed.";
           case REFUSED_REPEATEDLY ->
               "A retry needs a fresh read, and can still starve if many handlers compete for one key.";

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -68,6 +69,7 @@ final class Slice {
     focus.supportingCalls().stream()
         .filter(call -> !call.request().payload().isEmpty())
         .forEach(call -> slice.offer(call.request().exchange()));
+    slice.offerExampleOfWrite();
     path.hops().forEach(hop -> slice.offer(List.of(hop)));
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     slice.offerEffects(leads);
@@ -92,6 +94,23 @@ final class Slice {
             && countsByShape.getOrDefault(Shape.of(added.get(0)), 0) >= MAX_REPETITIONS;
     if (!isRepetition && selected.size() + added.size() <= MAX_MESSAGES) {
       added.forEach(this::add);
+    }
+  }
+
+  /**
+   * An anomaly such as a wrong sum names only a read. If the run is too large to show all writes,
+   * and no fact has singled one out, the last write stands for them.
+   */
+  private void offerExampleOfWrite() {
+    if (focus.gravity().isAboutData()
+        && selected.stream()
+            .noneMatch(message -> message.isFromClient() && !message.payload().isEmpty())
+        && selected.stream().noneMatch(RecordedMessage::isBetweenServers)) {
+      run.calls().stream()
+          .filter(call -> call.isOfMainPhase() && call.request().sentNanos() <= focus.endNanos())
+          .filter(call -> call.request().numbers().stream().anyMatch(number -> number != 0))
+          .reduce((earlier, later) -> later)
+          .ifPresent(call -> offer(call.request().exchange()));
     }
   }
 
@@ -135,10 +154,9 @@ final class Slice {
   private Deque<RecordedMessage> inOrderOfImportance(Call call, List<RecordedMessage> messages) {
     List<RecordedMessage> requests =
         messages.stream().filter(message -> message.request().isEmpty()).toList();
-    List<RecordedMessage> sharingKey =
-        requests.stream().filter(focus.subject()::sharesKeyWith).toList();
     Deque<RecordedMessage> ordered = new ArrayDeque<>();
-    for (RecordedMessage message : sharingKey.isEmpty() ? requests : sharingKey) {
+    for (RecordedMessage message :
+        prefer(prefer(requests, focus.subject()::sharesKeyWith), focus.subject()::namesKey)) {
       if (call.reply().isPresent() && !call.timedOut() && call.spans(message)) {
         ordered.addFirst(message);
       } else {
@@ -146,6 +164,13 @@ final class Slice {
       }
     }
     return ordered;
+  }
+
+  /** Returns the messages that meet a condition, or all messages if none does. */
+  private static List<RecordedMessage> prefer(
+      List<RecordedMessage> messages, Predicate<RecordedMessage> condition) {
+    List<RecordedMessage> preferred = messages.stream().filter(condition).toList();
+    return preferred.isEmpty() ? messages : preferred;
   }
 
   /** Returns the messages between servers that a message caused, directly or not. */

@@ -1,0 +1,64 @@
+package dev.glomers.explanation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.simulation.Exposures;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Checks that each kind of fact is found where it explains a bug, and that it is left out where it
+ * would be true but misleading. {@link CorpusTest} checks that the facts are true.
+ */
+class FactsTest {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          THROWS_IN_READ                  | LOGGED_ERROR UNANSWERED
+          WRONG_IN_REPLY_TO               | MISADDRESSED_REPLY UNANSWERED
+          IDS_PASS_THROUGH_DOUBLE         | HUGE_NUMBER
+          KEEPS_VALUES_IN_MEMORY          | KILLED VALUE_RECEIVED
+          NEVER_GOSSIPS                   | NO_COMMUNICATION
+          COUNTER_NEVER_CREATES_KEY       | ALL_REFUSED REFUSED_REPEATEDLY UNANSWERED
+          COUNTED_LOG_COUNTS_IN_MEMORY    | VALUE_CHOSEN_LOCALLY
+          COUNTER_WITHOUT_CAS             | OVERWRITE
+          COUNTER_IGNORES_FAILED_CAS      | REFUSAL_NOT_RETRIED
+          COUNTER_STORES_THE_DELTA        | LOSSY_WRITE
+          COUNTER_TRUSTS_STALE_READS      | STALE_REPLY
+          COUNTER_FORWARDS_MISSING_KEY    | ERROR_PASSED_ON
+          LIST_ABORT_STAYS_IN_CACHE       | REFUSED_VALUE_RETURNED
+          OWNED_LOG_FORWARDS_TWICE        | DELIVERED_TWICE ANSWERED_ALONE
+          COUNTER_SENDS_DELTAS_ONCE       | DROPPED_FOR_GOOD
+          WAITS_FOR_PEER                  | PEER_NEVER_REPLIES UNANSWERED
+          ALL_GOSSIP_TO_ONE_NODE          | VALUE_NOT_SENT
+          KV_FOLLOWER_READS_LOCALLY       | VALUE_LATE
+          DISCARDS_GOSSIP                 | VALUE_RECEIVED
+          COUNTER_READS_ITS_CACHE         | ANSWERED_ALONE
+          RAFT_NEEDS_TOO_MANY_VOTES       | TRAFFIC
+          # Other fields of the gossip have the same number as the lost value.
+          GOSSIPS_ONCE                    | VALUE_DROPPED
+          # Each node overwrites its own key, which loses nothing.
+          COUNTER_RETURNS_LAST_KEY        | ''
+          # The offsets are in the wrong order, but none is missing.
+          LOG_POLL_IS_UNSORTED            | ''
+          """)
+  void bugIsExplainedByTheseFacts(String name, String kinds) throws IOException {
+    Bug bug = Bug.all().filter(each -> each.toString().equals(name)).findFirst().orElseThrow();
+
+    Explanation explanation =
+        new Exposures("explanations")
+            .run(
+                name,
+                bug.test(),
+                (test, seed) -> Explainer.explain(bug.simulation(test), seed, bug.limits()))
+            .orElseThrow();
+
+    List<String> found = explanation.factKinds().stream().map(Fact.Kind::name).toList();
+    assertThat(String.join(" ", found)).isEqualTo(kinds);
+  }
+}
