@@ -52,8 +52,9 @@ func addWaiters(n *Node) {
 	n.Handlers["keep-lock"] = func(request Body) Body {
 		mutex.Lock()                    // lock
 		n.Call("lin-kv", note(request)) // call under the lock
-		return Body{}
+		return Body{"id": 1}
 	}
+	n.Handlers["generate"] = n.Handlers["keep-lock"]
 	n.Handlers["sleep"] = func(Body) Body {
 		time.Sleep(time.Hour) // sleep
 		return Body{}

@@ -39,7 +39,9 @@ final class Waits {
         Place place = new Place(stack.activity(), stack.origin().stack());
         // Any blocked goroutine may hold the lock. One that seems to run is reading stdin.
         boolean isShown = isSuspect(stack) || (hasLockWait && stack.activity() != Activity.RUNS);
-        if (isShown && nodesByPlace.computeIfAbsent(place, unused -> node).equals(node)) {
+        if (isShown
+            && !place.stack().isEmpty()
+            && nodesByPlace.computeIfAbsent(place, unused -> node).equals(node)) {
           stacksByPlace.computeIfAbsent(place, unused -> new ArrayList<>()).add(stack);
         }
       }
@@ -77,10 +79,11 @@ final class Waits {
   /** Returns the places, those with the fewest goroutines first: a queue forms behind a culprit. */
   List<Wait> describe() {
     List<Wait> waits = new ArrayList<>();
+    Comparator<List<Stack>> suspectsFirst =
+        Comparator.comparing(stacks -> !isSuspect(stacks.get(0)));
     stacksByPlace.entrySet().stream()
-        .sorted(Comparator.comparing(entry -> !isSuspect(entry.getValue().get(0))))
+        .sorted(Map.Entry.comparingByValue(suspectsFirst.thenComparingInt(List::size)))
         .limit(MAX_PLACES)
-        .sorted(Comparator.comparingInt(entry -> entry.getValue().size()))
         .forEachOrdered(
             entry -> {
               Place place = entry.getKey();
@@ -89,7 +92,10 @@ final class Waits {
               String waiters = Phrases.count(entry.getValue().size(), noun);
               String sentence =
                   "At the end, %s has %s %s.".formatted(node, waiters, describe(place.activity()));
-              waits.add(new Wait(node, sentence, place.stack()));
+              // A goroutine that merely might hold a lock is worth only one cited line.
+              List<SourceLine> lines =
+                  isSuspect(entry.getValue().get(0)) ? place.stack() : place.stack().subList(0, 1);
+              waits.add(new Wait(node, sentence, lines));
             });
     return waits;
   }

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Explanation.CitedLine;
 import dev.glomers.explanation.SourceFiles;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.processes.wasm.EnginePool;
 import dev.glomers.processes.wasm.GoCompiler;
@@ -171,6 +175,16 @@ class GoOriginsTest {
                 Activity.WAITS_ON_NIL_CHANNEL,
                 recorder.requestWith("receiver"),
                 List.of("nil channel")));
+  }
+
+  @Test
+  void forgottenUnlockCitesTheWaitAndTheRequestThatRanBefore() {
+    Simulation simulation =
+        Simulation.of(Tests.of("unique-ids", 1, 5, 1, 0), new WasmPlatform(engines));
+    Explanation explanation = Explainer.explain(simulation, 1, Figures.NONE).orElseThrow();
+
+    List<SourceLine> cited = explanation.source().stream().map(CitedLine::line).toList();
+    assertThat(comments(cited)).containsExactly("lock", "call under the lock");
   }
 
   @ParameterizedTest
