@@ -207,7 +207,12 @@ class PicturesIT {
     tab.assertShows(newLeader, "term 2", "commit index 4");
     assertTexts(newLeader + " .cell b", "1", "1", "2", "2");
     assertTexts(newLeader + " .cell small", "", "key 1: 5", "", "key 1: 5\u21927");
-    assertTexts(newLeader + " .cell > span", "1 no-op", "1 write", "2 no-op", "2 cas");
+    assertTexts(
+        newLeader + " .cell > span",
+        "1 \u00b7 no-op",
+        "1 \u00b7 write",
+        "2 \u00b7 no-op",
+        "2 \u00b7 cas");
     tab.press("End");
     tab.assertShows(oldLeader, "term 2", "no-op");
     assertThat(tab.page.locator(oldLeader)).not().containsText("key 1: 6");

@@ -35,13 +35,17 @@ final class ServedRun {
 
   /** Streams the run and its explanation. Shrinking stops as soon as the browser disconnects. */
   void stream() {
-    Run run = simulated.streamTo(sink);
-    boolean passed = run.valid() && run.measured().overLimit(simulated.limits()).isEmpty();
     // Each further run of a blocked node may wait for seconds, and its anomaly names the line.
-    if (passed || (!run.valid() && Gravity.gravestOf(run).kind().equals("blocked"))) {
-      return;
-    }
-    Optional<Shrinker.Failure> shrunk = mayShrink(run) ? shrink() : Optional.empty();
+    simulated
+        .streamTo(sink)
+        .filter(failed -> failed.valid() || !Gravity.gravestOf(failed).kind().equals("blocked"))
+        .ifPresent(this::explain);
+  }
+
+  private void explain(Run failed) {
+    sink.announceDiagram();
+    Optional<Shrinker.Failure> shrunk =
+        isConnected() && mayShrink(failed) ? shrink() : Optional.empty();
     if (!isConnected()) {
       return;
     }
@@ -70,7 +74,6 @@ final class ServedRun {
   }
 
   private Optional<Shrinker.Failure> shrink() {
-    sink.sendShrinking();
     long deadlineNanos = System.nanoTime() + SHRINK_BUDGET.toNanos();
     return Shrinker.shrink(
         simulated.simulation(),

@@ -42,9 +42,9 @@ public interface EventSink {
     send(Json.of(List.of("explained", 0, fields)).toString());
   }
 
-  /** Announces that the run is complete, and that the diagram of a shrunk run may follow. */
-  default void sendShrinking() {
-    send(Json.of(List.of("shrinking", 0)).toString());
+  /** Announces that the run is complete, and that a better diagram of its failure follows. */
+  default void announceDiagram() {
+    send(Json.of(List.of("explaining", 0)).toString());
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.LatencyDistribution;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -177,9 +178,9 @@ public record SimulatedRun(
    * sends its diagram, without source lines, and the moments at which the checker first detects its
    * anomalies.
    *
-   * @return the finished run
+   * @return the finished run if it has failed
    */
-  public Run streamTo(EventSink sink) {
+  public Optional<Run> streamTo(EventSink sink) {
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
     trace.sendSetting(part, simulation.test(), seed, "", module);
     Run run = simulation.run(seed, trace);
@@ -194,6 +195,6 @@ public record SimulatedRun(
     }
     trace.sendResult(summary);
     FirstDetection.findAll(simulation, run, sink::keepAlive).forEach(trace::sendDetection);
-    return run;
+    return summary.passed() ? Optional.empty() : Optional.of(run);
   }
 }

@@ -86,12 +86,13 @@ function drawDiagram(run) {
     pen.use(status === "killed" ? ink.bad : ink.warn, 1, 4, true).line({ x: x(Math.max(time, from - span)), y: at }, { x: x(clamp(end, from - span, from + span)), y: at });
   }
   const operations = inside(run.operations, 5 * SECOND), labelEnds = new Map();
+  // Without messages around them, a few operations would be nothing but dots.
+  const hasRoomForLabels = operations.length + messages.length <= MOST_LABELLED && lane >= 20;
   for (const operation of operations) {
     const start = { x: x(operation.time) - 1, y: y.get(operation.node) + 1 }, to = { x: x(Math.min(operation.end, run.end)) + 2, y: start.y };
     pen.use(outcomeInk(operation.outcome), 0.7).box(start.x, start.y, to.x - start.x, clamp(lane / 3, 1, 3));
     charts.diagram.push({ from: start, to, operation });
-    // Without messages around them, a few operations would be nothing but dots.
-    if (operations.length + messages.length <= MOST_LABELLED && lane >= 20 && start.x >= (labelEnds.get(operation.node) ?? LEFT)) {
+    if (hasRoomForLabels && operation.request && start.x >= (labelEnds.get(operation.node) ?? LEFT)) {
       const label = brief(describeTask(operation), 40);
       pen.use(ink.text).text(label, start.x, start.y - 9, "left");
       labelEnds.set(operation.node, start.x + pen.context.measureText(label).width + 8);

@@ -56,7 +56,7 @@ async function load(address, complaint, from = 0) {
     for (const line of lines) if (line && !mine.signal.aborted) take(JSON.parse(line));
     changed();
   }, mine.signal).catch(problem => fail(problem?.message));
-  if (run) Object.assign(run, { isWhole: true, isShrinking: false });
+  if (run) Object.assign(run, { isWhole: true, awaitsDiagram: false });
   changed();
 }
 

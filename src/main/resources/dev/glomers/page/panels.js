@@ -134,7 +134,7 @@ function drawFailure(run) {
   ui.toDiagram.ariaCurrent = showsDiagram();
   ui.toAnimation.ariaCurrent = !showsDiagram();
   if (!showsDiagram()) return;
-  write(ui.provenance, describeDiagram(failure, run.isShrinking));
+  write(ui.provenance, describeDiagram(failure, run.awaitsDiagram));
   fill(ui.sequence, [failure, ui.sequence.clientWidth], () => [chooseDiagram(failure, ui.sequence.clientWidth)]);
 }
 

@@ -6,7 +6,7 @@ import { nodeIds } from "./modules/node-ids.js";
 
 const PHASES = { faults: "The clients begin.", recovery: "The clients stop, and the cluster has time to recover.", "last operations": "The final operations begin." };
 /** The events that speak of the whole run, and so have no place in its timeline. */
-const AFTERWORDS = ["found", "end", "explained", "shrinking"];
+const AFTERWORDS = ["found", "end", "explained", "explaining"];
 const UNBORN = { at: -1, status: "not started", holds: {} };
 
 class Run {
@@ -35,7 +35,7 @@ class Run {
   result = null;
   /** The diagrams of a failure. The first is of this run, and the last is the one to show. */
   failures = [];
-  isShrinking = false;
+  awaitsDiagram = false;
 
   constructor(setting) {
     this.setting = setting;
@@ -195,6 +195,6 @@ const EVENTS = {
   },
   found(kind, words) { this.finds.push({ time: this.here.time, bad: true, tell: () => `The checker finds the anomaly “${kind}”: ${words.split("\n")[0]}` }); },
   explained(failure) { this.failures.push(failure); },
-  shrinking() { this.isShrinking = this.isWhole = true; },
+  explaining() { this.awaitsDiagram = this.isWhole = true; },
   end(valid, unchecked, result) { this.result = { ...result, unchecked }; },
 };

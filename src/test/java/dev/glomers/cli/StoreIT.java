@@ -27,7 +27,7 @@ class StoreIT extends LauncherFixture {
     try (BufferedReader out = serve.inputReader(UTF_8)) {
       URI url = URI.create(out.readLine());
       assertThat(url).hasHost("127.0.0.1");
-      assertThat(download(url)).contains(">invalid<", "report.html");
+      assertThat(download(url)).contains(">invalid<", "report.html", "messages.svg", "<small>");
       assertThat(download(url.resolve("files/latest/node-logs/n0.log"))).isEqualTo("hi\n");
     } finally {
       serve.destroy();

@@ -32,7 +32,6 @@ class WatchFailureTest extends WatchServerFixture {
   @Test
   void runWithAnInterventionIsExplainedAsItIs() {
     List<JsonNode> run = run(FAILING + interventions("3.5 cut n1"));
-    assertThat(eventsOfType(run, "shrinking")).isEmpty();
     assertThat(diagramsOf(run))
         .noneMatch(diagram -> diagram.get("isOfAnotherRun").asBoolean())
         .anyMatch(diagram -> svgOf(diagram).contains("LocalBroadcast.java:"));
@@ -44,12 +43,13 @@ class WatchFailureTest extends WatchServerFixture {
   }
 
   @Test
-  void shrinkingStopsWhenTheBrowserDisconnects() {
+  void noDiagramIsComputedAfterTheBrowserHasDisconnected() {
     SimulatedRun failing = SimulatedRun.of(RunAddress.parse(FAILING), Parts.find()::get);
     List<String> lines = new ArrayList<>();
-    String shrinking = "[\"shrinking\",0]";
-    new ServedRun(failing, false, line -> lines.add(line) && !lines.contains(shrinking)).stream();
-    assertThat(lines.subList(lines.indexOf(shrinking) + 1, lines.size())).containsOnly("");
+    String announcement = "[\"explaining\",0]";
+    new ServedRun(failing, false, line -> lines.add(line) && !lines.contains(announcement))
+        .stream();
+    assertThat(lines.subList(lines.indexOf(announcement) + 1, lines.size())).containsOnly("");
   }
 
   private static List<JsonNode> diagramsOf(List<JsonNode> run) {

@@ -37,11 +37,11 @@ export function chooseDiagram(failure, width) {
  * Says how the diagram relates to the run that the animation shows.
  *
  * @param {Failure} failure
- * @param {boolean} isShrinking
+ * @param {boolean} awaitsDiagram
  */
-export function describeDiagram(failure, isShrinking) {
-  if (isShrinking) {
-    return "Glomers is shrinking this run. The diagram of the shrunk run will replace this one.";
+export function describeDiagram(failure, awaitsDiagram) {
+  if (awaitsDiagram) {
+    return "Glomers is looking for a smaller run and its source lines. The diagram may change.";
   }
   return failure.isOfAnotherRun
     ? "The diagram shows a shrunk run that fails in the same way. " +

@@ -136,7 +136,7 @@ export class RaftPicture {
     const term = termAt(server, index);
     const command = this.#commands.get(`${term} ${index}`);
     const { name, operands } = describeCommand(command);
-    const heading = element("span", element("b", String(term)), ` ${name}`);
+    const heading = element("span", element("b", String(term)), name && ` · ${name}`);
     const cell = isInSnapshot
       ? element("span.cell.snapshot", element("small", "snapshot"))
       : element("span.cell", heading, element("small", shorten(operands, MAX_OPERANDS_LENGTH)));
