@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * such a loop sends so many messages that the simulation would take minutes to reach the client's
  * timeout. A real network would slow the loop down too.
  *
- * <p>The throttle engages only if hundreds of repetitions for each waiting client have brought
- * hardly any reply. It lets the first copies of each message in each second pass, and disengages as
- * soon as one of the clients that were waiting gets its reply.
+ * <p>The throttle engages only if a message is repeated faster than any timer could send it, and
+ * the repetitions have brought the waiting clients hardly any reply. It delays only such messages,
+ * and disengages as soon as one of the clients that were waiting gets its reply.
  */
 final class LoopThrottle {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -25,11 +25,11 @@ final class LoopThrottle {
   /** Most requests never see this many messages in a second, so their messages are not parsed. */
   private static final int UNEXAMINED_MESSAGES = 500;
 
-  /** A message counts as a repetition once it has been sent this often within a second. */
-  private static final int FREE_COPIES = 50;
+  /** The most copies of a message that a timer sends in a second, because Go sleeps for 1 ms. */
+  private static final int MAX_COPIES_OF_TIMER = 1000;
 
   /** The repetitions within a second, for each waiting client, at which the throttle engages. */
-  private static final int REPETITIONS_PER_CLIENT = 500;
+  private static final int REPETITIONS_PER_CLIENT = 200;
 
   private static final int MAX_COUNTED_CLIENTS = 10;
 
@@ -52,6 +52,11 @@ final class LoopThrottle {
 
   /** The counts since {@link #countingSinceNanos}. */
   private final Map<String, Integer> copiesByContent = new HashMap<>();
+
+  /**
+   * The contents that have had more copies than a timer sends. Each further copy is a repetition.
+   */
+  private final Set<String> loopContents = new HashSet<>();
 
   private long countingSinceNanos;
   private int messageCount;
@@ -125,6 +130,9 @@ final class LoopThrottle {
     messageCount = 0;
     repetitionCount = 0;
     copiesByContent.clear();
+    if (!isEngaged) {
+      loopContents.clear();
+    }
   }
 
   /** Counts a message, and returns whether it is a repetition. A reply never is one. */
@@ -139,7 +147,10 @@ final class LoopThrottle {
       fields.keySet().retainAll(Set.of("type", "key"));
     }
     String content = message.src() + " " + message.dest() + " " + fields;
-    boolean isRepetition = copiesByContent.merge(content, 1, Integer::sum) > FREE_COPIES;
+    if (copiesByContent.merge(content, 1, Integer::sum) > MAX_COPIES_OF_TIMER) {
+      loopContents.add(content);
+    }
+    boolean isRepetition = loopContents.contains(content);
     repetitionCount += isRepetition ? 1 : 0;
     return isRepetition;
   }

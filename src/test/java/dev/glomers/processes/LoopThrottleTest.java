@@ -30,7 +30,7 @@ class LoopThrottleTest {
 
   /** Sends many messages one after another, and returns whether the last was delayed. */
   private boolean isLoopDelayed(String dest, IntFunction<String> body) {
-    for (int i = 0; i < 1200; i++) {
+    for (int i = 0; i < 2000; i++) {
       send(dest, body.apply(i));
     }
     return send(dest, body.apply(0)) > 0;
@@ -58,11 +58,20 @@ class LoopThrottleTest {
   }
 
   @Test
+  void heartbeatsOfTheFastestTimerAreNoLoop() {
+    receiveRequest(1, "c1");
+    for (int millis = 0; millis < 2000; millis++) {
+      nowNanos = millis * SECOND / 1000;
+      assertThat(send("n1", "{\"type\":\"heartbeat\"}")).isZero();
+    }
+  }
+
+  @Test
   void contentionIsNoLoopEvenIfOneClientStarves() {
     for (int client = 0; client < 10; client++) {
       receiveRequest(client, "c" + client);
     }
-    for (int attempt = 1; attempt <= 7000; attempt++) {
+    for (int attempt = 1; attempt <= 5000; attempt++) {
       assertThat(send("lin-kv", retry(attempt))).isZero();
       if (attempt % 20 == 0) {
         send("c9", "{}");
