@@ -4,7 +4,6 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -15,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * this project's classes.
  *
  * <pre>{@code
- * n0 acknowledged broadcast 9 at 5.759 s
- * n1 replied to read with 7 at 6.001 s
- * n1 refused cas 3: 1 -> 2 with error 22 (expected 1)
- * n2 timed out on add 3 after 5000 ms
+ * n0 acknowledged broadcast message=9 at 5.759 s
+ * n1 replied to read with value=7 at 6.001 s
+ * n1 refused cas key=3 from=1 to=2 with error 22 (expected 1)
+ * n2 timed out on add delta=3 after 5000 ms
  * }</pre>
  */
 public final class OperationText {
@@ -81,42 +80,17 @@ public final class OperationText {
     return result == null ? "ok" : "ok, " + abbreviate(result.toString(), MAX_RESULT_LENGTH);
   }
 
-  /** Returns the request's type and arguments, such as {@code add 3}. */
+  /** Returns the request's type and arguments, such as {@code add delta=3}. */
   private static String request(Operation operation) {
     Record request = operation.request();
-    Optional<String> fields = recordFields(request);
-    if (fields.isEmpty()) {
-      // The request has a readable toString() of its own, which may already begin with its type.
-      String text = request.toString();
-      return text.startsWith(operation.name()) ? text : operation.name() + " " + text;
-    }
-    String arguments = jepsenArguments(request).orElse(fields.get());
-    return arguments.isEmpty() ? operation.name() : operation.name() + " " + arguments;
-  }
-
-  /**
-   * Returns a request's arguments if its value in a Jepsen history has a simple form: a string, or
-   * a pair of a key and an argument.
-   */
-  private static Optional<String> jepsenArguments(Record request) {
-    Object value = request instanceof JepsenForm form ? form.invocationValue() : null;
-    if (value instanceof String text) {
-      return Optional.of(Json.of(text).toString());
-    }
-    if (value instanceof List<?> pair && pair.size() == 2 && pair.get(0) instanceof Integer key) {
-      return Optional.of(keyAndArgument(key, pair.get(1)));
-    }
-    return Optional.empty();
-  }
-
-  /**
-   * Returns {@code 3} for a read of key 3, {@code 3: 1} for a write, {@code 3: 1 -> 2} for a cas.
-   */
-  private static String keyAndArgument(int key, @Nullable Object argument) {
-    if (argument instanceof List<?> fromAndTo && fromAndTo.size() == 2) {
-      return key + ": " + fromAndTo.get(0) + " -> " + fromAndTo.get(1);
-    }
-    return argument == null ? String.valueOf(key) : key + ": " + argument;
+    String arguments =
+        request instanceof JepsenForm form && form.invocationValue() instanceof String text
+            ? Json.of(text).toString()
+            : recordFields(request).orElseGet(request::toString);
+    // A request with a toString() of its own may already begin with its type.
+    return arguments.startsWith(operation.name() + " ")
+        ? arguments
+        : (operation.name() + " " + arguments).strip();
   }
 
   /** Returns the data in a result, or an empty string if the result is a bare acknowledgment. */
@@ -129,8 +103,8 @@ public final class OperationText {
 
   /**
    * Returns the fields of an object that prints in Java's record syntax, without the class name, or
-   * empty if the object prints in another way. {@code AddOk[]} becomes an empty string, {@code
-   * Add[delta=3]} becomes {@code 3}, and {@code Send[key=1, msg=2]} becomes {@code (key=1, msg=2)}.
+   * empty if the object prints in another way. {@code AddOk[]} becomes an empty string, and {@code
+   * Send[key=1, msg=2]} becomes {@code key=1 msg=2}.
    */
   private static Optional<String> recordFields(Object value) {
     String text = value.toString();
@@ -139,9 +113,7 @@ public final class OperationText {
       return Optional.empty();
     }
     String fields = text.substring(prefix.length(), text.length() - 1);
-    boolean hasSeveralFields = fields.split(", \\w+=", 2).length > 1;
-    return Optional.of(
-        hasSeveralFields ? "(" + fields + ")" : fields.substring(fields.indexOf('=') + 1));
+    return Optional.of(fields.replaceAll(", (?=\\w+=)", " "));
   }
 
   private static String joinLines(String text) {

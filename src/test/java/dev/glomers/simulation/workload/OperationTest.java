@@ -40,7 +40,7 @@ class OperationTest {
     assertThat(operation.completedAtNanos()).isEqualTo(1_300_000_000);
     assertThat(operation.invocation()).isZero();
     assertThat(operation.completion()).isEqualTo(2);
-    assertThat(operation).hasToString("n1 replied to greet all with hello at 1.300 s");
+    assertThat(operation).hasToString("n1 replied to greet name=all with hello at 1.300 s");
     assertThat(operation.isCrash()).isFalse();
     assertThat(crash.isCrash()).isTrue();
     assertThat(history.operations()).containsExactly(operation, crash);

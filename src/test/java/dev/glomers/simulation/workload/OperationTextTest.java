@@ -11,8 +11,6 @@ import dev.glomers.simulation.workload.CounterWorkload.Read;
 import dev.glomers.simulation.workload.CounterWorkload.ReadOk;
 import dev.glomers.simulation.workload.EchoWorkload.Echo;
 import dev.glomers.simulation.workload.EchoWorkload.EchoOk;
-import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -22,14 +20,6 @@ class OperationTextTest {
   private static final long COMPLETED_AT_NANOS = 1_300_000_000;
 
   private final History history = new History();
-
-  /** A request whose value in a Jepsen history is a pair of a key and an argument. */
-  private record Access(int key, @Nullable Object argument) implements JepsenForm {
-    @Override
-    public Object invocationValue() {
-      return Arrays.asList(key, argument);
-    }
-  }
 
   private record Send(int key, int msg) {}
 
@@ -45,7 +35,7 @@ class OperationTextTest {
 
   @Test
   void replyWithoutDataIsDescribedAsAnAcknowledgment() {
-    String expected = "n1 acknowledged add 3 at 1.300 s";
+    String expected = "n1 acknowledged add delta=3 at 1.300 s";
     assertThat(succeed(new Add(3), new AddOk())).hasToString(expected);
     assertThat(succeed(new Add(3), null)).hasToString(expected);
   }
@@ -53,21 +43,14 @@ class OperationTextTest {
   @Test
   void resultIsShownWithoutRecordSyntax() {
     assertThat(succeed(new Read(), new ReadOk(7)))
-        .hasToString("n1 replied to read with 7 at 1.300 s");
+        .hasToString("n1 replied to read with value=7 at 1.300 s");
     assertThat(succeed(new Echo("hi"), new EchoOk(Json.of("ho"))))
-        .hasToString("n1 replied to echo \"hi\" with \"ho\" at 1.300 s");
-  }
-
-  @Test
-  void requestOnAKeyShowsTheKeyAndThenItsArguments() {
-    assertThat(invoke(new Access(3, null)).toString()).endsWith(" access 3");
-    assertThat(invoke(new Access(3, 1)).toString()).endsWith(" access 3: 1");
-    assertThat(invoke(new Access(3, List.of(1, 2))).toString()).endsWith(" access 3: 1 -> 2");
+        .hasToString("n1 replied to echo \"hi\" with echo=\"ho\" at 1.300 s");
   }
 
   @Test
   void requestWithSeveralFieldsShowsTheFieldNames() {
-    assertThat(invoke(new Send(1, 2)).toString()).endsWith(" send (key=1, msg=2)");
+    assertThat(invoke(new Send(1, 2)).toString()).endsWith(" send key=1 msg=2");
   }
 
   @Test
@@ -78,13 +61,13 @@ class OperationTextTest {
 
   @Test
   void pendingOperationIsDescribedAsAwaitingAReply() {
-    assertThat(invoke(new Add(3))).hasToString("n1 has not replied to add 3");
+    assertThat(invoke(new Add(3))).hasToString("n1 has not replied to add delta=3");
   }
 
   @Test
   void definiteErrorIsDescribedAsARefusalWithItsCodeAndText() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.ABORT, "busy")))
-        .hasToString("n1 refused add 3 with error 14 (busy)");
+        .hasToString("n1 refused add delta=3 with error 14 (busy)");
   }
 
   @Test
@@ -97,13 +80,13 @@ class OperationTextTest {
   @Test
   void indefiniteErrorIsNotDescribedAsARefusal() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.CRASH, "bug")))
-        .hasToString("n1 replied to add 3 with error 13 (bug)");
+        .hasToString("n1 replied to add delta=3 with error 13 (bug)");
   }
 
   @Test
   void timeoutIsDescribedWithItsDuration() {
     assertThat(fail(new Add(3), new RpcException(ErrorCode.TIMEOUT, "no reply")))
-        .hasToString("n1 timed out on add 3 after 96 ms");
+        .hasToString("n1 timed out on add delta=3 after 96 ms");
   }
 
   @Test

@@ -33,8 +33,8 @@ final class RegisterEvidence {
   record FracturedRead(Read read, int value, Operation writer) implements ReadEvidence.WithWriter {
     @Override
     public String summary() {
-      return "%s and missed the newer value %d, but saw another write of that transaction of %s"
-          .formatted(read, value, writer.node());
+      return "%s, although the reader saw another write of %s's transaction that wrote the newer value %d"
+          .formatted(read, writer.node(), value);
     }
   }
 
@@ -108,7 +108,7 @@ final class RegisterEvidence {
   record LostWrite(Operation writer, int value, Read read) implements ReadEvidence.WithWriter {
     @Override
     public String summary() {
-      return "%s acknowledged the write of %d to key %d, but %s's final read returned the older %s"
+      return "%s acknowledged the write of %d to key %d, but %s's final read returned %s, which is older"
           .formatted(writer.node(), value, read.key(), read.operation().node(), read.result());
     }
   }
