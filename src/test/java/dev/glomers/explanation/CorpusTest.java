@@ -21,12 +21,14 @@ class CorpusTest {
 
   @ParameterizedTest
   @MethodSource("dev.glomers.explanation.corpus.Bug#all")
-  void explanationShowsAFewMessages(Bug bug) throws IOException {
+  void explanationShowsAFewMessagesAndIsTrue(Bug bug) throws IOException {
     exposures.assertExposed(
         bug.toString(),
         bug.test(),
         (test, seed) ->
-            assertThat(Explainer.explain(bug.simulation(test), seed, bug.limits()))
+            assertThat(
+                    ExplainedRun.checked(bug.simulation(test).withOrigins(), seed, bug.limits())
+                        .explanation())
                 .hasValueSatisfying(found -> assertThat(found.rows()).hasSizeBetween(1, 30)));
   }
 
