@@ -30,6 +30,11 @@ record Call(RecordedMessage request) {
         .isPresent();
   }
 
+  /** Returns whether the request has any data. A request without data cannot be a write. */
+  boolean hasPayload() {
+    return !request.payload().isEmpty();
+  }
+
   /** Returns whether the node has not replied, or has replied with an error. */
   boolean hasFailed() {
     return reply().filter(reply -> !reply.isError()).isEmpty();

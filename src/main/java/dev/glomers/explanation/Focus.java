@@ -18,8 +18,8 @@ final class Focus {
   /** The most operations of an anomaly that are shown. A cycle can have many more. */
   private static final int MAX_OPERATIONS = 4;
 
-  /** A run with at most this many calls in its main phase is so small that all of them matter. */
-  private static final int MAX_CALLS_OF_SMALL_RUN = 5;
+  /** If the main phase has at most this many calls, or this many writes, all of them matter. */
+  private static final int MAX_SUPPORTING_CALLS = 5;
 
   private final RecordedRun run;
   private final Gravity gravity;
@@ -46,8 +46,15 @@ final class Focus {
         run.calls().stream()
             .filter(call -> call.isOfMainPhase() && precedesEnd(call.request()))
             .toList();
-    boolean isSmall = mainCalls.size() <= MAX_CALLS_OF_SMALL_RUN;
-    supportingCalls = mainCalls.stream().filter(call -> isSmall && !calls.contains(call)).toList();
+    List<Call> writes = mainCalls.stream().filter(Call::hasPayload).toList();
+    supportingCalls =
+        Stream.of(mainCalls, writes)
+            .filter(candidates -> candidates.size() <= MAX_SUPPORTING_CALLS)
+            .findFirst()
+            .orElse(List.of())
+            .stream()
+            .filter(call -> !calls.contains(call))
+            .toList();
     OptionalLong value = evidence.subjectValue();
     subject = new Subject(evidence.subjectKey(), value.isPresent() ? value : findOnlyInput());
   }
@@ -126,7 +133,7 @@ final class Focus {
     return calls;
   }
 
-  /** Returns the other calls of the main phase if the run is small, and otherwise none. */
+  /** Returns the other calls of the main phase if they are few, or else its writes if those are. */
   List<Call> supportingCalls() {
     return supportingCalls;
   }

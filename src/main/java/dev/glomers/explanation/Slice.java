@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,8 +26,9 @@ final class Slice {
   /** The most direct causes of a message that are shown, besides the request that began them. */
   private static final int MAX_CAUSES = 2;
 
-  /** The most messages that stand for the background traffic of a slice without other traffic. */
-  private static final int MAX_BACKGROUND_MESSAGES = 3;
+  /** The facts that say that a node did not send what it should have. */
+  private static final Set<Fact.Kind> SILENCE =
+      Set.of(Fact.Kind.NO_COMMUNICATION, Fact.Kind.VALUE_NOT_SENT);
 
   /** The messages of one shape differ only in their payloads. */
   private record Shape(String src, String dest, String type, List<SourceLine> stack) {
@@ -65,16 +65,23 @@ final class Slice {
     cited.forEach(slice::add);
     leads.forEach(slice::add);
 
-    // A call without a payload is a read, which rarely contributes to an anomaly.
     focus.supportingCalls().stream()
-        .filter(call -> !call.request().payload().isEmpty())
+        .filter(Call::hasPayload)
         .forEach(call -> slice.offer(call.request().exchange()));
     slice.offerExampleOfWrite();
     path.hops().forEach(hop -> slice.offer(List.of(hop)));
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     slice.offerEffects(leads);
+    // Background work would only distract from the messages between servers that a fact cites.
+    if (focus.gravity() != Gravity.BROKEN_PROTOCOL
+        && cited.stream().noneMatch(RecordedMessage::isBetweenServers)) {
+      BackgroundWork.examples(focus, slice.selected)
+          .forEach(example -> slice.offer(example.exchange()));
+    }
+    if (facts.stream().anyMatch(fact -> SILENCE.contains(fact.kind()))) {
+      path.source().ifPresent(source -> slice.offerSetUp(source.node()));
+    }
     focus.supportingCalls().forEach(call -> slice.offer(call.request().exchange()));
-    slice.offerBackground();
     return List.copyOf(slice.selected);
   }
 
@@ -211,24 +218,12 @@ final class Slice {
         && numbers.stream().allMatch(number -> Subject.contains(payload, number));
   }
 
-  /**
-   * If no message between servers has been selected, offers the last message of each type that the
-   * anomaly's nodes exchanged. The reader then sees what the nodes' timers were doing.
-   */
-  private void offerBackground() {
-    if (selected.stream().anyMatch(RecordedMessage::isBetweenServers)
-        || focus.gravity() == Gravity.BROKEN_PROTOCOL) {
-      return;
-    }
-    Map<String, RecordedMessage> lastByType = new LinkedHashMap<>();
-    for (RecordedMessage message : focus.serverMessages()) {
-      if (message.request().isEmpty()
-          && focus.calls().stream().anyMatch(call -> message.involves(call.node()))) {
-        lastByType.put(message.type(), message);
-      }
-    }
-    lastByType.values().stream()
-        .limit(MAX_BACKGROUND_MESSAGES)
-        .forEach(last -> offer(last.exchange()));
+  /** Offers the request, such as {@code topology}, that told a node to whom it should send. */
+  private void offerSetUp(String node) {
+    run.calls().stream()
+        .filter(call -> call.node().equals(node) && call.request().operation().isEmpty())
+        .filter(call -> !call.type().equals("init"))
+        .findFirst()
+        .ifPresent(call -> offer(call.request().exchange()));
   }
 }

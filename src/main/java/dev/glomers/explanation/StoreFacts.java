@@ -267,7 +267,7 @@ final class StoreFacts {
     Stream<Call> open =
         focus.run().calls().stream()
             .filter(call -> call.node().equals(refused.node()) && call.spans(refused.request()))
-            .filter(call -> !call.request().payload().isEmpty())
+            .filter(Call::hasPayload)
             .filter(call -> focus.subject().sharesKeyWith(call.request()));
     return Stream.concat(open, focus.failingCall().stream())
         .flatMap(call -> call.reply().stream())

@@ -3,6 +3,7 @@ package dev.glomers.processes;
 import dev.glomers.processes.wasm.GoSourceTree;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
+import dev.glomers.simulation.network.LibraryLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -50,6 +51,7 @@ final class StderrBuffer {
       lines.clear();
     }
     if (text.isBlank()
+        || LibraryLog.repeatsMessage(text)
         || (panicked
             && (lines.size() > MAX_SHOWN_LINES || RUNTIME_FRAME.matcher(text).lookingAt()))) {
       return;
