@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -122,7 +123,8 @@ public final class Explainer {
 
   /**
    * Finds the message that a node was probably handling when it crashed or broke the protocol: the
-   * last one whose type the node's own words name, or else the last one that it received.
+   * last one whose type and sender the node's own words quote, or else the last one that it
+   * received.
    */
   private static Optional<RecordedMessage> findTrigger(Focus focus) {
     // A violation that concerns a reply to a client already shows that call.
@@ -130,17 +132,16 @@ public final class Explainer {
         || focus.calls().stream().anyMatch(call -> call.reply().isPresent() || call.timedOut())) {
       return Optional.empty();
     }
-    List<RecordedMessage> received =
-        focus.run().messages().stream()
-            .filter(message -> message.dest().equals(focus.violator().get()))
-            .filter(message -> message.hasArrived() && message.arrivedNanos() <= focus.endNanos())
-            .sorted(Comparator.comparingLong(RecordedMessage::arrivedNanos))
-            .toList();
     String words = focus.evidence().summary();
-    return received.stream()
-        .filter(message -> words.contains('"' + message.type() + '"'))
-        .reduce((earlier, later) -> later)
-        .or(() -> received.stream().reduce((earlier, later) -> later));
+    Predicate<String> isQuoted = text -> words.contains('"' + text + '"');
+    return focus.run().messages().stream()
+        .filter(message -> message.dest().equals(focus.violator().get()))
+        .filter(message -> message.hasArrived() && message.arrivedNanos() <= focus.endNanos())
+        .max(
+            Comparator.comparing((RecordedMessage message) -> isQuoted.test(message.type()))
+                .thenComparing(message -> isQuoted.test(message.src()))
+                .thenComparingLong(RecordedMessage::arrivedNanos)
+                .thenComparingLong(RecordedMessage::id));
   }
 
   private static List<SourceLine> linesOfViolation(Focus focus) {

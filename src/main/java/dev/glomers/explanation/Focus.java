@@ -109,7 +109,9 @@ final class Focus {
   }
 
   private boolean precedesEnd(RecordedMessage message) {
-    return failingCall.map(call -> call.endsAfter(message)).orElse(true);
+    return failingCall
+        .map(call -> call.endsAfter(message))
+        .orElse(message.sentNanos() <= endNanos());
   }
 
   RecordedRun run() {

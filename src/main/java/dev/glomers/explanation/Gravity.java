@@ -54,13 +54,15 @@ public enum Gravity {
           "lost-append");
 
   /**
-   * Orders anomalies from the gravest to the least grave. Wrong or missing data that only our
-   * stricter checks find comes last, and a timeout comes before an error reply.
+   * Orders anomalies from the gravest to the least grave. A timeout comes before all anomalies of
+   * the data, because a handler that hangs leaves its work half done. Wrong or missing data that
+   * only our stricter checks find comes last.
    */
   public static final Comparator<Anomaly> GRAVEST_FIRST =
-      Comparator.comparing(Gravity::isDataThatMaelstromAccepts)
+      Comparator.comparing((Anomaly anomaly) -> of(anomaly) != BROKEN_PROTOCOL)
+          .thenComparing(anomaly -> !isTimeout(anomaly))
+          .thenComparing(Gravity::isDataThatMaelstromAccepts)
           .thenComparing(Gravity::of)
-          .thenComparing(Gravity::isErrorReply)
           .thenComparing(anomaly -> FAILED_OPERATION_KINDS.indexOf(anomaly.kind()));
 
   public static Gravity of(Anomaly anomaly) {
@@ -86,9 +88,9 @@ public enum Gravity {
     return anomaly.beyondMaelstrom() && of(anomaly).isAboutData();
   }
 
-  private static boolean isErrorReply(Anomaly anomaly) {
+  private static boolean isTimeout(Anomaly anomaly) {
     return of(anomaly) == FAILED_OPERATION
         && anomaly.evidence().operations().stream()
-            .anyMatch(operation -> !operation.failedWith(ErrorCode.TIMEOUT));
+            .allMatch(operation -> operation.failedWith(ErrorCode.TIMEOUT));
   }
 }
