@@ -166,6 +166,12 @@ class PicturesIT {
     assertThat(labels).isEqualTo(List.of("not yet", "overwritten", "visible"));
   }
 
+  @Test
+  void valueWithTheLowerTimestampNamesTheTransactionToWhichItLoses() {
+    tab.open("part=6c&v=2&rate=10&latency=60&time-limit=4&nemesis=none&do=3 cut n1&at=4.5");
+    tab.assertShows(".registers", "T8 loses to T7", "the greater timestamp wins");
+  }
+
   record Txn(Json txn) {}
 
   record TxnOk(Json txn) {}

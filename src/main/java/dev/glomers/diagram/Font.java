@@ -46,7 +46,7 @@ enum Font {
   }
 
   int widthOf(String text) {
-    return (Svg.printable(text).codePoints().map(this::advanceOf).sum() + 99) / 100;
+    return (XmlText.printable(text).codePoints().map(this::advanceOf).sum() + 99) / 100;
   }
 
   /** Returns the width of a character in hundredths of a pixel. */
@@ -73,7 +73,7 @@ enum Font {
   List<String> wrap(String text, int width) {
     List<String> lines = new ArrayList<>();
     for (String paragraph : text.split("\r?\n", -1)) {
-      String rest = Svg.printable(paragraph);
+      String rest = XmlText.printable(paragraph);
       do {
         int end = endOfLine(rest, width);
         lines.add(rest.substring(0, end));

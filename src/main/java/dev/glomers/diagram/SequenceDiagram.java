@@ -112,6 +112,6 @@ public record SequenceDiagram(String runTitle, Explanation explanation) {
         %s%s</style>
         %s</svg>
         """
-        .formatted(width, height, width, height, Svg.escape(title), fonts, STYLE, content);
+        .formatted(width, height, width, height, XmlText.escape(title), fonts, STYLE, content);
   }
 }
