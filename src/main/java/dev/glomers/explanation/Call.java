@@ -60,7 +60,7 @@ record Call(RecordedMessage request) {
 
   /** Returns whether a message was sent before the reply, or before the client gave up. */
   boolean endsAfter(RecordedMessage message) {
-    return timedOut() || reply().isEmpty()
+    return (timedOut() || reply().isEmpty())
         ? message.sentNanos() <= endNanos()
         : message.id() < reply().get().id();
   }

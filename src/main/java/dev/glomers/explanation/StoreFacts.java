@@ -272,8 +272,21 @@ final class StoreFacts {
     return Stream.concat(open, focus.failingCall().stream())
         .flatMap(call -> call.reply().stream())
         .filter(reply -> !reply.isError() && refused.reply().arrivedBefore(reply))
-        .filter(reply -> reply.id() < nextWriteId)
+        .filter(reply -> reply.id() < nextWriteId && !hasUnexecutedRetry(refused, reply))
         .findFirst();
+  }
+
+  /** Returns whether a node sent a write after a refusal and before a reply, whatever its fate. */
+  private boolean hasUnexecutedRetry(StoreCall refused, RecordedMessage reply) {
+    String key = refused.request().body().get("key").toString();
+    return focus.run().messages().subList((int) refused.reply().id(), (int) reply.id()).stream()
+        .filter(
+            message ->
+                message.src().equals(refused.node()) && refused.reply().arrivedBefore(message))
+        .filter(message -> message.dest().equals(refused.request().dest()))
+        .anyMatch(
+            message ->
+                !message.type().equals("read") && message.body().get("key").toString().equals(key));
   }
 
   /**
