@@ -1,6 +1,8 @@
 package dev.glomers.explanation;
 
+import java.util.HashMap;
 import dev.glomers.simulation.evidence.SourceLine;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -35,7 +37,8 @@ final class BackgroundWork {
       }
     }
     Map<Task, RecordedMessage> examples = new LinkedHashMap<>();
-    for (RecordedMessage message : focus.serverMessages()) {
+    for (RecordedMessage message :
+        focus.run().hasOrigins() ? focus.serverMessages() : sentWhileIdle(focus)) {
       Task task = Task.of(message);
 
       if (nodes.contains(task.node())
@@ -48,6 +51,27 @@ final class BackgroundWork {
       }
     }
     return examples.values();
+  }
+
+  /**
+   * Returns the messages that nodes sent while no client was waiting for them. A real process does
+   * not say what caused a message, so any other message may belong to a request.
+   */
+  private static List<RecordedMessage> sentWhileIdle(Focus focus) {
+    Map<String, Long> lastReplyIds = new HashMap<>();
+    List<RecordedMessage> idle = new ArrayList<>();
+    for (RecordedMessage message : focus.run().messages()) {
+      if (message.isFromClient()) {
+        message
+            .reply()
+            .ifPresent(reply -> lastReplyIds.merge(message.dest(), reply.id(), Math::max));
+      } else if (message.isBetweenServers()
+          && focus.precedesEnd(message)
+          && message.id() > lastReplyIds.getOrDefault(message.src(), 0L)) {
+        idle.add(message);
+      }
+    }
+    return idle;
   }
 
   /**

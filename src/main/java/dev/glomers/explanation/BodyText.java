@@ -61,10 +61,13 @@ final class BodyText {
       return value.isString() ? cut(value.toString(), length) : value.toString();
     }
     int center = indexOfMostRelevant(value);
+    if (value.isObject()) {
+      return describeFields(value, center, length);
+    }
     int from = center;
     int to = center + 1;
     String text = describeElement(value, center, Math.max(MIN_VALUE_LENGTH, length - 6));
-    while (value.isArray() && to - from < elements.size()) {
+    while (to - from < elements.size()) {
       boolean growsLeft = from > 0 && (to == elements.size() || center - from < to - center);
       String next = elements.get(growsLeft ? from - 1 : to).toString();
       if (text.length() + next.length() + "[…,,…]".length() >= length) {
@@ -75,7 +78,22 @@ final class BodyText {
       to += growsLeft ? 0 : 1;
     }
     text = (from > 0 ? ELLIPSIS + "," : "") + text + (to < elements.size() ? "," + ELLIPSIS : "");
-    return value.isArray() ? "[" + text + "]" : "{" + text + "}";
+    return "[" + text + "]";
+  }
+
+  /** Describes an object by its most relevant field. If that is the key, adds the value's field. */
+  private String describeFields(JsonTree object, int mostRelevant, int length) {
+    boolean isKey = subject.isKey(object.get(mostRelevant));
+    int valueIndex = isKey ? withoutKey().indexOfMostRelevant(object) : mostRelevant;
+    List<String> parts = new ArrayList<>();
+    for (int index = 0; index < object.elements().size(); index++) {
+      if (index == mostRelevant || index == valueIndex) {
+        parts.add(describeElement(object, index, Math.max(MIN_VALUE_LENGTH, length - 6)));
+      } else if (parts.isEmpty() || !parts.get(parts.size() - 1).equals(ELLIPSIS)) {
+        parts.add(ELLIPSIS);
+      }
+    }
+    return "{" + String.join(",", parts) + "}";
   }
 
   private String describeElement(JsonTree container, int index, int length) {

@@ -5,8 +5,8 @@ import dev.glomers.simulation.workload.Operation;
 import java.util.Optional;
 
 /**
- * A client's request together with the node's reply. Most operations consist of one call, but a
- * poll of the Kafka workload also commits the offsets that it receives.
+ * A client's request, or a node's forwarded copy of one, together with the reply. Most operations
+ * consist of one call, but a poll of the Kafka workload also commits the offsets that it receives.
  */
 record Call(RecordedMessage request) {
   String node() {

@@ -108,7 +108,8 @@ final class Focus {
         : OptionalLong.empty();
   }
 
-  private boolean precedesEnd(RecordedMessage message) {
+  /** Returns whether a message was sent before the anomaly's end. */
+  boolean precedesEnd(RecordedMessage message) {
     return failingCall
         .map(call -> call.endsAfter(message))
         .orElse(message.sentNanos() <= endNanos());

@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.Fact.Kind;
 import dev.glomers.simulation.network.KvAccess;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -290,30 +291,27 @@ final class StoreFacts {
   }
 
   /**
-   * Finds a stale reply among the last replies for each key that the failing node had received. A
-   * store's stale replies are too common to mention the others.
+   * Finds a stale reply that the failing node received during its call, or that was its last reply
+   * for a key. A store's stale replies are too common to mention the others. A reply whose value
+   * the node passed on to the client is the best witness.
    */
   private Optional<Fact> findStaleReply() {
     if (focus.failingCall().isEmpty()) {
       return Optional.empty();
     }
     Call failing = focus.failingCall().get();
-    Map<String, StoreCall> lastByLocation = new HashMap<>();
     List<StoreCall> received =
         calls.stream().filter(call -> failing.endsAfterArrivalOf(call.reply())).toList();
+    Map<String, StoreCall> lastByLocation = new HashMap<>();
     received.forEach(call -> lastByLocation.put(call.location(), call));
-    Optional<StoreCall> repeatedByNode =
-        received.stream()
-            .filter(call -> failing.spans(call.request()) && call.access().isStale())
-            .filter(call -> hasPayload(failing, call.result()))
-            .findFirst();
-    return repeatedByNode
-        .or(
-            () ->
-                received.stream()
-                    .filter(call -> call.equals(lastByLocation.get(call.location())))
-                    .filter(call -> call.access().isStale())
-                    .findFirst())
+    return received.stream()
+        .filter(call -> call.access().isStale())
+        .filter(
+            call ->
+                failing.spans(call.request()) || call.equals(lastByLocation.get(call.location())))
+        .max(
+            Comparator.comparing((StoreCall call) -> hasPayload(failing, call.result()))
+                .thenComparing(StoreCall::isRead))
         .map(this::describeStaleReply);
   }
 

@@ -51,7 +51,7 @@ record Subject(OptionalLong key, OptionalLong value) {
     return message.payload().stream().anyMatch(this::isKey);
   }
 
-  private boolean isKey(JsonTree tree) {
+  boolean isKey(JsonTree tree) {
     return tree.elements().isEmpty() && key.stream().anyMatch(k -> contains(List.of(tree), k));
   }
 

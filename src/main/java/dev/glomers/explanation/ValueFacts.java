@@ -31,8 +31,10 @@ final class ValueFacts {
               .or(() -> findRefusedSource(failing))
               .or(this::findLocalChoice);
     }
-    return Stream.of(findHugeNumber(failing), findKill(failing), aboutValue)
-        .flatMap(Optional::stream);
+    Optional<Fact> kill = findKill(failing);
+    // That a killed node once had the value says nothing more.
+    aboutValue = aboutValue.filter(fact -> kill.isEmpty() || fact.kind() != Kind.VALUE_RECEIVED);
+    return Stream.of(findHugeNumber(failing), kill, aboutValue).flatMap(Optional::stream);
   }
 
   private static Optional<Fact> findHugeNumber(Call failing) {
@@ -178,7 +180,7 @@ final class ValueFacts {
 
   /** Checks whether the messages with the value for a node were all dropped, or never sent. */
   private Optional<Fact> findMissingDelivery(Call source, Call target) {
-    String node = path.answeringNode(target);
+    String node = target.node();
     // TrafficFacts says if no message was sent at all, and a node needs none for its own value.
     if (focus.serverMessages().isEmpty()
         || (source.node().equals(node) && !path.carriers().isEmpty())) {

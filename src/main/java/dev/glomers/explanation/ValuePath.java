@@ -64,20 +64,30 @@ final class ValuePath {
                 source
                     .filter(sent -> call.endsAfter(sent.request()) && !sent.equals(call))
                     .isPresent())
-        .filter(call -> call.reply().filter(reply -> !reply.payload().isEmpty()).isPresent())
-        .filter(call -> !focus.subject().isPairedIn(call.reply().orElseThrow()))
-        .max(Comparator.comparingLong(Call::endNanos));
+        .filter(this::lacksValue)
+        .max(Comparator.comparingLong(Call::endNanos))
+        .map(this::followForwarding);
   }
 
-  /** Returns the node that answered a copy of a call's request, or else the call's own node. */
-  String answeringNode(Call call) {
-    return focus.messagesDuring(call).stream()
-        .filter(message -> message.src().equals(call.node()) && !message.isToService())
-        .filter(message -> message.reply().filter(call::endsAfterArrivalOf).isPresent())
-        .filter(message -> message.hasContentOf(call.request()))
-        .map(RecordedMessage::dest)
-        .reduce((first, second) -> first.equals(second) ? first : call.node())
-        .orElse(call.node());
+  /**
+   * Returns the forwarded copy of a call if another node answered that copy without the value, and
+   * otherwise the call itself.
+   */
+  private Call followForwarding(Call call) {
+    List<Call> copies =
+        focus.messagesDuring(call).stream()
+            .filter(message -> message.src().equals(call.node()) && !message.isToService())
+            .filter(message -> message.reply().filter(call::endsAfterArrivalOf).isPresent())
+            .filter(message -> message.hasContentOf(call.request()))
+            .map(Call::new)
+            .toList();
+    return copies.size() == 1 && lacksValue(copies.get(0)) ? copies.get(0) : call;
+  }
+
+  private boolean lacksValue(Call call) {
+    return call.reply()
+        .filter(reply -> !reply.payload().isEmpty() && !focus.subject().isPairedIn(reply))
+        .isPresent();
   }
 
   /** Returns the messages that contain the value, since its source if it has one. */
@@ -106,7 +116,7 @@ final class ValuePath {
     if (source.isEmpty() || focus.failingCall().isEmpty()) {
       return List.of();
     }
-    String failingNode = answeringNode(target().orElse(focus.failingCall().get()));
+    String failingNode = target().orElse(focus.failingCall().get()).node();
     List<RecordedMessage> paired = carriers.stream().filter(focus.subject()::isPairedIn).toList();
     Optional<RecordedMessage> hop =
         paired.stream()

@@ -22,7 +22,7 @@ class FactsTest {
           THROWS_IN_READ                  | LOGGED_ERROR UNANSWERED
           WRONG_IN_REPLY_TO               | MISADDRESSED_REPLY UNANSWERED
           IDS_PASS_THROUGH_DOUBLE         | HUGE_NUMBER
-          KEEPS_VALUES_IN_MEMORY          | KILLED VALUE_RECEIVED
+          KEEPS_VALUES_IN_MEMORY          | KILLED
           NEVER_GOSSIPS                   | NO_COMMUNICATION
           COUNTER_NEVER_CREATES_KEY       | ALL_REFUSED REFUSED_REPEATEDLY UNANSWERED
           COUNTED_LOG_COUNTS_IN_MEMORY    | VALUE_CHOSEN_LOCALLY
@@ -40,6 +40,8 @@ class FactsTest {
           DISCARDS_GOSSIP                 | VALUE_RECEIVED
           COUNTER_READS_ITS_CACHE         | ANSWERED_ALONE
           RAFT_NEEDS_TOO_MANY_VOTES       | TRAFFIC
+          # The node that a listing is forwarded to has received the commit.
+          OWNED_LOG_RENAMES_COMMIT_FIELD  | VALUE_RECEIVED
           # Other fields of the gossip have the same number as the lost value.
           GOSSIPS_ONCE                    | VALUE_DROPPED
           # Each node overwrites its own key, which loses nothing.
