@@ -132,9 +132,9 @@ final class OutputWriter {
    */
   void replaceExplanation(Sweep sweep, FailureReport report) {
     SequenceDiagram diagram = new SequenceDiagram(report.title(), report.explanation());
-    boolean isOfAnotherRun = !report.title().equals(sweep.describeSeed());
+
     Optional.ofNullable(diagramUpdaters.remove(sweep))
-        .ifPresent(updater -> updater.accept(diagram, isOfAnotherRun));
+        .ifPresent(updater -> updater.accept(diagram, report.isOfAnotherRun()));
   }
 
   /** Streams the trace file during the run, because it can be too large to keep in memory. */

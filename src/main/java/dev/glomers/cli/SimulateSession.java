@@ -278,7 +278,7 @@ final class SimulateSession {
     Path saveFile = options.failure.saveFile;
     for (SimulatedTest test : finishedTests) {
       Sweep sweep = test.sweep();
-      if (sweep.passed()) {
+      if (sweep.passed() || sweep.repeatsFailureOfEarlier(sweeps())) {
         continue;
       }
       Optional<FailureReport> shrunk =

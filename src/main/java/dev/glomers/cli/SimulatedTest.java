@@ -180,6 +180,7 @@ record SimulatedTest(
     return Optional.of(
         new FailureReport(
             sweep.describeSeed() + ", " + TestText.describeShrunk(shrunk.test(), shrunk.run()),
+            /* isOfAnotherRun= */ true,
             explain(simulation.testing(shrunk.test())),
             "glomers simulate " + replay,
             "glomers watch " + replay));

@@ -168,6 +168,7 @@ final class SimulatorSearch {
     String how = test.nemesis().contains(Faults.PREEMPTION) ? " with preemption" : "";
     return new FailureReport(
         "Reproduced in the simulator" + how + ": " + report.title(),
+        /* isOfAnotherRun= */ true,
         report.explanation(),
         report.replayCommand(),
         report.visualizeCommand());

@@ -236,6 +236,9 @@ final class TestCommand implements Callable<Integer> {
     // A test with --faults is itself the result of shrinking.
     boolean mayShrink = !budget.isZero() && !testOptions.isGiven(TestOption.FAULTS);
     for (Map.Entry<Sweep, ShrinkableFailure> entry : runner.failures().entrySet()) {
+      if (entry.getKey().repeatsFailureOfEarlier(List.copyOf(runner.failures().keySet()))) {
+        continue;
+      }
       ShrinkableFailure failure = entry.getValue();
       Duration shareOfBudget = budget.dividedBy(runner.failures().size());
       Optional<FailureReport> shrunk = reproduceInSimulator(failure, shareOfBudget, out);

@@ -12,15 +12,26 @@ import picocli.CommandLine.Help.Ansi.Style;
  * commands that repeat that run.
  *
  * @param title names the test and the seed, and says how far the run was shrunk
+ * @param isOfAnotherRun whether the explained run is not the test's own, but for example a shrunk
+ *     one
  * @param visualizeCommand the command that opens the run in the visualizer; may be empty
  */
 public record FailureReport(
-    String title, Explanation explanation, String replayCommand, String visualizeCommand) {
+    String title,
+    boolean isOfAnotherRun,
+    Explanation explanation,
+    String replayCommand,
+    String visualizeCommand) {
 
   /** Creates the report on a sweep's representative seed, as that seed ran. */
   public static FailureReport of(Sweep sweep, Explanation explanation) {
     long seed = sweep.representativeSeed();
-    return new FailureReport(sweep.describeSeed(), explanation, sweep.replayCommand(seed), "");
+    return new FailureReport(
+        sweep.describeSeed(),
+        /* isOfAnotherRun= */ false,
+        explanation,
+        sweep.replayCommand(seed),
+        "");
   }
 
   /**

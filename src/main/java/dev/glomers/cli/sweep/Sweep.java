@@ -192,6 +192,18 @@ public final class Sweep {
     return invalidSeeds.gravest().map(InvalidSeeds.Group::anomaly);
   }
 
+  /**
+   * Returns whether an earlier sweep of the same part has the same gravest kind of anomaly. A
+   * part's second test only adds faults, so it then needs no explanation of its own.
+   */
+  public boolean repeatsFailureOfEarlier(List<Sweep> sweeps) {
+    Optional<String> kind = gravestAnomaly().map(Anomaly::kind);
+    return kind.isPresent()
+        && sweeps.subList(0, sweeps.indexOf(this)).stream()
+            .filter(earlier -> earlier.testCase.part().name().equals(testCase.part().name()))
+            .anyMatch(earlier -> earlier.gravestAnomaly().map(Anomaly::kind).equals(kind));
+  }
+
   /** Explains the failure as far as that is possible without running a seed again. */
   public Explanation explainWithoutMessages() {
     return gravestAnomaly()

@@ -65,7 +65,8 @@ public record ShrinkableFailure(
                 ProcessShrinker.CONFIRMATION_RUNS);
     String options = optionsDifferingFromPart(shrunk.test()) + " --shrink 0s";
     String command = replayCommand.format(testCase.part(), options, shrunk.run().seed());
-    return Optional.of(new FailureReport(title, shrunk.explanation(), command, ""));
+    return Optional.of(
+        new FailureReport(title, /* isOfAnotherRun= */ true, shrunk.explanation(), command, ""));
   }
 
   /** Returns the options that turn the part's official tests into this test, each after a space. */

@@ -50,6 +50,15 @@ class SweepTest {
     assertThat(report()).contains("invalid (1 of 2 seeds)");
   }
 
+  @Test
+  void secondTestOfAPartThatFailsAsTheFirstNeedsNoExplanation() {
+    Sweep second = new Sweep(TEST, seed -> "", /* official= */ true);
+    List<Sweep> both = List.of(sweep, second);
+    both.forEach(each -> each.add(run(1, 2, "{\"kind\":\"lost\",\"words\":\"7\"}")));
+
+    assertThat(both).filteredOn(each -> each.repeatsFailureOfEarlier(both)).containsExactly(second);
+  }
+
   private static Run run(long seed, int messagesPerOperation, String anomalies) {
     String line =
         """
