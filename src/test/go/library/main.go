@@ -1,9 +1,10 @@
-// Command library-user replies to init, and leaves the reply to echo to its library. The tests
-// identify the cited lines by the comments at their ends.
+// Command library-user replies to init, and leaves the reply to echo to its library. With an
+// argument, it ignores echo. The tests identify the cited lines by the comments at their ends.
 package main
 
 import (
 	"errors"
+	"os"
 
 	maelstrom "github.com/jepsen-io/maelstrom/demo/go"
 )
@@ -20,8 +21,16 @@ func (s *server) refuse(maelstrom.Message) error { // handler
 	return errors.New("not supported")
 }
 
+func (s *server) ignore(maelstrom.Message) error { // silent handler
+	println("ignored")
+	return nil
+}
+
 func main() {
 	s := &server{&maelstrom.Node{}}
 	s.node.Handlers = map[string]func(maelstrom.Message) error{"init": s.accept, "echo": s.refuse}
+	if len(os.Args) > 1 {
+		s.node.Handlers["echo"] = s.ignore
+	}
 	s.node.Run()
 }

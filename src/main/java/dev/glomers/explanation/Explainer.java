@@ -98,15 +98,18 @@ public final class Explainer {
     Waits waits = new Waits(focus);
     List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
     findTrigger(focus).ifPresent(leads::add);
-    List<Row> rows = Timeline.rows(focus, Slice.select(focus, path, facts, leads), facts);
+    List<RecordedMessage> slice = Slice.select(focus, path, facts, leads);
+    List<Row> rows = Timeline.rows(focus, slice, facts);
     List<Wait> blocked = waits.describe();
+    List<Wait> places =
+        Stream.concat(blocked.stream(), waits.describeSilentHandlers(slice).stream()).toList();
     return new Explanation(
         headlineOf(anomaly),
         rows,
         facts,
-        blocked,
+        places,
         blocked.isEmpty() && pointsToLocalState(facts) ? lastLogLines(focus) : List.of(),
-        citedLines(linesOfViolation(focus), blocked, rows),
+        citedLines(linesOfViolation(focus), places, rows),
         Hints.choose(focus, anomaly.kind(), facts, waits));
   }
 

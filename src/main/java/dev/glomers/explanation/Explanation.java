@@ -39,13 +39,13 @@ public record Explanation(
   public record Headline(String kind, boolean isCause, String sentence, List<String> details) {}
 
   /**
-   * Goroutines or stages of one node that were waiting at the same place.
+   * A place at which goroutines or stages of one node were waiting, or a handler that sent nothing.
    *
    * @param sentence says how many goroutines wait for what, such as {@code At the end, n0 has 2
    *     goroutines waiting for a lock.}
    * @param stack the place, innermost frame first
    */
-  public record Wait(String node, String sentence, List<SourceLine> stack) {}
+  public record Wait(String sentence, List<SourceLine> stack) {}
 
   /** A line of source code, with its text. The text is empty if the file is not at hand. */
   public record CitedLine(SourceLine line, String text) {}

@@ -33,6 +33,7 @@ final class Waits {
     nodes.sort(Comparator.comparing(node -> focus.failingNode().filter(node::equals).isEmpty()));
     for (String node : nodes) {
       List<Stack> stacks = dumps.getOrDefault(node, new ThreadDump(List.of())).stacks();
+      stacks = stacks.stream().filter(stack -> stack.activity() != Activity.HAS_RETURNED).toList();
       boolean hasLockWait =
           stacks.stream().anyMatch(stack -> waitsForLock(stack) && isSuspect(stack));
       for (Stack stack : stacks) {
@@ -61,6 +62,7 @@ final class Waits {
               isReplyMissing || focus.gravity() == Gravity.MISSING_DATA;
           case WAITS_TO_RECEIVE, WAITS_FOR_THREADS, WAITS_FOR_STAGE, SLEEPS, RUNS ->
               isReplyMissing && stack.isHandler() && !hasReplied(stack);
+          case HAS_RETURNED -> false;
         };
   }
 
@@ -95,9 +97,30 @@ final class Waits {
               // A goroutine that merely might hold a lock is worth only one cited line.
               List<SourceLine> lines =
                   isSuspect(entry.getValue().get(0)) ? place.stack() : place.stack().subList(0, 1);
-              waits.add(new Wait(node, sentence, lines));
+              waits.add(new Wait(sentence, lines));
             });
     return waits;
+  }
+
+  /** Returns the handlers that got one of some messages, and returned without sending anything. */
+  List<Wait> describeSilentHandlers(List<RecordedMessage> shown) {
+    Map<List<SourceLine>, Wait> byHandler = new LinkedHashMap<>();
+    for (ThreadDump dump : focus.run().transcript().threadDumps().values()) {
+      for (Stack stack : dump.stacks()) {
+        List<SourceLine> handler = stack.origin().stack();
+        causeOf(stack)
+            .filter(unused -> stack.activity() == Activity.HAS_RETURNED && !handler.isEmpty())
+            .filter(message -> shown.contains(message) && message.reply().isEmpty())
+            .ifPresent(
+                message -> {
+                  String sentence =
+                      "The %s handler of %s returned without sending anything."
+                          .formatted(message.type(), message.dest());
+                  byHandler.putIfAbsent(handler, new Wait(sentence, handler));
+                });
+      }
+    }
+    return List.copyOf(byHandler.values());
   }
 
   private static String describe(Activity activity) {
@@ -111,6 +134,7 @@ final class Waits {
       case WAITS_FOR_STAGE -> "whose handler's stage has not completed";
       case SLEEPS -> "sleeping";
       case RUNS -> "running";
+      case HAS_RETURNED -> "that has returned";
     };
   }
 

@@ -21,7 +21,8 @@ import java.util.Queue;
  * <ul>
  *   <li>{@code newStacks}: the stacks that no earlier report had. They are numbered from 0.
  *   <li>{@code writers}: a goroutine for each line that the step has written to stdout.
- *   <li>{@code goroutines}: the goroutine that has exited, or all goroutines after a dump.
+ *   <li>{@code goroutines}: the goroutine that has exited, or all goroutines after a dump. A dump
+ *       also has the handlers that sent nothing, in the state {@code returned}.
  * </ul>
  *
  * <p>A goroutine has the number of its {@code stack}, its {@code state}, and as its {@code cause}
@@ -109,7 +110,11 @@ final class Observations {
     List<ThreadDump.Stack> dumped = new ArrayList<>();
     for (JsonNode goroutine : goroutines) {
       GoStack stack = stackOf(goroutine).stack();
-      if (stack.hasOwnCode()) {
+      if (goroutine.path("state").asText().equals("returned")) {
+        Origin handler = new Origin(causeOf(goroutine), stackOf(goroutine).sendingLines());
+        dumped.add(
+            new ThreadDump.Stack(/* isHandler= */ true, ThreadDump.Activity.HAS_RETURNED, handler));
+      } else if (stack.hasOwnCode()) {
         dumped.add(
             new ThreadDump.Stack(
                 goroutine.path("isHandler").asBoolean() || stack.isHandlerOfLibrary(),

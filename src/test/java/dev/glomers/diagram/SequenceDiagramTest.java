@@ -117,7 +117,7 @@ class SequenceDiagramTest {
         new Headline("lost", false, text, List.of(text)),
         rows,
         List.of(new Fact(Fact.Kind.OVERWRITE, text, List.of(), List.of(), List.of(text))),
-        List.of(new Wait("n0", text, List.of(LINE))),
+        List.of(new Wait(text, List.of(LINE))),
         List.of(text),
         List.of(new CitedLine(LINE, text)),
         text);

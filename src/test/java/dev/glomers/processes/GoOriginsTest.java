@@ -8,6 +8,7 @@ import dev.glomers.Tool;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.Explanation.CitedLine;
+import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
@@ -231,6 +232,24 @@ class GoOriginsTest {
 
     assertThat(comments(recorder.originsOf("init_ok").get(0).stack())).containsExactly("reply");
     assertThat(comments(recorder.originsOf("error").get(0).stack())).containsExactly("handler");
+  }
+
+  @Test
+  @Tag("long")
+  void handlerThatReturnsWithoutSendingIsCited() throws IOException {
+    Path source = GoNodes.SOURCE.resolve("library");
+    byte[] code = GoCompiler.build(source, System.err::println);
+    WasmModule module = WasmModule.of("library", code, GoSourceTree.of(source));
+    try (EnginePool pool = new EnginePool(NodeJs.find(), module, List.of("ignore"))) {
+      Simulation simulation = Simulation.of(ECHO, new WasmPlatform(pool));
+
+      assertThat(Explainer.explain(simulation, 1, Figures.NONE).orElseThrow().waits())
+          .extracting(Wait::sentence, wait -> comments(wait.stack()))
+          .containsExactly(
+              tuple(
+                  "The echo handler of n0 returned without sending anything.",
+                  List.of("silent handler")));
+    }
   }
 
   @Test

@@ -26,7 +26,8 @@ final class GoObservation {
     READY(-101, "runtime.runqput"),
     DECODE(-102, "encoding_json.__decodeState_.unmarshal"),
     SELECT(-103, "runtime.selectgo"),
-    RANGE_OVER_CHANNEL(-104, "runtime.chanrecv2");
+    RANGE_OVER_CHANNEL(-104, "runtime.chanrecv2"),
+    HANDLE(-105, "github.com_jepsen_io_maelstrom_demo_go.__Node_.handleMessage");
 
     private final int descriptor;
     private final String function;

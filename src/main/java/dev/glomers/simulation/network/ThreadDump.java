@@ -20,7 +20,10 @@ public record ThreadDump(List<Stack> stacks) {
     WAITS_FOR_THREADS,
     WAITS_FOR_STAGE,
     SLEEPS,
-    RUNS
+    RUNS,
+
+    /** The thread was a handler, and has returned without sending any message. */
+    HAS_RETURNED
   }
 
   /**

@@ -32,7 +32,7 @@ const STACK_POINTER = "glomers.stack_pointer";
 const RUNNING_GOROUTINE = "glomers.running_goroutine";
 
 /** The descriptors with which the functions in GoObservation.Hook report their calls. */
-const Hook = { READY: -101, DECODE: -102, SELECT: -103, RANGE_OVER_CHANNEL: -104 };
+const Hook = { READY: -101, DECODE: -102, SELECT: -103, RANGE_OVER_CHANNEL: -104, HANDLE: -105 };
 
 /** The function of Maelstrom's library that calls a handler, which is its second argument. */
 const CALLS_HANDLER = "github.com/jepsen-io/maelstrom/demo/go.(*Node).handleMessage";
@@ -108,6 +108,13 @@ export class GoObserver {
    */
   #writerOfOpenLine;
 
+  /**
+   * The handlers of Maelstrom's library that have sent nothing so far, by their causes.
+   *
+   * @type {Map<number, Goroutine>}
+   */
+  #silentHandlers = new Map();
+
   /** @type {Report} */
   #report = { newStacks: [], writers: [], goroutines: [] };
 
@@ -127,7 +134,7 @@ export class GoObserver {
   takeReport() {
     const report = this.#report;
     this.#report = { newStacks: [], writers: [], goroutines: [] };
-    return report.writers.length + report.goroutines.length === 0 ? "" : JSON.stringify(report);
+    return Object.values(report).every((list) => list.length === 0) ? "" : JSON.stringify(report);
   }
 
   /** @param {Uint8Array} input */
@@ -155,6 +162,10 @@ export class GoObserver {
       this.#causes.onSelect(this.#runningId());
     } else if (descriptor === Hook.RANGE_OVER_CHANNEL) {
       this.#causes.onRangeOverChannel(this.#runningId());
+    } else if (descriptor === Hook.HANDLE) {
+      const { cause } = this.#causes.taskOf(this.#runningId());
+      const stack = this.#numberStack([], 0, this.#handlerEntry(stackPointer));
+      this.#silentHandlers.set(cause, { stack, cause, isHandler: true, state: "returned" });
     }
   }
 
@@ -171,6 +182,7 @@ export class GoObserver {
   onWriteToStdout(bytes) {
     const lineCount = bytes.reduce((count, byte) => count + Number(byte === NEWLINE), 0);
     const writer = this.#describeRunning();
+    this.#silentHandlers.delete(writer.cause);
     if (lineCount > 1) {
       writer.cause = NO_CAUSE; // Other goroutines may have filled the buffer that is flushed here.
     }
@@ -188,7 +200,10 @@ export class GoObserver {
     this.#report.goroutines.push(this.#describeRunning());
   }
 
-  /** Reports all goroutines of a guest that is between two steps, the oldest first. */
+  /**
+   * Reports all goroutines of a guest that is between two steps, the oldest first, and then the
+   * handlers that have returned without sending anything.
+   */
   dumpGoroutines() {
     const { atomicstatus, waitreason, sched } = this.#fields;
     for (const g of [...this.#allGoroutines].sort((a, b) => this.#idOf(a) - this.#idOf(b))) {
@@ -197,9 +212,12 @@ export class GoObserver {
         const reason = this.#memory.view.getUint8(g + waitreason);
         const state = status === Status.WAITING ? this.#symbols.waitReason(reason) : "runnable";
         const [stackPointer, pc] = [this.#word(g + sched), this.#word(g + sched + WORD_BYTES)];
-        this.#report.goroutines.push(this.#describe(g, state, pc, stackPointer));
+        const goroutine = this.#describe(g, state, pc, stackPointer);
+        this.#report.goroutines.push(goroutine);
+        this.#silentHandlers.delete(goroutine.cause);
       }
     }
+    this.#silentHandlers.forEach((handler) => this.#report.goroutines.push(handler));
   }
 
   /** Describes the goroutine that is calling the host, with its return address on its stack. */
@@ -239,12 +257,21 @@ export class GoObserver {
         break;
       }
       if (site.frames.at(-1)?.name === CALLS_HANDLER) {
-        handlerEntry = this.#word(this.#word(stackPointer + 2 * WORD_BYTES));
+        handlerEntry = this.#handlerEntry(stackPointer);
       }
       pc = this.#word(stackPointer);
       stackPointer += WORD_BYTES;
     }
     return this.#numberStack(returnAddresses, this.#word(g + this.#fields.gopc), handlerEntry);
+  }
+
+  /**
+   * Returns the first program counter of the handler that the library is calling.
+   *
+   * @param {number} stackPointer points to the return address of CALLS_HANDLER
+   */
+  #handlerEntry(stackPointer) {
+    return this.#word(this.#word(stackPointer + 2 * WORD_BYTES));
   }
 
   /**
