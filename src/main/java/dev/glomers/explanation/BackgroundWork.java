@@ -1,9 +1,9 @@
 package dev.glomers.explanation;
 
-import java.util.HashMap;
 import dev.glomers.simulation.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * The part of a run that an anomaly is about: its clients' calls, its value, and the messages up to
- * its end. Facts look no further than that end, so they hold however long the run goes on.
+ * its end. Facts about the data look no further than that end, so they hold however long the run
+ * goes on.
  */
 final class Focus {
   /** The most operations of an anomaly that are shown. A cycle can have many more. */

@@ -85,7 +85,9 @@ final class Hints {
           case VALUE_RECEIVED ->
               "Look at what the node does with the value after it arrives, and at how it builds the"
                   + " reply.";
-          case VALUE_LATE, ANSWERED_ALONE -> "A node's own copy of the data may be behind.";
+          case VALUE_LATE -> "A node's own copy of the data may be behind.";
+          case ANSWERED_ALONE ->
+              "The reply came from the node's own copy of the data, so look at how that copy is kept up to date.";
           case UNANSWERED, TRAFFIC -> null;
         });
   }

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -71,10 +72,14 @@ final class Slice {
     slice.offerExampleOfWrite();
     path.hops().forEach(hop -> slice.offer(List.of(hop)));
     List.copyOf(slice.selected).forEach(slice::offerCauses);
+    // Other work of the nodes would only distract from the messages between servers that a fact
+    // cites.
+    boolean lacksLead = cited.stream().noneMatch(RecordedMessage::isBetweenServers);
+    if (lacksLead && focus.gravity().isAboutData()) {
+      focus.failingCall().ifPresent(slice::offerInputs);
+    }
     slice.offerEffects(leads);
-    // Background work would only distract from the messages between servers that a fact cites.
-    if (focus.gravity() != Gravity.BROKEN_PROTOCOL
-        && cited.stream().noneMatch(RecordedMessage::isBetweenServers)) {
+    if (lacksLead && focus.gravity() != Gravity.BROKEN_PROTOCOL) {
       BackgroundWork.examples(focus, slice.selected)
           .forEach(example -> slice.offer(example.exchange()));
     }
@@ -131,6 +136,22 @@ final class Slice {
         .limit(MAX_CAUSES)
         .filter(RecordedMessage::isBetweenServers)
         .forEach(cause -> offer(List.of(cause)));
+  }
+
+  /**
+   * Offers the last request of each type that peers sent to a call's node before its reply, unless
+   * one of that type is selected already. Each type has a handler that may have changed the data.
+   */
+  private void offerInputs(Call call) {
+    Map<String, RecordedMessage> lastByType = new LinkedHashMap<>();
+    focus.serverMessages().stream()
+        .filter(message -> message.request().isEmpty() && call.endsAfterArrivalOf(message))
+        .filter(focus.subject()::sharesKeyWith)
+        .forEach(message -> lastByType.put(message.type(), message));
+    selected.stream()
+        .filter(message -> message.isBetweenServers() && call.endsAfterArrivalOf(message))
+        .forEach(message -> lastByType.remove(message.type()));
+    lastByType.values().forEach(message -> offer(List.of(message)));
   }
 
   /**

@@ -88,6 +88,18 @@ class ExplainerTest {
         .anyMatch(row -> row.matches("n\\d → c\\d+ list_committed_offsets_ok .*"));
   }
 
+  /** The node has received the right total, and its handler of the gossip has dropped it. */
+  @Test
+  void wrongReadShowsTheLastMessageThatItsNodeReceivedFromAPeer() {
+    Bug bug = CounterBug.COUNTER_MERGES_FALLING_TOTALS;
+    Simulation simulation = bug.simulation(bug.test().but().rate(2).build());
+
+    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+
+    assertThat(String.join("\n", texts(shrunk.explanation())))
+        .containsPattern("→ (n\\d) gossip state=\\{\"n\\d\":-\\d+}\nc\\d+ → \\1 read");
+  }
+
   @Test
   void onlyAViolationOfTheProtocolIsCalledACause() {
     Bug malformed = BroadcastBug.EXTRA_FIELD_IN_REPLY;
