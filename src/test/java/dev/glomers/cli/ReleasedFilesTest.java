@@ -101,17 +101,20 @@ class ReleasedFilesTest extends WatchServerFixture {
 
   @ParameterizedTest
   @MethodSource("failedSweeps")
-  void failedSweepMergesWithItsAnomaliesAndReplayCommands(Path sweep) throws IOException {
+  void failedSweepMergesWithItsAnomaliesAndSeedsAndAReplayCommand(Path sweep) throws IOException {
     LaunchResult result = glomers("merge", sweep.toString());
     assertThat(result.exitCode()).as(result.getErrorOutput()).isOne();
     String output = InProcess.unwrapped(result.getOutput());
-    assertThat(parse(Files.readAllLines(sweep)))
-        .filteredOn(run -> !run.path("anomalies").isEmpty())
-        .isNotEmpty()
-        .allSatisfy(
-            run ->
-                assertThat(output)
-                    .contains(run.at("/anomalies/0/kind").asText(), run.path("replay").asText()));
+    List<JsonNode> failed =
+        parse(Files.readAllLines(sweep)).stream()
+            .filter(run -> !run.path("anomalies").isEmpty())
+            .toList();
+    assertThat(output).contains(failed.get(0).path("replay").asText());
+    for (JsonNode run : failed) {
+      assertThat(output)
+          .contains(run.at("/anomalies/0/kind").asText())
+          .containsPattern("seeds? (\\d+, )*" + run.path("seed") + "\\b");
+    }
   }
 
   @Test

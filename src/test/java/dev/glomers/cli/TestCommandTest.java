@@ -136,13 +136,6 @@ class TestCommandTest {
         .doesNotContain("3b-broadcast, seed");
   }
 
-  @Test
-  void goalsOfOurSolutionsAreNotShownForAnotherProgram(QuarkusMainLauncher launcher) {
-    assertThat(launcher.launch("test", "3d", "--bin", "true", "--node-count", "1").getOutput())
-        .contains("\n  limit ")
-        .doesNotContain("goal");
-  }
-
   /**
    * The program {@code true} exits at once, so {@code test all} falls back to the first part. In
    * the second command, {@code all} is only an argument for the program.

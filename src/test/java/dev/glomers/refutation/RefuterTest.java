@@ -39,7 +39,7 @@ class RefuterTest {
       part    verdict
       g-set   invalid
 
-      g-set: lost-add in 2 seeds, first in 7
+      g-set: lost-add in seeds 7, 9
 
       g-set, seed 7
       lost-add: n1's final read returned 0, but the sum is

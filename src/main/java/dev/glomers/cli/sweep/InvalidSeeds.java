@@ -8,18 +8,42 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The invalid seeds of a sweep, grouped by the kind of each run's gravest anomaly. */
 final class InvalidSeeds {
+  private static final int MAX_NAMED_SEEDS = 5;
+
   /**
    * The seeds that fail in one way.
    *
+   * @param lowestSeeds the first few of those seeds, in ascending order
    * @param anomaly the gravest anomaly of the lowest seed
    */
-  record Group(long count, long lowestSeed, Anomaly anomaly) {
+  record Group(long count, List<Long> lowestSeeds, Anomaly anomaly) {
+    long lowestSeed() {
+      return lowestSeeds.get(0);
+    }
+
     Group merge(Group other) {
-      Group lower = lowestSeed < other.lowestSeed ? this : other;
-      return new Group(count + other.count, lower.lowestSeed, lower.anomaly);
+      List<Long> seeds =
+          Stream.concat(lowestSeeds.stream(), other.lowestSeeds.stream())
+              .sorted()
+              .limit(MAX_NAMED_SEEDS)
+              .toList();
+      return new Group(
+          count + other.count, seeds, lowestSeed() < other.lowestSeed() ? anomaly : other.anomaly);
+    }
+
+    /** Returns a phrase such as {@code lost in seeds 1, 4, 5, 8, 9 and 12 more}. */
+    String describe() {
+      String seeds = lowestSeeds.stream().map(String::valueOf).collect(Collectors.joining(", "));
+      long unnamed = count - lowestSeeds.size();
+      return anomaly.kind()
+          + (count == 1 ? " in seed " : " in seeds ")
+          + seeds
+          + (unnamed == 0 ? "" : " and " + unnamed + " more");
     }
   }
 
@@ -27,7 +51,8 @@ final class InvalidSeeds {
 
   void add(Run invalid) {
     Anomaly gravest = Gravity.gravestOf(invalid);
-    groupsByKind.merge(gravest.kind(), new Group(1, invalid.seed(), gravest), Group::merge);
+    groupsByKind.merge(
+        gravest.kind(), new Group(1, List.of(invalid.seed()), gravest), Group::merge);
   }
 
   long count() {

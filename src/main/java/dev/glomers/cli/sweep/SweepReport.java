@@ -69,8 +69,9 @@ public final class SweepReport {
   private List<String> notes(Sweep sweep) {
     List<String> notes = new ArrayList<>();
     List<InvalidSeeds.Group> groups = sweep.invalidGroups();
-    if (groups.size() > 1) {
-      notes.add(groups.stream().map(SweepReport::describe).collect(Collectors.joining("; ")));
+    if (sweep.invalidCount() > 1) {
+      notes.add(
+          groups.stream().map(InvalidSeeds.Group::describe).collect(Collectors.joining("; ")));
     }
     // The explanation of a sweep without an invalid run already begins with the limits.
     if (!groups.isEmpty()) {
@@ -105,12 +106,5 @@ public final class SweepReport {
       }
     }
     return notes;
-  }
-
-  private static String describe(InvalidSeeds.Group group) {
-    return group.count() == 1
-        ? "%s in seed %d".formatted(group.anomaly().kind(), group.lowestSeed())
-        : "%s in %d seeds, first in %d"
-            .formatted(group.anomaly().kind(), group.count(), group.lowestSeed());
   }
 }

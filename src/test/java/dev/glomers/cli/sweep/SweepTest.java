@@ -23,7 +23,7 @@ class SweepTest {
     List.of(run(4, 40, ""), run(1, 2, ""), run(3, 31, ""), run(2, 2, "")).forEach(sweep::add);
 
     assertThat(sweep.representativeSeed()).isEqualTo(3);
-    assertThat(report()).contains("over the limit (2 of 4 seeds)");
+    assertThat(report(sweep)).contains("over the limit (2 of 4 seeds)");
     FailureReport failure = FailureReport.of(sweep, sweep.explainWithoutMessages());
     assertThat(failure.replayCommand()).isEqualTo("glomers simulate 3d --seed 3");
     assertThat(failure.explanation().headline().sentence()).contains("limit 30");
@@ -37,7 +37,15 @@ class SweepTest {
 
     assertThat(sweep.representativeSeed()).isEqualTo(4);
     assertThat(sweep.explainWithoutMessages().headline().sentence()).isEqualTo("n0 exited");
-    assertThat(report()).contains("ended in seed 4; lost in 2 seeds, first in 1");
+    assertThat(report(sweep)).contains("ended in seed 4; lost in seeds 1, 5");
+  }
+
+  @Test
+  void reportNamesOnlyTheLowestOfManyInvalidSeeds() {
+    for (int seed = 7; seed > 0; seed--) {
+      sweep.add(run(seed, 2, "{\"kind\":\"lost\",\"words\":\"7\"}"));
+    }
+    assertThat(report(sweep)).contains("lost in seeds 1, 2, 3, 4, 5 and 2 more");
   }
 
   @Test
@@ -47,7 +55,7 @@ class SweepTest {
 
     assertThat(sweep.representativeSeed()).isEqualTo(2);
     assertThat(sweep.failedCount()).isEqualTo(2);
-    assertThat(report()).contains("invalid (1 of 2 seeds)");
+    assertThat(report(sweep)).contains("invalid (1 of 2 seeds)");
   }
 
   @Test
@@ -59,6 +67,15 @@ class SweepTest {
     assertThat(both).filteredOn(each -> each.repeatsFailureOfEarlier(both)).containsExactly(second);
   }
 
+  @Test
+  void goalsOfOurSolutionsAreNotShownForAnotherProgram() {
+    Sweep ofProgram = new Sweep(TEST, seed -> "glomers test 3d --bin node", /* official= */ true);
+    List.of(sweep, ofProgram).forEach(each -> each.add(run(1, 2, "")));
+
+    assertThat(report(sweep)).contains("  limit ", "  goal ");
+    assertThat(report(ofProgram)).contains("  limit ").doesNotContain("goal");
+  }
+
   private static Run run(long seed, int messagesPerOperation, String anomalies) {
     String line =
         """
@@ -68,7 +85,7 @@ class SweepTest {
     return SweepLine.parse(line.formatted(seed, messagesPerOperation, anomalies)).toRun();
   }
 
-  private String report() {
+  private static String report(Sweep sweep) {
     StringWriter text = new StringWriter();
     CommandLine command = new CommandLine(CommandSpec.create());
     command.setOut(new PrintWriter(text)).setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF));
