@@ -28,7 +28,7 @@ class NativeGoNodeTest extends ModuleFixture {
   }
 
   @Test
-  void diagnosisNamesTheLineAtWhichTheGoroutinesWait() throws IOException {
+  void explanationNamesTheLineAtWhichTheGoroutinesWait() throws IOException {
     assertThat(output()).contains("waiting for a lock in main.lockTwice at broadcast.go:");
   }
 

@@ -51,7 +51,7 @@ class SimulateOutputTest {
   void jsonLineHasTheSameMeasurementsAsTheTable(QuarkusMainLauncher launcher) throws IOException {
     String[] row =
         launcher
-            .launch("simulate", "5b", "--time-limit", "2", "--rate", "100")
+            .launch("simulate", "5b", "--time-limit", "2", "--rate", "100", "--availability", "0.5")
             .getOutputStream()
             .get(1)
             .split(" +");
