@@ -29,7 +29,7 @@ class NativeGoNodeTest extends ModuleFixture {
 
   @Test
   void explanationNamesTheLineAtWhichTheGoroutinesWait() throws IOException {
-    assertThat(output()).contains("waiting for a lock in main.lockTwice at broadcast.go:");
+    assertThat(output()).containsPattern("waiting for a lock\\. (broadcast\\.go:\\d+) .* \\1 mutex\\.Lock\\(\\)");
   }
 
   @Test
