@@ -29,7 +29,8 @@ class NativeGoNodeTest extends ModuleFixture {
 
   @Test
   void explanationNamesTheLineAtWhichTheGoroutinesWait() throws IOException {
-    assertThat(output()).containsPattern("waiting for a lock\\. (broadcast\\.go:\\d+) .* \\1 mutex\\.Lock\\(\\)");
+    assertThat(output())
+        .containsPattern("waiting for a lock\\. (broadcast\\.go:\\d+) .* \\1 mutex\\.Lock\\(\\)");
   }
 
   @Test
