@@ -662,7 +662,7 @@
       <id>mutation</id>
       <properties>
         <maven.test.skip.exec>true</maven.test.skip.exec>
-        <mutate>dev.glomers.protocol.*,dev.glomers.runtime.*,dev.glomers.gossip.*,dev.glomers.challenge.*,dev.glomers.simulation.workload.*</mutate>
+        <mutate>dev.glomers.protocol.*,dev.glomers.runtime.*,dev.glomers.gossip.*,dev.glomers.challenge.*,dev.glomers.workload.*</mutate>
         <kill>${mutate}</kill>
       </properties>
       <build>

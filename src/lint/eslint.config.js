@@ -10,7 +10,7 @@ export default [
     languageOptions: { globals: globals.browser },
   },
   {
-    files: ["**/processes/wasm/*.mjs"],
+    files: ["**/guest/wasm/*.mjs"],
     languageOptions: { globals: globals.nodeBuiltin },
   },
 ];

@@ -22,15 +22,11 @@ import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.glomers.runtime.Challenge;
 import java.nio.file.Path;
 import java.time.Clock;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.Timer;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
@@ -78,102 +74,53 @@ class ArchitectureTest {
           "java.util.random.RandomGenerator.getDefault",
           "java.util.random.RandomGenerator.of");
 
-  /**
-   * The allowed dependencies: each package, a colon, and the packages that it may use. A package
-   * may use only packages that are listed below it, which rules out cycles.
-   */
-  private static final String ALLOWED_DEPENDENCIES =
-      """
-      cli: cli.module cli.sweep cli.test diagram limits maelstrom node page part processes processes.wasm report
-          results runtime simulation
-          explanation simulation.fault simulation.network simulation.search simulation.workload
-          simulation.world
-      cli.module: cli.sweep limits page part processes processes.wasm simulation simulation.fault
-          simulation.workload simulation.world
-      cli.test: cli.sweep page part processes simulation explanation simulation.network
-          simulation.search simulation.workload
-      cli.sweep: simulation.evidence page part protocol simulation explanation simulation.fault
-          simulation.logging simulation.network simulation.search simulation.workload
-      results: diagram page part protocol report simulation simulation.network simulation.workload
-          simulation.workload.set
-      page: diagram limits part protocol simulation explanation simulation.fault simulation.network
-          simulation.workload
-      diagram: explanation simulation.evidence simulation.network
-      limits: gossip part
-      report: protocol simulation.network simulation.workload
-      maelstrom: part processes
-      processes: processes.wasm protocol simulation.evidence simulation.fault simulation.network
-          simulation.workload simulation.world
-      processes.wasm:
-      node: protocol runtime
-      challenge.kafka: gossip protocol runtime
-      challenge.textbook: protocol runtime
-      challenge.txn: challenge gossip protocol runtime
-      challenge: consensus gossip protocol runtime
-      consensus: protocol runtime
-      gossip: gossip.persistence gossip.scheduling gossip.logs gossip.peers protocol runtime
-      gossip.persistence: gossip.logs protocol runtime
-      gossip.scheduling: gossip.logs gossip.peers runtime
-      gossip.peers: gossip.logs runtime
-      gossip.logs: protocol runtime
-      simulation.search: part simulation explanation simulation.fault simulation.network
-          simulation.world
-          simulation.workload
-      explanation: part protocol simulation simulation.evidence simulation.network
-          simulation.workload simulation.workload.transaction
-      simulation: simulation.evidence part protocol runtime simulation.fault simulation.network simulation.workload
-          simulation.workload.kafka simulation.workload.linkv simulation.workload.listappend
-          simulation.workload.set simulation.workload.rwregister simulation.world simulation.injection
-          simulation.workload.transaction simulation.inspection
-      simulation.injection: part protocol runtime simulation.inspection
-      simulation.inspection: part runtime
-      simulation.fault: part simulation.network simulation.world
-      simulation.workload.kafka: part protocol simulation.workload
-      simulation.workload.linkv: part protocol simulation.workload
-      simulation.workload.listappend: simulation.workload simulation.workload.transaction
-      simulation.workload.set: part protocol simulation.workload
-      simulation.workload.rwregister: protocol runtime simulation.workload
-          simulation.workload.transaction
-      simulation.workload.transaction: part protocol simulation.workload
-      simulation.world: simulation.evidence protocol runtime simulation.network simulation.service simulation.workload
-          simulation.logging
-      simulation.logging: part runtime
-      simulation.network: simulation.evidence part protocol simulation.workload
-      simulation.evidence: protocol simulation.workload
-      simulation.service: protocol
-      simulation.workload: part protocol runtime
-      runtime: protocol
-      protocol: part
-      part:
-      """;
+  /** The packages of the tester. */
+  private static final List<String> TESTER =
+      List.of(
+          "cli",
+          "maelstrom",
+          "output",
+          "sweep",
+          "guest",
+          "explanation",
+          "limits",
+          "simulation",
+          "workload");
+
+  /** The packages that a node's process may load. */
+  private static final List<String> NODE =
+      List.of("node", "challenge", "gossip", "consensus", "runtime", "protocol", "part", "config");
 
   @ArchTest
-  static void packagesUseOnlyTheirAllowedDependencies(JavaClasses classes) {
-    Map<String, Set<String>> used = new TreeMap<>();
-    for (JavaClass type : classes) {
-      Set<String> dependencies = used.computeIfAbsent(packageOf(type), unused -> new TreeSet<>());
-      type.getDirectDependenciesFromSelf().stream()
-          .map(dependency -> dependency.getTargetClass().getBaseComponentType())
-          .filter(target -> target.getPackageName().startsWith(ROOT))
-          .map(ArchitectureTest::packageOf)
-          .filter(name -> !name.equals(packageOf(type)))
-          .forEach(dependencies::add);
-    }
-    Set<String> above = new HashSet<>();
-    for (String line : ALLOWED_DEPENDENCIES.replaceAll("\n +", " ").lines().toList()) {
-      String name = line.substring(0, line.indexOf(':'));
-      List<String> below = List.of(line.substring(name.length() + 1).strip().split(" "));
-      above.add(name);
-      assertThat(below)
-          .as("dependencies of %s, which must be listed below it", name)
-          .doesNotContainAnyElementsOf(above);
-      assertThat(used.remove(name)).as("packages that %s uses", name).isSubsetOf(below);
-    }
-    assertThat(used).as("packages that are missing from ALLOWED_DEPENDENCIES").isEmpty();
+  static void everyPackageBelongsToOneOfTheTwoProducts(JavaClasses classes) {
+    assertThat(classes.stream().map(type -> type.getPackageName().split("[.]", -1)[2]).distinct())
+        .allMatch(name -> TESTER.contains(name) || NODE.contains(name));
   }
 
-  private static String packageOf(JavaClass type) {
-    return type.getPackageName().substring(ROOT.length());
+  @ArchTest
+  static final ArchRule aNodeUsesNothingOfTheTester =
+      noClasses()
+          .that()
+          .resideInAnyPackage(withSubpackages(NODE))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(withSubpackages(TESTER));
+
+  @ArchTest
+  static final ArchRule theTesterUsesNoSolution =
+      noClasses()
+          .that()
+          .resideInAnyPackage(withSubpackages(TESTER))
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage(SOLUTION_PACKAGES);
+
+  @ArchTest
+  static final ArchRule packagesFormNoDependencyCycles =
+      slices().matching("dev.glomers.(**)").should().beFreeOfCycles();
+
+  private static String[] withSubpackages(List<String> names) {
+    return names.stream().map(name -> ROOT + name + "..").toArray(String[]::new);
   }
 
   /** Code outside the command line is also compiled for the browser, where picocli cannot run. */

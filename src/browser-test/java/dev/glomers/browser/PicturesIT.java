@@ -7,7 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Playwright;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
-import dev.glomers.page.Recording;
+import dev.glomers.output.page.Recording;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;

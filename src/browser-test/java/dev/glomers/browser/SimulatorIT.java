@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.microsoft.playwright.impl.driver.Driver;
 import dev.glomers.Suite;
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.fault.Faults;

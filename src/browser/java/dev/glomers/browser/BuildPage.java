@@ -3,7 +3,7 @@ package dev.glomers.browser;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.glomers.page.VisualizerHtml;
+import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;

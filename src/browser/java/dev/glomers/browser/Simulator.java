@@ -1,8 +1,8 @@
 package dev.glomers.browser;
 
-import dev.glomers.page.EventSink;
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
+import dev.glomers.output.page.EventSink;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSFunctor;

@@ -2,9 +2,9 @@ package dev.glomers.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.cli.sweep.Terminal;
-import dev.glomers.part.ClassIndex;
-import dev.glomers.part.RequiredProperties;
+import dev.glomers.config.ClassIndex;
+import dev.glomers.config.RequiredProperties;
+import dev.glomers.output.terminal.Terminal;
 import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.context.Dependent;
 import java.io.FileDescriptor;

@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Layout;
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.UserError;
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import io.smallrye.config.ConfigValue;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.TestText;
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.part.CommandLineProperties;
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.config.UserError;
+import dev.glomers.output.report.TestText;
 import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
 import java.util.HashMap;

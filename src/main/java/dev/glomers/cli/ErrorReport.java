@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.part.Spelling;
-import dev.glomers.processes.wasm.WasmException;
+import dev.glomers.config.Spelling;
+import dev.glomers.config.UserError;
+import dev.glomers.guest.wasm.WasmException;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.simulation.world.CannotSimulateException;
 import io.quarkus.runtime.configuration.ConfigurationException;

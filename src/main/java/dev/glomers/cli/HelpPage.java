@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.CommandLayout;
-import dev.glomers.cli.sweep.Layout;
+import dev.glomers.output.terminal.CommandLayout;
+import dev.glomers.output.terminal.Layout;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;

@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.page.VisualizerServer;
+import dev.glomers.config.UserError;
+import dev.glomers.output.page.VisualizerServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;

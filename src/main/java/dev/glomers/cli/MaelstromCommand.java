@@ -1,20 +1,20 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.CommandLayout;
-import dev.glomers.cli.sweep.Layout;
-import dev.glomers.cli.sweep.Progress;
-import dev.glomers.cli.sweep.ResultRow;
-import dev.glomers.cli.sweep.ResultTable;
-import dev.glomers.cli.sweep.TestCase;
-import dev.glomers.cli.sweep.TestText;
 import dev.glomers.maelstrom.Maelstrom;
 import dev.glomers.maelstrom.MaelstromLog.Phase;
 import dev.glomers.maelstrom.MaelstromResults;
 import dev.glomers.maelstrom.MaelstromRun;
+import dev.glomers.output.report.ResultTable;
+import dev.glomers.output.report.TestText;
+import dev.glomers.output.terminal.CommandLayout;
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.sweep.ResultRow;
+import dev.glomers.sweep.TestCase;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.UserError;
 import dev.glomers.maelstrom.Maelstrom;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Terminal;
-import dev.glomers.cli.sweep.TerminalWidth;
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.part.CommandLineProperties;
-import dev.glomers.part.Installation;
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.config.Installation;
+import dev.glomers.config.RequiredProperties;
+import dev.glomers.config.UserError;
+import dev.glomers.output.terminal.Terminal;
+import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.part.Parts;
-import dev.glomers.part.RequiredProperties;
 import dev.glomers.runtime.StorageException;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Application;

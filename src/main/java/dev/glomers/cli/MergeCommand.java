@@ -1,12 +1,12 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.FailureReport;
-import dev.glomers.cli.sweep.MergedSweeps;
-import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.cli.sweep.SweepLine;
-import dev.glomers.cli.sweep.SweepReport;
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.part.TextFiles;
+import dev.glomers.config.TextFiles;
+import dev.glomers.config.UserError;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.report.SweepReport;
+import dev.glomers.sweep.MergedSweeps;
+import dev.glomers.sweep.Sweep;
+import dev.glomers.sweep.SweepLine;
 import java.io.IOException;
 import java.io.LineNumberReader;
 import java.io.Reader;

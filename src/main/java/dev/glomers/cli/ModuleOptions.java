@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.module.ModuleSource;
-import dev.glomers.cli.sweep.SavedFailure;
-import dev.glomers.cli.sweep.SavedModule;
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.UserError;
+import dev.glomers.guest.module.ModuleSource;
+import dev.glomers.sweep.SavedFailure;
+import dev.glomers.sweep.SavedModule;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

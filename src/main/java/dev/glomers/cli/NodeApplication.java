@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Terminal;
+import dev.glomers.config.Installation;
 import dev.glomers.node.StdioNode;
-import dev.glomers.part.Installation;
+import dev.glomers.output.terminal.Terminal;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.context.Dependent;

@@ -1,15 +1,15 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.FailureReport;
-import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.diagram.SequenceDiagram;
-import dev.glomers.page.Recording;
-import dev.glomers.processes.ProcessPlatform;
-import dev.glomers.report.JepsenHistory;
-import dev.glomers.results.RunWriter;
+import dev.glomers.guest.process.ProcessPlatform;
+import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.output.page.Recording;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.store.JepsenHistory;
+import dev.glomers.output.store.RunWriter;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.sweep.Sweep;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.part.Installation;
+import dev.glomers.config.Installation;
+import dev.glomers.config.Spelling;
+import dev.glomers.config.UserError;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.part.Spelling;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Layout;
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import java.io.PrintWriter;

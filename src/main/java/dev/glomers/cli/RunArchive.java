@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Layout;
+import dev.glomers.output.store.ResultStore;
+import dev.glomers.output.store.RunWriter;
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.results.ResultStore;
-import dev.glomers.results.RunWriter;
 import dev.glomers.simulation.Run;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Progress;
+import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Heal;

@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.UserError;
 import dev.glomers.maelstrom.Maelstrom;
-import dev.glomers.results.ResultStore;
-import dev.glomers.results.StoreServer;
+import dev.glomers.output.store.ResultStore;
+import dev.glomers.output.store.StoreServer;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,12 +1,12 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.TestText;
-import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Gravity;
 import dev.glomers.explanation.SourceFiles;
-import dev.glomers.page.EventSink;
-import dev.glomers.page.SimulatedRun;
+import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.output.page.EventSink;
+import dev.glomers.output.page.SimulatedRun;
+import dev.glomers.output.report.TestText;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;

@@ -1,13 +1,13 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.module.ModuleReplay;
-import dev.glomers.cli.module.ModuleSource;
-import dev.glomers.cli.module.UserModule;
-import dev.glomers.cli.sweep.Layout;
-import dev.glomers.cli.sweep.SavedFailure;
-import dev.glomers.part.CommandLineProperties;
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.guest.module.ModuleReplay;
+import dev.glomers.guest.module.ModuleSource;
+import dev.glomers.guest.module.UserModule;
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.world.StallMonitor;
+import dev.glomers.sweep.SavedFailure;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,13 +1,13 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.module.UserModule;
-import dev.glomers.cli.sweep.SavedModule;
-import dev.glomers.cli.sweep.TestCase;
-import dev.glomers.cli.test.WorkloadDetector;
+import dev.glomers.guest.module.UserModule;
+import dev.glomers.guest.trial.WorkloadDetector;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.sweep.SavedModule;
+import dev.glomers.sweep.TestCase;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,12 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.FailureReport;
-import dev.glomers.cli.sweep.Progress;
-import dev.glomers.cli.sweep.SavedFailure;
-import dev.glomers.cli.sweep.SavedModule;
-import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.cli.sweep.TestText;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.explanation.Transcript;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.report.TestText;
+import dev.glomers.output.terminal.Progress;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.FaultEffects;
@@ -18,6 +15,9 @@ import dev.glomers.simulation.search.DeterminismCheck;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.sweep.SavedFailure;
+import dev.glomers.sweep.SavedModule;
+import dev.glomers.sweep.Sweep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

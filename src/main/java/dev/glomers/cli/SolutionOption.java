@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.Spelling;
+import dev.glomers.config.UserError;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
-import dev.glomers.part.Spelling;
 import dev.glomers.simulation.Wiring;
 import java.util.ArrayList;
 import java.util.List;

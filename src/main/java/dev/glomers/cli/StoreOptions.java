@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.results.ResultStore;
+import dev.glomers.config.UserError;
+import dev.glomers.output.store.ResultStore;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.SeedRange;
-import dev.glomers.cli.sweep.Shard;
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.UserError;
+import dev.glomers.sweep.SeedRange;
+import dev.glomers.sweep.Shard;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.sweep.Progress;
-import dev.glomers.cli.sweep.Progress.Position;
-import dev.glomers.cli.sweep.SeedRange;
-import dev.glomers.cli.sweep.StopCondition;
-import dev.glomers.cli.sweep.StopCondition.Reason;
-import dev.glomers.cli.sweep.Sweep;
-import dev.glomers.cli.sweep.Workers;
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.output.terminal.Progress.Position;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.sweep.SeedRange;
+import dev.glomers.sweep.StopCondition;
+import dev.glomers.sweep.StopCondition.Reason;
+import dev.glomers.sweep.Sweep;
+import dev.glomers.sweep.Workers;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.LongFunction;

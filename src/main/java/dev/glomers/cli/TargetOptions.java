@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.module.ModuleSource;
-import dev.glomers.cli.sweep.TestText;
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.cli.test.Program;
+import dev.glomers.config.UserError;
+import dev.glomers.guest.module.ModuleSource;
+import dev.glomers.guest.trial.Program;
+import dev.glomers.output.report.TestText;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import java.io.IOException;

@@ -1,17 +1,17 @@
 package dev.glomers.cli;
 
-import dev.glomers.cli.module.ModuleReplay;
-import dev.glomers.cli.module.ModuleSource;
-import dev.glomers.cli.module.UserModule;
-import dev.glomers.cli.sweep.SavedFailure;
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.page.ModuleView;
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
-import dev.glomers.page.VisualizerHtml;
-import dev.glomers.page.VisualizerServer;
+import dev.glomers.config.UserError;
+import dev.glomers.guest.module.ModuleReplay;
+import dev.glomers.guest.module.ModuleSource;
+import dev.glomers.guest.module.UserModule;
+import dev.glomers.output.page.ModuleView;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
+import dev.glomers.output.page.VisualizerHtml;
+import dev.glomers.output.page.VisualizerServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.sweep.SavedFailure;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -11,7 +11,7 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.transaction.Cycle;
+import dev.glomers.workload.transaction.Cycle;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.glomers.explanation;
 
-import dev.glomers.part.Installation;
+import dev.glomers.config.Installation;
 import dev.glomers.simulation.evidence.SourceLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;

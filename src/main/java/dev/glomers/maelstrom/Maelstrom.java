@@ -1,6 +1,6 @@
 package dev.glomers.maelstrom;
 
-import dev.glomers.processes.UserEnvironment;
+import dev.glomers.guest.UserEnvironment;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,8 @@ package dev.glomers.part;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
+import dev.glomers.config.ClassIndex;
+import dev.glomers.config.PropertyNames;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

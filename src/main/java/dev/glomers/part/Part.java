@@ -1,5 +1,12 @@
 package dev.glomers.part;
 
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.config.ConfigFile;
+import dev.glomers.config.ConfigFiles;
+import dev.glomers.config.LegacyProperties;
+import dev.glomers.config.PropertyNames;
+import dev.glomers.config.QuarkusConfigBuilder;
+import dev.glomers.config.RequiredProperties;
 import dev.glomers.part.Figures.Figure;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;

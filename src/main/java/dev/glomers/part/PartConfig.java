@@ -15,7 +15,7 @@ import java.util.OptionalDouble;
  * in which that test differs from the first have the prefix {@code glomers.part.again}.
  */
 @ConfigMapping(prefix = PartConfig.PREFIX)
-interface PartConfig {
+public interface PartConfig {
   String PREFIX = "glomers.part";
 
   /** The name of the Maelstrom workload that tests the part, such as {@code broadcast}. */

@@ -1,5 +1,10 @@
 package dev.glomers.part;
 
+import dev.glomers.config.LegacyProperties;
+import dev.glomers.config.PropertyNames;
+import dev.glomers.config.QuarkusConfigBuilder;
+import dev.glomers.config.RequiredProperties;
+import dev.glomers.config.SolutionInterceptor;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.util.ArrayList;

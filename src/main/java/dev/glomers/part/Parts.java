@@ -1,5 +1,14 @@
 package dev.glomers.part;
 
+import dev.glomers.config.ApplicationClasses;
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.config.ConfigFiles;
+import dev.glomers.config.EnvironmentVariables;
+import dev.glomers.config.Installation;
+import dev.glomers.config.Profiles;
+import dev.glomers.config.PropertyNames;
+import dev.glomers.config.RequiredProperties;
+import dev.glomers.config.WorkingDirectory;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.nio.file.Files;
@@ -56,7 +65,7 @@ public final class Parts {
   private final ConfigFiles files;
   private final Profiles profiles;
 
-  Parts(
+  public Parts(
       Installation installation,
       @Nullable Path userDirectory,
       Path workingDirectory,
@@ -171,7 +180,7 @@ public final class Parts {
    * Returns a new list of the configuration sources of a part, or of a process that runs no part if
    * the argument is null. Both real and simulated nodes get their sources from this method.
    */
-  List<ConfigSource> sourcesOf(@Nullable String part) {
+  public List<ConfigSource> sourcesOf(@Nullable String part) {
     List<String> selected = new ArrayList<>(requestedProfiles());
     if (!selected.isEmpty() && !selected.contains(part)) {
       // A part that is named on the command line replaces one that quarkus.profile names.

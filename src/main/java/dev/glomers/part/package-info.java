@@ -15,6 +15,6 @@
  * QuarkusConfigBuilder}.
  *
  * <p>Every node process loads its configuration through this package before it can reply to {@code
- * init}. Code on that path avoids the {@link dev.glomers.part.ClassIndex} and other slow steps.
+ * init}. Code on that path avoids the {@link dev.glomers.config.ClassIndex} and other slow steps.
  */
 package dev.glomers.part;

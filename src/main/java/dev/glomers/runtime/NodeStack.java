@@ -33,7 +33,7 @@ public record NodeStack(List<StackTraceElement> frames) {
           "org.slf4j.",
           "dev.glomers.cli.",
           "dev.glomers.node.",
-          "dev.glomers.page.",
+          "dev.glomers.output.",
           "dev.glomers.protocol.",
           "dev.glomers.runtime.",
           "dev.glomers.simulation.logging.",

@@ -2,9 +2,9 @@ package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.simulation.workload.ConsistencyModels;
-import dev.glomers.simulation.workload.transaction.Cycle;
-import dev.glomers.simulation.workload.transaction.ReadEvidence.NeverWritten;
+import dev.glomers.workload.ConsistencyModels;
+import dev.glomers.workload.transaction.Cycle;
+import dev.glomers.workload.transaction.ReadEvidence.NeverWritten;
 import java.util.Set;
 
 /**

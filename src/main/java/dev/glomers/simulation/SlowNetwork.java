@@ -1,7 +1,7 @@
 package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
-import dev.glomers.simulation.workload.Workload;
+import dev.glomers.workload.Workload;
 
 /**
  * Recognizes a test whose latency alone can make the clients of a correct node time out.

@@ -2,17 +2,17 @@ package dev.glomers.simulation;
 
 import static java.util.Map.entry;
 
-import dev.glomers.part.Spelling;
-import dev.glomers.simulation.workload.CounterWorkload;
-import dev.glomers.simulation.workload.EchoWorkload;
-import dev.glomers.simulation.workload.UniqueIdsWorkload;
-import dev.glomers.simulation.workload.Workload;
-import dev.glomers.simulation.workload.kafka.KafkaWorkload;
-import dev.glomers.simulation.workload.linkv.LinKvWorkload;
-import dev.glomers.simulation.workload.listappend.ListAppendWorkload;
-import dev.glomers.simulation.workload.rwregister.RwRegisterWorkload;
-import dev.glomers.simulation.workload.set.BroadcastWorkload;
-import dev.glomers.simulation.workload.set.SetWorkload;
+import dev.glomers.config.Spelling;
+import dev.glomers.workload.Workload;
+import dev.glomers.workload.counter.CounterWorkload;
+import dev.glomers.workload.echo.EchoWorkload;
+import dev.glomers.workload.kafka.KafkaWorkload;
+import dev.glomers.workload.linkv.LinKvWorkload;
+import dev.glomers.workload.listappend.ListAppendWorkload;
+import dev.glomers.workload.rwregister.RwRegisterWorkload;
+import dev.glomers.workload.set.BroadcastWorkload;
+import dev.glomers.workload.set.SetWorkload;
+import dev.glomers.workload.uniqueids.UniqueIdsWorkload;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.glomers.cli.sweep.UserError;
+import dev.glomers.config.UserError;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import java.io.IOException;

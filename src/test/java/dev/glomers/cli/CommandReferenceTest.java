@@ -72,7 +72,7 @@ class CommandReferenceTest {
       value = {
         "launcher/glomers                       ; \\$\\{?(\\w*JAVA\\w+)",
         "launcher/cache.sh                      ; \\$\\{?([A-Z_]+)",
-        "java/dev/glomers/cli/sweep/Shard.java  ; \"([A-Z_]+)\"",
+        "java/dev/glomers/sweep/Shard.java  ; \"([A-Z_]+)\"",
         "java/dev/glomers/maelstrom/Maelstrom.java ; \"([A-Z_]+)\"",
         "java/dev/glomers/part/Parts.java       ; _VARIABLE = \"(\\w+)\""
       })

@@ -3,8 +3,8 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.cli.Shell.Result;
-import dev.glomers.processes.EchoProgram;
-import dev.glomers.processes.EchoProgram.Behavior;
+import dev.glomers.guest.EchoProgram;
+import dev.glomers.guest.EchoProgram.Behavior;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.processes.ProcessPlatform;
+import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.simulation.fault.Faults;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;

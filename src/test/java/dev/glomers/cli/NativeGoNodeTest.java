@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
-import dev.glomers.processes.GoNodes;
+import dev.glomers.guest.GoNodes;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;

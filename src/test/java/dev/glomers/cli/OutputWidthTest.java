@@ -3,7 +3,7 @@ package dev.glomers.cli;
 import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.cli.sweep.Layout;
+import dev.glomers.output.terminal.Layout;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;
 import java.io.StringReader;

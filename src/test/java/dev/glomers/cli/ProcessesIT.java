@@ -2,8 +2,8 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.processes.EchoProgram;
-import dev.glomers.processes.EchoProgram.Behavior;
+import dev.glomers.guest.EchoProgram;
+import dev.glomers.guest.EchoProgram.Behavior;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.ArrayList;

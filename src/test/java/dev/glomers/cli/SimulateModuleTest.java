@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
-import dev.glomers.processes.GoNodes;
-import dev.glomers.processes.wasm.TinyModules;
+import dev.glomers.guest.GoNodes;
+import dev.glomers.guest.wasm.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

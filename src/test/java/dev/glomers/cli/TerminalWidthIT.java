@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
-import dev.glomers.cli.sweep.TestText;
+import dev.glomers.output.report.TestText;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

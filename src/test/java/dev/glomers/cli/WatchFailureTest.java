@@ -3,8 +3,8 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.Parts;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,10 +3,10 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.cli.sweep.UserError;
-import dev.glomers.page.LiveRun;
-import dev.glomers.page.Recording;
-import dev.glomers.page.VisualizerServer;
+import dev.glomers.config.UserError;
+import dev.glomers.output.page.LiveRun;
+import dev.glomers.output.page.Recording;
+import dev.glomers.output.page.VisualizerServer;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Tests;
 import java.io.IOException;

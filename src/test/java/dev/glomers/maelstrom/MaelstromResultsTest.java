@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.glomers.output.store.ResultStore;
+import dev.glomers.output.store.RunWriter;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
-import dev.glomers.results.ResultStore;
-import dev.glomers.results.RunWriter;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;

@@ -3,7 +3,7 @@ package dev.glomers.manual;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
 
-import dev.glomers.simulation.workload.ConsistencyModels;
+import dev.glomers.workload.ConsistencyModels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,12 +2,12 @@ package dev.glomers.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.diagram.SequenceDiagram;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
+import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.Parts;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package dev.glomers.manual;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.page.RunAddress;
-import dev.glomers.page.SimulatedRun;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Wiring;

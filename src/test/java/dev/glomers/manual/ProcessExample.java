@@ -1,7 +1,7 @@
 package dev.glomers.manual;
 
+import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.processes.ProcessPlatform;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.ProtocolViolation.Exited;
 import dev.glomers.simulation.workload.Anomaly;

@@ -2,6 +2,9 @@ package dev.glomers.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.config.ConfigFile;
+import dev.glomers.config.LegacyProperties;
+import dev.glomers.config.PropertyNames;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

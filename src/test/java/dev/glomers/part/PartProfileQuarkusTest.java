@@ -3,6 +3,8 @@ package dev.glomers.part;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.config.PropertyNames;
+import dev.glomers.config.RequiredProperties;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;

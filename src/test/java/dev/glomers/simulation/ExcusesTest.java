@@ -1,9 +1,9 @@
 package dev.glomers.simulation;
 
 import static dev.glomers.simulation.Tests.anomalyKinds;
-import static dev.glomers.simulation.workload.BrokenNodes.ignoringClients;
-import static dev.glomers.simulation.workload.BrokenNodes.intercepted;
-import static dev.glomers.simulation.workload.BrokenNodes.timeSinceRunStart;
+import static dev.glomers.workload.BrokenNodes.ignoringClients;
+import static dev.glomers.workload.BrokenNodes.intercepted;
+import static dev.glomers.workload.BrokenNodes.timeSinceRunStart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.challenge.Echo;
@@ -13,11 +13,11 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.ExcuseNodes.Add;
 import dev.glomers.simulation.ExcuseNodes.Heartbeat;
 import dev.glomers.simulation.ExcuseNodes.Read;
-import dev.glomers.simulation.workload.BrokenNodes.IncomingMessage;
-import dev.glomers.simulation.workload.BrokenNodes.Interceptor;
 import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.simulation.workload.When;
-import dev.glomers.simulation.workload.transaction.TxnMessages.Txn;
+import dev.glomers.workload.BrokenNodes.IncomingMessage;
+import dev.glomers.workload.BrokenNodes.Interceptor;
+import dev.glomers.workload.When;
+import dev.glomers.workload.transaction.TxnMessages.Txn;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

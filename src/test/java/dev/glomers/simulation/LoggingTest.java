@@ -3,7 +3,7 @@ package dev.glomers.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.cli.sweep.Terminal;
+import dev.glomers.output.terminal.Terminal;
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;

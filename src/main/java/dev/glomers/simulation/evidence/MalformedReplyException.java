@@ -1,7 +1,7 @@
 package dev.glomers.simulation.evidence;
 
 import dev.glomers.protocol.JsonTypeException;
-import dev.glomers.simulation.workload.Schema;
+import dev.glomers.workload.Schema;
 
 /** The failure of a client's request whose reply does not fit the schema for that reply. */
 public final class MalformedReplyException extends RuntimeException {

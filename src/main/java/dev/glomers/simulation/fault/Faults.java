@@ -2,8 +2,8 @@ package dev.glomers.simulation.fault;
 
 import static java.util.Map.entry;
 
+import dev.glomers.config.Spelling;
 import dev.glomers.part.Figures;
-import dev.glomers.part.Spelling;
 import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.ActiveFaults.Delay;
 import dev.glomers.simulation.network.ActiveFaults.Hazard;

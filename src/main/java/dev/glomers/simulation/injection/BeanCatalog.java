@@ -1,6 +1,6 @@
 package dev.glomers.simulation.injection;
 
-import dev.glomers.part.ClassIndex;
+import dev.glomers.config.ClassIndex;
 import io.quarkus.runtime.Startup;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.decorator.Decorator;

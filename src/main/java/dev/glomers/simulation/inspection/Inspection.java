@@ -1,6 +1,6 @@
 package dev.glomers.simulation.inspection;
 
-import dev.glomers.part.ClassIndex;
+import dev.glomers.config.ClassIndex;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.inspection.ReachableCode.MethodAnnotation;
 import dev.glomers.simulation.inspection.ReachableCode.StaticField;

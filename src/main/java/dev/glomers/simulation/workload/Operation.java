@@ -3,6 +3,7 @@ package dev.glomers.simulation.workload;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.workload.Workload;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 

@@ -12,7 +12,7 @@ import dev.glomers.simulation.evidence.MalformedReplyException;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Network.ClosedClient;
 import dev.glomers.simulation.network.Packet;
-import dev.glomers.simulation.workload.Connection;
+import dev.glomers.workload.Connection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -3,7 +3,7 @@ package dev.glomers.simulation.world;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Findings;
+import dev.glomers.workload.Findings;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -4,7 +4,7 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.service.SequentialKv;
 import dev.glomers.simulation.service.Service;
-import dev.glomers.simulation.workload.EndState;
+import dev.glomers.workload.EndState;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,5 @@
 // Shows the sequence diagram of a failed run. The diagram arrives as SVG, which the Java package
-// dev.glomers.diagram has drawn.
+// dev.glomers.output.diagram has drawn.
 
 /**
  * The argument of the event "explained".

@@ -3,14 +3,14 @@ package dev.glomers.simulation.fault;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.guest.process.ProcessPlatform;
+import dev.glomers.guest.wasm.WasmPlatform;
 import dev.glomers.manual.GeneratedSection;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
-import dev.glomers.processes.ProcessPlatform;
-import dev.glomers.processes.WasmPlatform;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.glomers.simulation.search;
 
-import static dev.glomers.simulation.workload.When.atNodes;
+import static dev.glomers.workload.When.atNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.simulation.NodeFactory;
@@ -8,9 +8,9 @@ import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.BrokenNodes;
-import dev.glomers.simulation.workload.Runs;
-import dev.glomers.simulation.workload.set.FloodingNode;
+import dev.glomers.workload.BrokenNodes;
+import dev.glomers.workload.Runs;
+import dev.glomers.workload.set.FloodingNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

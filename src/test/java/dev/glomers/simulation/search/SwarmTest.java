@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.workload.Runs;
-import dev.glomers.simulation.workload.set.FloodingNode;
+import dev.glomers.workload.Runs;
+import dev.glomers.workload.set.FloodingNode;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

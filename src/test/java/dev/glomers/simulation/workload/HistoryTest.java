@@ -2,6 +2,7 @@ package dev.glomers.simulation.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.workload.HandmadeHistory;
 import org.junit.jupiter.api.Test;
 
 class HistoryTest {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.workload.CounterWorkload.Add;
-import dev.glomers.simulation.workload.CounterWorkload.AddOk;
-import dev.glomers.simulation.workload.CounterWorkload.Read;
-import dev.glomers.simulation.workload.CounterWorkload.ReadOk;
-import dev.glomers.simulation.workload.EchoWorkload.Echo;
-import dev.glomers.simulation.workload.EchoWorkload.EchoOk;
+import dev.glomers.workload.counter.CounterWorkload.Add;
+import dev.glomers.workload.counter.CounterWorkload.AddOk;
+import dev.glomers.workload.counter.CounterWorkload.Read;
+import dev.glomers.workload.counter.CounterWorkload.ReadOk;
+import dev.glomers.workload.echo.EchoWorkload.Echo;
+import dev.glomers.workload.echo.EchoWorkload.EchoOk;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,7 @@ import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.CitedNodes;
+import dev.glomers.workload.CitedNodes;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

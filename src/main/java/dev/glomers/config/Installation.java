@@ -1,0 +1,126 @@
+package dev.glomers.config;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The directories in which this program is installed.
+ *
+ * @param home the directory with the launcher scripts: a build's {@code target/}, or an unpacked
+ *     release package
+ * @param config the directory with the configuration files of the project's parts. It need not
+ *     exist, because the class path can define parts too.
+ */
+public record Installation(Path home, Path config) {
+  /**
+   * The system property in which the launcher script passes its own directory. The script may run a
+   * copy of the jar that is stored elsewhere.
+   */
+  private static final String HOME_PROPERTY = "dev.glomers.home";
+
+  /** Locates the installation from which the running code was started. */
+  public static Installation find() {
+    Path home = findHome();
+    // The build puts a copy of config/ here, so that target/ also works outside its project.
+    Path copyOfConfig = home.resolve("quarkus-app/config");
+    for (Path directory = home; directory != null; directory = directory.getParent()) {
+      Path config = directory.resolve("config");
+      boolean isProjectRoot = Files.exists(directory.resolve("pom.xml"));
+      // A project may define all of its parts on the class path, and have no config/.
+      boolean hasNoConfig = directory.equals(home.getParent()) && !Files.isDirectory(copyOfConfig);
+      if (Files.isRegularFile(config.resolve(ConfigFiles.SHARED_FILE))
+          || (isProjectRoot && (Files.isDirectory(config) || hasNoConfig))) {
+        return new Installation(home, config);
+      }
+    }
+    return new Installation(home, copyOfConfig);
+  }
+
+  /** Returns false if the program runs from compiled classes: in a test, an IDE or dev mode. */
+  public static boolean isPackaged() {
+    if (System.getProperty(HOME_PROPERTY) != null
+        || System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
+      return true;
+    }
+    return codeLocation().endsWith("quarkus-run.jar");
+  }
+
+  private static Path findHome() {
+    String launcherDirectory = System.getProperty(HOME_PROPERTY);
+    if (launcherDirectory != null) {
+      return Path.of(launcherDirectory);
+    }
+    Path code = codeLocation();
+    Path codeParent = code.resolveSibling("");
+    if (codeParent.endsWith("quarkus-app")) {
+      // The user ran java -jar target/quarkus-app/quarkus-run.jar.
+      return code.resolve("../..").normalize();
+    }
+    // The program runs in a test or under quarkus:dev. In this project the code is then the
+    // directory target/classes. In a user's separate project it is a jar in the Maven repository,
+    // whose location is no help, so the working directory is taken to be the project's root.
+    return Files.isDirectory(code) ? codeParent : Path.of("target").toAbsolutePath();
+  }
+
+  /** Returns the jar, the executable or the directory from which this class was loaded. */
+  private static Path codeLocation() {
+    URL location = Installation.class.getProtectionDomain().getCodeSource().getLocation();
+    // The class loader of Quarkus's continuous testing records no location.
+    return location == null
+        ? Path.of("target/classes").toAbsolutePath()
+        : Path.of(URI.create(location.toString()));
+  }
+
+  /** Returns the directory that contains {@link #config}: the root of the project or package. */
+  public Path project() {
+    return config.resolveSibling("");
+  }
+
+  /** Returns the build's directory of compiled classes and resources, which a package lacks. */
+  Path classes() {
+    return home.resolve("classes");
+  }
+
+  /** Returns the directory with one launcher script for each part. */
+  public Path launchers() {
+    return home.resolve("nodes");
+  }
+
+  /**
+   * Writes a shell script that runs {@code glomers} with these arguments, followed by the script's
+   * own arguments. The script is a temporary file that is deleted when this process exits.
+   *
+   * @param workingDirectory the directory in which to run, or null for that of the script's caller
+   */
+  public Path createLauncherScript(@Nullable Path workingDirectory, List<String> arguments) {
+    String changeDirectory =
+        workingDirectory == null
+            ? ""
+            : "cd " + quoteForShell(workingDirectory.toString()) + " || exit\n";
+    String command =
+        Stream.concat(Stream.of(home.resolve("glomers").toString()), arguments.stream())
+            .map(Installation::quoteForShell)
+            .collect(Collectors.joining(" "));
+    try {
+      Path script = Files.createTempFile("glomers-node-", ".sh");
+      script.toFile().deleteOnExit();
+      Files.writeString(script, "#!/bin/sh\n" + changeDirectory + "exec " + command + " \"$@\"\n");
+      return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String quoteForShell(String argument) {
+    return "'" + argument.replace("'", "'\\''") + "'";
+  }
+}

@@ -1,0 +1,165 @@
+package dev.glomers.guest;
+
+import dev.glomers.protocol.Json;
+import dev.glomers.simulation.evidence.LineDefect;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.world.ServerNode;
+import dev.glomers.simulation.world.Violation;
+import dev.glomers.simulation.world.World;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node that exchanges lines of JSON on stdin and stdout. This class applies Maelstrom's rules to
+ * those lines and to {@code init}, and a subclass runs the program.
+ */
+public abstract class ProgramNode extends ServerNode {
+  /** How long the frames of a stack trace may take to follow the error that they belong to. */
+  private static final Duration STACK_TRACE_DELAY = Duration.ofMillis(100);
+
+  private final Duration initTimeout;
+
+  /** The number of incarnations so far, which identifies the latest one. */
+  private int startCount;
+
+  /** Whether the latest incarnation has replied to {@code init}. */
+  private boolean ready;
+
+  /** Whether the node was paused since the timer for {@code init} last started. */
+  private boolean pausedDuringInit;
+
+  public ProgramNode(String id, World world, Duration initTimeout) {
+    super(id, world);
+    this.initTimeout = initTimeout;
+  }
+
+  /** Starts the program of a new incarnation. */
+  protected abstract void startProgram();
+
+  /** Suspends the program until {@link #proceed}. */
+  protected abstract void suspendProgram();
+
+  /** Passes the line of a packet, which includes its newline, to the program's stdin. */
+  protected abstract void writeToStdin(Packet packet, byte[] line);
+
+  /** Returns the beginning of what the program has written to stdout since its last newline. */
+  protected abstract String unterminatedLine();
+
+  /** Returns the lines of the program's stderr that best explain a failure. */
+  protected abstract List<String> lastStderrLines();
+
+  @Override
+  protected final void begin() {
+    startCount++;
+    ready = false;
+    startProgram();
+    startInitTimer(startCount);
+  }
+
+  protected final int startCount() {
+    return startCount;
+  }
+
+  @Override
+  protected final void halt() {
+    pausedDuringInit = true;
+    suspendProgram();
+  }
+
+  /** Ends the run if {@code init} gets no reply in time. A pause restarts the timer. */
+  private void startInitTimer(int incarnation) {
+    pausedDuringInit = false;
+    world.clock.after(
+        initTimeout.toNanos(),
+        () -> {
+          if (incarnation == startCount && isAlive() && !ready) {
+            if (pausedDuringInit || isPaused()) {
+              startInitTimer(incarnation);
+            } else {
+              abortRun(
+                  new ProtocolViolation.InitTimedOut(
+                      id(), initTimeout.toSeconds(), unterminatedLine(), lastStderrLines()));
+            }
+          }
+        });
+  }
+
+  @Override
+  protected final void initialised(@Nullable Throwable failure) {
+    if (failure == null) {
+      ready = true;
+    } else {
+      // An exception thrown here would be swallowed by the future of the reply.
+      world.clock.post(() -> onSetUpFailed("init", failure));
+    }
+  }
+
+  @Override
+  public final void onSetUpFailed(String request, Throwable failure) {
+    abortRun(new ProtocolViolation.SetUpFailed(id(), request, failure, lastStderrLines()));
+  }
+
+  @Override
+  protected final boolean isReady() {
+    return ready || !isAlive() || isPaused();
+  }
+
+  @SuppressWarnings("DoNotCallSuggester") // Throwing is the purpose of this method.
+  protected final void abortRun(ProtocolViolation violation) {
+    throw new Violation(violation);
+  }
+
+  /** Writes a message to stdin. As in Maelstrom, clients' requests before init_ok are lost. */
+  @Override
+  public final void receive(Packet packet) {
+    if (!ready && packet.involvesClient() && !"init".equals(packet.message().type())) {
+      return;
+    }
+    world.delivered(packet);
+    String line = new String(packet.line(), StandardCharsets.UTF_8);
+    // Maelstrom adds the field "id" to the envelope of each message.
+    String withId = "{\"id\":" + packet.id() + "," + line.substring(1) + "\n";
+    writeToStdin(packet, withId.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** Sends the message in a line of stdout, or reports why the line is not a message. */
+  protected final void handleStdoutLine(StdoutLine line) {
+    LineDefect defect = line.defect();
+    if (defect != null) {
+      ProtocolViolation invalid =
+          new ProtocolViolation.InvalidLine(id(), defect, StdoutLine.abbreviate(line.text()));
+      if (defect.kind() == LineDefect.Kind.TOO_LONG) {
+        // The limit is ours. The run ends here, because we cannot tell how Maelstrom would go on.
+        abortRun(invalid);
+      }
+      silence(invalid);
+      return;
+    }
+    if (!line.trailingText().isEmpty()) {
+      ProtocolViolation ignored =
+          new ProtocolViolation.TextAfterMessage(id(), StdoutLine.abbreviate(line.trailingText()));
+      world.protocolMonitor().report(ignored);
+    }
+    String message =
+        "{\"src\":"
+            + Json.of(line.src())
+            + ",\"dest\":"
+            + Json.of(line.dest())
+            + ",\"body\":"
+            + line.body()
+            + "}\n";
+    byte[] utf8 = message.getBytes(StandardCharsets.UTF_8);
+    send(line.src(), line.dest(), utf8, utf8.length);
+  }
+
+  /** Adds an exception or a panic on stderr to the trace, once its stack trace has followed. */
+  protected final void traceError(StderrErrors.Report error) {
+    long timeNanos = world.nowNanos();
+    world.clock.after(
+        STACK_TRACE_DELAY.toNanos(),
+        () -> world.trace().raised(timeNanos, id(), error.headline(), error.frames()));
+  }
+}

@@ -1,0 +1,109 @@
+package dev.glomers.guest;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Recognizes exceptions and panics, with their stack traces, in the lines of a process's stderr.
+ */
+public final class StderrErrors {
+  /** The first line of a crash in Go, Rust, Java, .NET or C++. */
+  static final Pattern PANIC =
+      Pattern.compile(
+          "panic: |fatal error: |thread .* panicked at |Exception in thread |Unhandled"
+              + " exception|terminate called");
+
+  /** An error in Node.js, Python or Ruby. A program may also log such a line and keep running. */
+  static final Pattern ERROR =
+      Pattern.compile("[\\w.]*(Error|Exception)( \\[\\w+])?(: |$)|\\S+:\\d+:in .*Error\\)$");
+
+  /** Python only warns when a program calls a coroutine without running it. */
+  private static final Pattern NEVER_AWAITED =
+      Pattern.compile("RuntimeWarning: coroutine .* was never awaited");
+
+  private static final String PYTHON_TRACEBACK = "Traceback (most recent call last)";
+  private static final int MAX_FRAME_LINES = 4;
+
+  /** An error. Except in Python, its frames follow its headline, and so are added later. */
+  public static final class Report {
+    private final String headline;
+    private final List<String> frames;
+
+    private Report(String headline, List<String> frames) {
+      this.headline = headline;
+      this.frames = new ArrayList<>(frames);
+    }
+
+    String headline() {
+      return headline;
+    }
+
+    synchronized List<String> frames() {
+      return List.copyOf(frames);
+    }
+
+    private synchronized void addFrame(String line) {
+      if (frames.size() < MAX_FRAME_LINES) {
+        frames.add(line);
+      }
+    }
+  }
+
+  /** The innermost frames of the Python traceback that is being written, if one is. */
+  private @Nullable List<String> traceback;
+
+  /** The first line of a Rust panic, whose reason is on the next line. */
+  private @Nullable String panicLocation;
+
+  /** The error to which indented lines belong, until some other line comes. */
+  private @Nullable Report current;
+
+  /** Takes the next line of stderr, and returns an error if this line names one. */
+  public Optional<Report> accept(String line) {
+    boolean isIndented = line.startsWith(" ") || line.startsWith("\t");
+    if (isIndented) {
+      addFrame(StdoutLine.abbreviate(line.strip()));
+      return Optional.empty();
+    }
+    current = recognize(StdoutLine.abbreviate(line));
+    return Optional.ofNullable(current);
+  }
+
+  private void addFrame(String frame) {
+    // Python marks the failing expression with a line of carets, which is useless without indents.
+    if (traceback != null && !frame.matches("[~^]*")) {
+      traceback.add(frame);
+      if (traceback.size() > MAX_FRAME_LINES) {
+        traceback.remove(0);
+      }
+    } else if (traceback == null && current != null) {
+      current.addFrame(frame);
+    }
+  }
+
+  private @Nullable Report recognize(String line) {
+    List<String> frames = traceback;
+    String location = panicLocation;
+    boolean isError = PANIC.matcher(line).lookingAt() || ERROR.matcher(line).lookingAt();
+    Matcher warning = NEVER_AWAITED.matcher(line);
+    if (line.startsWith(PYTHON_TRACEBACK)) {
+      traceback = new ArrayList<>();
+      panicLocation = null;
+    } else if (warning.find()) {
+      return new Report(warning.group(), List.of(line.substring(0, warning.start()).strip()));
+    } else if (location != null) {
+      panicLocation = null;
+      return new Report(location + " " + line, List.of());
+    } else if (isError && line.endsWith(":")) {
+      panicLocation = line;
+    } else if (isError || (frames != null && line.matches("[\\w.]+(: .*)?"))) {
+      traceback = null;
+      return new Report(line, frames == null ? List.of() : frames);
+    }
+    return null;
+  }
+}

@@ -1,0 +1,167 @@
+package dev.glomers.guest.go;
+
+import dev.glomers.guest.wasm.WasmException;
+import dev.glomers.guest.wasm.WasmModule;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Builds a Go program as a WebAssembly module or as an executable, with the user's own {@code go}
+ * command.
+ */
+public final class GoCompiler {
+  private static final String INSTALL_GO =
+      "--go needs Go 1.21 or later on the PATH: install it from https://go.dev/dl, or with brew"
+          + " install go";
+
+  /** The error of Go 1.20 and earlier, which cannot compile for WASI. */
+  private static final String UNKNOWN_TARGET = "unsupported GOOS/GOARCH pair";
+
+  /**
+   * Disables inlining of the package {@code syscall}, so that {@link GoSystemCalls} finds Getpid.
+   */
+  static final String KEEP_SYSTEM_CALLS = "-gcflags=syscall=-l";
+
+  /**
+   * The conventional build tag with which a library avoids system calls. Libraries that are older
+   * than Go's support for WASI, such as logrus 1.9.3, compile for WASI only with this tag.
+   */
+  private static final String PORTABLE_TAG = "appengine";
+
+  /** The first bytes of the file that Go builds from a package other than {@code main}. */
+  private static final byte[] ARCHIVE_HEADER = "!<arch>".getBytes(StandardCharsets.US_ASCII);
+
+  /** What a {@code go} command has printed, and whether it has succeeded. */
+  private record Result(boolean succeeded, String printed) {}
+
+  private GoCompiler() {}
+
+  /**
+   * Builds a main package, and returns the module. The same source gives the same bytes in any
+   * directory and at any commit, so the hash of a module changes only with its code. A build that
+   * fails is tried once more with the {@link #PORTABLE_TAG}.
+   *
+   * @param source the package's directory, or its only file
+   * @param messages receives the lines that the compiler prints
+   * @throws WasmException if Go is missing or the build fails
+   */
+  public static byte[] build(Path source, Consumer<String> messages) throws IOException {
+    Path output = Files.createTempFile("glomers-node", ".wasm");
+    try {
+      ProcessBuilder command = moduleCommand(source.toAbsolutePath(), output);
+      Result build = run(command);
+      if (build.printed().contains(UNKNOWN_TARGET)) {
+        throw new WasmException(INSTALL_GO);
+      }
+      if (!build.succeeded()) {
+        Result portable = run(withPortableTag(command));
+        build = portable.succeeded() ? portable : build;
+      }
+      build.printed().lines().forEach(messages);
+      if (!build.succeeded()) {
+        throw new WasmException(
+            "go build failed for %s; if the program builds only natively, use glomers test instead"
+                .formatted(source));
+      }
+      byte[] module = Files.readAllBytes(output);
+      if (!WasmModule.isModule(module)) {
+        throw notMainPackage(source);
+      }
+      return module;
+    } finally {
+      Files.deleteIfExists(output);
+    }
+  }
+
+  /**
+   * Builds a main package for this machine. The executable keeps the whole paths of its source, so
+   * that the files in its stack traces can be read.
+   *
+   * @param source the package's directory, or its only file
+   * @param messages receives the lines that the compiler prints
+   * @throws WasmException if Go is missing or the build fails
+   */
+  public static void buildExecutable(Path source, Path output, Consumer<String> messages)
+      throws IOException {
+    ProcessBuilder command = goBuild(source.toAbsolutePath(), output);
+    command.environment().keySet().removeAll(List.of("GOOS", "GOARCH"));
+    Result build = run(command);
+    build.printed().lines().forEach(messages);
+    if (!build.succeeded()) {
+      throw new WasmException("go build failed for " + source);
+    }
+    try (InputStream built = Files.newInputStream(output)) {
+      if (Arrays.equals(built.readNBytes(ARCHIVE_HEADER.length), ARCHIVE_HEADER)) {
+        throw notMainPackage(source);
+      }
+    }
+  }
+
+  private static WasmException notMainPackage(Path source) {
+    return new WasmException(source + " is not a main package: name the directory of func main");
+  }
+
+  /**
+   * Go finds the module of a package through its working directory, so it runs beside the source.
+   */
+  private static ProcessBuilder goBuild(Path source, Path output, String... flags) {
+    boolean isDirectory = Files.isDirectory(source);
+    List<String> command = new ArrayList<>(List.of("go", "build", "-buildvcs=false"));
+    command.addAll(List.of(flags));
+    command.addAll(
+        List.of("-o", output.toString(), isDirectory ? "." : "./" + source.getFileName()));
+    return new ProcessBuilder(command)
+        .directory((isDirectory ? source : source.resolveSibling(".")).toFile())
+        .redirectErrorStream(true);
+  }
+
+  private static ProcessBuilder moduleCommand(Path source, Path output) {
+    ProcessBuilder builder =
+        goBuild(
+            source,
+            output,
+            "-trimpath",
+            // GoStubs finds only the functions of these packages that have not been inlined.
+            "-gcflags=net=-l",
+            "-gcflags=os/exec=-l",
+            // The module records only its last -gcflags, and GoSystemCalls looks for this one.
+            KEEP_SYSTEM_CALLS);
+    builder.environment().putAll(Map.of("GOOS", "wasip1", "GOARCH", "wasm", "CGO_ENABLED", "0"));
+    return builder;
+  }
+
+  /** Adds the {@link #PORTABLE_TAG} to the user's own flags, which may already name some tags. */
+  private static ProcessBuilder withPortableTag(ProcessBuilder command) throws IOException {
+    String flags =
+        run(new ProcessBuilder("go", "env", "GOFLAGS").redirectError(Redirect.DISCARD))
+            .printed()
+            .strip();
+    String tag = "-tags=" + PORTABLE_TAG;
+    command
+        .environment()
+        .put(
+            "GOFLAGS",
+            flags.contains("-tags=") ? flags.replace("-tags=", tag + ",") : flags + " " + tag);
+    return command;
+  }
+
+  private static Result run(ProcessBuilder command) throws IOException {
+    Process go;
+    try {
+      go = command.start();
+    } catch (IOException notInstalled) {
+      throw new WasmException(INSTALL_GO);
+    }
+    String printed = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(go.onExit().join().exitValue() == 0, printed);
+  }
+}

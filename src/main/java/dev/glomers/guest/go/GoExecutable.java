@@ -1,0 +1,30 @@
+package dev.glomers.guest.go;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** Recognizes the executables that Go's linker has written. */
+public final class GoExecutable {
+  /** On macOS, the code of an executable begins with the id of its build. */
+  private static final String MACH_O_MARK = "\u00ff Go build ID: \"";
+
+  /** On Linux, that id is in a note of type 4 whose owner is "Go". */
+  private static final String ELF_MARK = "\4\0\0\0Go\0\0";
+
+  private static final int SEARCHED_BYTES = 64 << 10;
+
+  private GoExecutable() {}
+
+  /** Returns whether a file is a Go executable. A file that cannot be read is not one. */
+  public static boolean isGoExecutable(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      String start = new String(in.readNBytes(SEARCHED_BYTES), StandardCharsets.ISO_8859_1);
+      return start.contains(MACH_O_MARK) || start.contains(ELF_MARK);
+    } catch (IOException unreadable) {
+      return false;
+    }
+  }
+}

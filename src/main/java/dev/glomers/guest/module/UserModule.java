@@ -1,0 +1,83 @@
+package dev.glomers.guest.module;
+
+import dev.glomers.config.UserError;
+import dev.glomers.guest.wasm.EnginePool;
+import dev.glomers.guest.wasm.NodeJs;
+import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.guest.wasm.WasmPlatform;
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.output.page.ModuleView;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.fault.Faults;
+import dev.glomers.sweep.SavedModule;
+import java.io.IOException;
+import java.util.List;
+
+/** The user's own node as a WebAssembly module, ready to simulate. Closing it ends its engines. */
+public final class UserModule implements AutoCloseable {
+  /** Each guest reserves gigabytes of address space, and needs megabytes of real memory. */
+  private static final int MAX_NODES = 100;
+
+  private final ModuleSource source;
+  private final WasmModule module;
+  private final EnginePool engines;
+
+  /** Finds Node.js, and reads or builds the module. */
+  public UserModule(ModuleSource source) throws IOException {
+    NodeJs nodeJs = NodeJs.find();
+    this.source = source;
+    module = source.load();
+    engines = new EnginePool(nodeJs, module, source.arguments());
+  }
+
+  /**
+   * Returns the simulation of a test with this module as its nodes.
+   *
+   * @param variation selects the timing of the nodes; see {@link WasmPlatform#variation}
+   * @throws UserError if the module cannot take this test
+   */
+  public Simulation simulation(OfficialTest test, int variation) {
+    SizeLimits.requireFeasible(test);
+    UserError.throwUnless(
+        test.nodeCount() <= MAX_NODES,
+        "--node-count: a WebAssembly module can run as at most " + MAX_NODES + " nodes");
+
+    if (test.nemesis().contains(Faults.PREEMPTION) && module.preemptionObstacle().isPresent()) {
+      throw new UserError(
+          "--nemesis: preemption is not available, because " + module.preemptionObstacle().get());
+    }
+    return Simulation.of(test, new WasmPlatform(engines, variation));
+  }
+
+  /** Returns whether the fault {@code preemption} is available. */
+  public boolean canBePreempted() {
+    return module.preemptionObstacle().isEmpty();
+  }
+
+  public ModuleSource source() {
+    return source;
+  }
+
+  /** Returns the hash of the module, in hexadecimal. */
+  public String sha256() {
+    return module.sha256();
+  }
+
+  /** Describes this module for a saved failure. */
+  public SavedModule toSaved() {
+    String path = source.path().toAbsolutePath().normalize().toString();
+    return new SavedModule(path, source.isGoPackage(), source.arguments(), sha256());
+  }
+
+  /** Returns this module in the form in which the visualizer runs and shows it. */
+  public ModuleView toView() {
+    List<String> faults = new WasmPlatform(engines).faults();
+    return new ModuleView(source.shortName(), source.asCommandLine(), faults, this::simulation);
+  }
+
+  @Override
+  public void close() {
+    engines.close();
+  }
+}

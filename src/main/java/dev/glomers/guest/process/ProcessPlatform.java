@@ -1,0 +1,95 @@
+package dev.glomers.guest.process;
+
+import dev.glomers.guest.UserEnvironment;
+import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.network.Clock;
+import dev.glomers.simulation.network.RealClock;
+import dev.glomers.simulation.world.Platform;
+import dev.glomers.simulation.world.ServerNode;
+import dev.glomers.simulation.world.World;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Runs each node of a test as a process of the same program, on the real clock. An instance serves
+ * one run and must be closed afterwards.
+ */
+public final class ProcessPlatform implements Platform, AutoCloseable {
+  /** These faults need control over a node's clock or disk, which we lack for a process. */
+  private static final Set<String> UNSUPPORTED_FAULTS =
+      Set.of("clock", "slow-disk", "failing-sync", "full-disk", "damaged-record");
+
+  /** How long Maelstrom waits for the reply to {@code init}. */
+  public static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
+
+  private final List<String> command;
+  private final boolean echoStderr;
+  private final Duration initTimeout;
+  private final Path dataDirectory;
+  private StderrFilter stderrFilter = StderrFilter.NONE;
+
+  /**
+   * Creates a platform for a program and its arguments.
+   *
+   * @param echoStderr whether to copy the nodes' stderr to our own
+   * @param initTimeout how long a process may take to reply to {@code init}
+   */
+  public ProcessPlatform(
+      Path program, List<String> arguments, boolean echoStderr, Duration initTimeout)
+      throws IOException {
+    this.command =
+        Stream.concat(Stream.of(program.toAbsolutePath().toString()), arguments.stream()).toList();
+    this.echoStderr = echoStderr;
+    this.initTimeout = initTimeout;
+    this.dataDirectory = Files.createTempDirectory("glomers-test");
+  }
+
+  /** Passes the stderr of all nodes through a filter. Call this method before the run starts. */
+  public void filterStderr(StderrFilter filter) {
+    stderrFilter = filter;
+  }
+
+  @Override
+  public Clock clock() {
+    return new RealClock();
+  }
+
+  @Override
+  public ServerNode node(String id, World world) {
+    ProcessBuilder builder =
+        new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
+    UserEnvironment.restore(builder);
+    // If the program is one of our own nodes, it keeps its journal in this run's directory.
+    builder.environment().putIfAbsent("GLOMERS_DATA_DIR", dataDirectory.toString());
+    return new ProcessNode(id, world, builder, echoStderr, stderrFilter, initTimeout);
+  }
+
+  @Override
+  public List<String> faults() {
+    return Faults.names().stream().filter(name -> !UNSUPPORTED_FAULTS.contains(name)).toList();
+  }
+
+  /** Deletes the run's data directory with everything that the nodes wrote there. */
+  @Override
+  public void close() {
+    if (!Files.exists(dataDirectory)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(dataDirectory)) {
+      // In reverse order, the contents of a directory are deleted before the directory.
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

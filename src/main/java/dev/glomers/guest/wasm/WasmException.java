@@ -1,0 +1,10 @@
+package dev.glomers.guest.wasm;
+
+/** A module cannot be built, loaded or run. The message tells the user why. */
+public final class WasmException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  public WasmException(String message) {
+    super(message);
+  }
+}

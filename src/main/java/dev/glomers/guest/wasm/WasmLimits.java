@@ -1,0 +1,164 @@
+package dev.glomers.guest.wasm;
+
+import dev.glomers.guest.StdoutLine;
+import dev.glomers.simulation.evidence.StderrExcerpt;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.world.CannotSimulateException;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes the behavior that may work natively, but that a WebAssembly guest cannot show. Such a
+ * run must end without a verdict, because a correct node must never be called invalid.
+ */
+final class WasmLimits {
+  /** More messages between servers than the real Maelstrom can deliver. */
+  static final int MAX_MESSAGES_PER_SECOND = 100_000;
+
+  /** The memory of all nodes of a run together. Several runs may be in progress at once. */
+  static final int MAX_CLUSTER_MEMORY_MIB = 2048;
+
+  /** The errors that Go and Rust print when they cannot get more memory. */
+  private static final Pattern OUT_OF_MEMORY =
+      Pattern.compile("out of memory|memory allocation of \\d+ bytes failed");
+
+  /**
+   * The errors with which the standard libraries of Go and Rust refuse a request themselves. The
+   * engine cannot notice such a request if the library's function is inlined or has no name.
+   */
+  private static final Pattern MISSING_FEATURE =
+      Pattern.compile(
+          "[Nn]ot implemented (on|for) wasip1|Connection refused|unknown time zone"
+              + "|executable file not found|failed to spawn thread|not supported on this platform");
+
+  private static final Set<String> FAILED_OPERATION_KINDS =
+      Set.of("availability", "late-answer", "never-ok", "unanswered");
+
+  private WasmLimits() {}
+
+  /**
+   * Throws if a step has ended because of a limit, rather than by waiting, exiting or panicking.
+   */
+  static void checkStep(String node, Step.Result step, WasmModule module) {
+    String place = step.detail().isEmpty() ? "" : " in " + FunctionNames.readable(step.detail());
+    switch (step.outcome()) {
+      case SLEEPS, POLLS_STDIN, EXITED, TRAPPED -> {}
+      case BLOCKS_ON_STDIN -> {
+        if (module.hasGoroutines()) {
+          throw limit(
+              node
+                  + " reads stdin in blocking mode, which stops all its goroutines in WebAssembly."
+                  + " Build it with Go 1.21 or later, and not with TinyGo");
+        }
+      }
+      case SPINS ->
+          throw limit(
+              ("%s keeps running%s without ever waiting, as a select with a default case does in a"
+                      + " loop. WebAssembly has one thread, so the node reads no input meanwhile")
+                  .formatted(node, place));
+      case STACK_OVERFLOW ->
+          throw limit(
+              "%s overflowed its stack%s. The recursion is endless, or too deep for WebAssembly"
+                  .formatted(node, place));
+      case TOO_MUCH_DATA ->
+          throw limit(
+              "%s has more data in its files or pipes%s than the simulator keeps"
+                  .formatted(node, place));
+    }
+  }
+
+  /** Throws if a guest has exited or trapped only because it runs in WebAssembly. */
+  static void checkExit(String node, Step.Result step, StderrExcerpt excerpt) {
+    if (OUT_OF_MEMORY.matcher(excerpt.headline()).find()) {
+      String place = excerpt.context().stream().findFirst().map(frame -> " " + frame).orElse("");
+      throw limit(
+          "%s ran out of memory%s. A simulated node may use %d MiB"
+              .formatted(node, place.startsWith(" in ") ? place : "", WasmModule.MAX_MEMORY_MIB));
+    }
+    if (MISSING_FEATURE.matcher(excerpt.headline()).find()) {
+      throw limit(
+          ("%s exited with \"%s\". A simulated node has no threads, no network, and none of this"
+                  + " machine's files and programs")
+              .formatted(node, excerpt.headline()));
+    }
+    // Rust traps after it has printed a panic, which would end a native process too.
+    if (step.outcome() == Step.Outcome.TRAPPED && !excerpt.isError()) {
+      throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
+    }
+  }
+
+  /**
+   * Throws if a node of a failed run was refused a request that a native process is granted.
+   *
+   * @param refusal the node's {@linkplain Step.Result#refusal refusal}
+   * @param anomaly the first anomaly of the run
+   */
+  static void checkRefusal(String node, String refusal, Anomaly anomaly) {
+    if (!refusal.isEmpty()) {
+      throw limit(
+          "%s tried to %s, which a simulated node cannot do. That may be why the run failed (%s: %s)"
+              .formatted(
+                  node,
+                  StdoutLine.abbreviate(refusal),
+                  anomaly.kind(),
+                  StdoutLine.abbreviate(anomaly.words().lines().findFirst().orElse(""))));
+    }
+  }
+
+  /**
+   * Throws if IDs may have collided only because all nodes have the same process ID. The engine
+   * cannot report that as a refusal, because a plain build replaces the call with a constant.
+   */
+  static void checkProcessIds(String workload, List<Anomaly> anomalies, WasmModule module) {
+    boolean hasDuplicateId =
+        workload.equals("unique-ids")
+            && anomalies.stream().anyMatch(anomaly -> anomaly.kind().equals("duplicate"));
+    if (hasDuplicateId && module.mayHaveFixedProcessId()) {
+      throw new CannotSimulateException(
+          "the nodes issued an ID twice, but that may be because os.Getpid returns 3 on every node"
+              + " after a plain go build. To get a verdict, use --go instead of --bin, or build"
+              + " with -gcflags=syscall=-l and without -ldflags=-s.");
+    }
+  }
+
+  /**
+   * Throws if a run may have failed only because the {@link LoopThrottle} has delayed a loop that
+   * was not endless. A delay can make an operation fail, but it excuses no wrong data.
+   */
+  static void checkThrottledLoop(StdoutLine example, List<Anomaly> anomalies) {
+    if (anomalies.stream().allMatch(anomaly -> FAILED_OPERATION_KINDS.contains(anomaly.kind()))) {
+      throw limit(
+          ("the nodes were in a message storm: %s repeated this message to %s over and over"
+                  + " while a client waited: %s. The simulator delayed the repetitions, and that"
+                  + " may be why an operation failed. Sleep before each retry")
+              .formatted(example.src(), example.dest(), StdoutLine.abbreviate(example.body())));
+    }
+  }
+
+  static CannotSimulateException messageStorm(StdoutLine example) {
+    return limit(
+        ("the nodes are in a message storm: they sent more than %,d messages in one simulated"
+                + " second, such as this one from %s to %s: %s. Look for a message that is forwarded or"
+                + " retried without end")
+            .formatted(
+                MAX_MESSAGES_PER_SECOND,
+                example.src(),
+                example.dest(),
+                StdoutLine.abbreviate(example.body())));
+  }
+
+  static CannotSimulateException clusterOutOfMemory() {
+    return limit(
+        "the nodes ran out of memory. Together they may use " + MAX_CLUSTER_MEMORY_MIB + " MiB");
+  }
+
+  static CannotSimulateException engineFailed(WasmException failure) {
+    return limit(String.valueOf(failure.getMessage()));
+  }
+
+  private static CannotSimulateException limit(String reason) {
+    return new CannotSimulateException(
+        reason + ". This is no verdict on the node: test its native executable with glomers test.");
+  }
+}

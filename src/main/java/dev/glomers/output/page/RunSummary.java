@@ -1,0 +1,144 @@
+package dev.glomers.output.page;
+
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Transcript;
+import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.Part;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.simulation.workload.Anomaly;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The result of a finished run as the visualizer presents it: the verdict, the anomalies, the
+ * diagram of a failure, and the measurements.
+ *
+ * @param official whether the run was the unchanged official test, so that the part's performance
+ *     limits apply
+ */
+record RunSummary(Part part, boolean official, Run run) {
+  /** The maximum number of anomalies that are sent to the visualizer. */
+  private static final int MAX_ANOMALIES = 500;
+
+  /** Returns whether the run has no anomaly and stays below the limits that apply to it. */
+  boolean passed() {
+    return run.valid() && run.measured().overLimit(applicableLimits()).isEmpty();
+  }
+
+  String verdict() {
+    if (!run.valid()) {
+      return "invalid";
+    }
+    if (!passed()) {
+      return "over the limit";
+    }
+    return run.inconclusive() ? "inconclusive" : "valid";
+  }
+
+  /**
+   * Returns the diagram of the run's failure, or empty if the run has passed.
+   *
+   * @param transcript the messages of the run
+   */
+  Optional<SequenceDiagram> drawFailure(Transcript transcript) {
+    return Explainer.explain(run, transcript, applicableLimits())
+        .map(explanation -> new SequenceDiagram(titleOf(part, run.seed()), explanation));
+  }
+
+  /** Names a run, as in {@code 3c-broadcast, seed 7}. */
+  static String titleOf(Part part, long seed) {
+    return part.name() + ", seed " + seed;
+  }
+
+  /**
+   * Returns the summary as a mutable map, with the field names that the visualizer's scripts read.
+   */
+  Map<String, Object> toJsonFields() {
+    Map<String, Object> fields = new LinkedHashMap<>();
+    fields.put("verdict", verdict());
+    fields.put("sentences", remarks());
+    fields.put(
+        "anomalies", run.anomalies().stream().limit(MAX_ANOMALIES).map(Anomaly::toStored).toList());
+    operationToHighlight().ifPresent(operationId -> fields.put("follow", operationId));
+    fields.put("figures", figureRows());
+    fields.put("operations", run.operations());
+    fields.put("messages", run.serverMessages());
+    fields.put("counted", run.counted());
+    FaultEffects effects = new FaultEffects().add(run.effects());
+    fields.put("effects", run.serverMessages() > 0 ? effects.toString() : effects.describe());
+    return fields;
+  }
+
+  private Figures applicableLimits() {
+    return official ? part.limit() : Figures.NONE;
+  }
+
+  /**
+   * Returns the ID of the earliest operation that is involved in the first anomaly. Returns empty
+   * if the run is valid or the checker identified no such operation.
+   */
+  private Optional<String> operationToHighlight() {
+    if (run.valid()) {
+      return Optional.empty();
+    }
+    return run.anomalies().get(0).evidence().operations().stream()
+        .map(operation -> operation.invocation())
+        .min(Integer::compare)
+        .map(String::valueOf);
+  }
+
+  /** Returns sentences about the number of anomalies, Maelstrom's verdict, and missed bounds. */
+  private List<String> remarks() {
+    List<String> remarks = new ArrayList<>();
+    remarks.add(describeAnomalyCount(run.anomalies().size()));
+    if (!run.valid() && run.passesMaelstrom()) {
+      remarks.add("Maelstrom would pass this.");
+    }
+    run.maelstrom().sentences().forEach(sentence -> remarks.add(sentence + "."));
+    Figures measured = run.measured();
+    if (official) {
+      for (String violation : measured.overLimit(part.limit())) {
+        remarks.add("The run exceeds an official limit: " + violation + ".");
+      }
+      for (String violation : measured.overGoal(part.goal())) {
+        remarks.add("The run misses a goal of this project: " + violation + ".");
+      }
+    } else {
+      measured
+          .remarkOnUnenforcedLimits(part.limit())
+          .ifPresent(remark -> remarks.add("The " + remark + "."));
+    }
+    return remarks;
+  }
+
+  private static String describeAnomalyCount(int count) {
+    return switch (count) {
+      case 0 -> "No anomalies were found.";
+      case 1 -> "One anomaly was found.";
+      default -> count + " anomalies were found.";
+    };
+  }
+
+  /** Returns one row for each measured figure, with four cells: name, value, limit and goal. */
+  private List<List<String>> figureRows() {
+    Figures measured = run.measured();
+    Figures limit = part.limit();
+    Figures goal = part.goal();
+    List<List<String>> rows = new ArrayList<>();
+    for (Figure figure : measured.values().keySet()) {
+      rows.add(
+          List.of(
+              figure.toString(),
+              measured.format(figure),
+              limit.format(figure),
+              goal.format(figure)));
+    }
+    return rows;
+  }
+}

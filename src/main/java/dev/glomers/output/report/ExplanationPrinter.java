@@ -1,0 +1,122 @@
+package dev.glomers.output.report;
+
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.Explanation.CitedLine;
+import dev.glomers.explanation.Explanation.Headline;
+import dev.glomers.explanation.Explanation.Wait;
+import dev.glomers.explanation.Fact;
+import dev.glomers.explanation.Row;
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.simulation.evidence.SourceLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lays out an {@link Explanation} as lines for the terminal, without any styles. */
+public final class ExplanationPrinter {
+  private static final String TIME_FORMAT = "%6.3f s  ";
+  private static final String DETAIL_INDENT = "    ";
+
+  private final Layout layout;
+
+  public ExplanationPrinter(Layout layout) {
+    this.layout = layout;
+  }
+
+  /** Returns the lines of the sentence that says what went wrong. */
+  public List<String> headline(Headline headline) {
+    String label = headline.isCause() ? "Cause" : headline.kind();
+    return layout.forProse().item(label + ": " + headline.sentence());
+  }
+
+  /** Returns all that follows the headline's sentence. An empty line precedes each section. */
+  public List<String> body(Explanation explanation) {
+    List<String> lines = new ArrayList<>(quote(explanation.headline().details()));
+    List<String> hint =
+        explanation.hint().isEmpty() ? List.of() : layout.paragraph("Hint: ", explanation.hint());
+    Stream.of(rows(explanation.rows()), findings(explanation), source(explanation.source()), hint)
+        .filter(section -> !section.isEmpty())
+        .forEachOrdered(
+            section -> {
+              lines.add("");
+              lines.addAll(section);
+            });
+    return lines;
+  }
+
+  private List<String> quote(List<String> quotation) {
+    return quotation.stream().flatMap(line -> layout.item(DETAIL_INDENT + line).stream()).toList();
+  }
+
+  /** Returns the rows. A time that equals that of the row above is left out. */
+  private List<String> rows(List<Row> rows) {
+    List<String> lines = new ArrayList<>();
+    String previousTime = "";
+    for (Row row : rows) {
+      String time = TIME_FORMAT.formatted(row.timeNanos() / 1e9);
+      String prefix = time.equals(previousTime) ? " ".repeat(time.length()) : time;
+      previousTime = time;
+      if (row instanceof Row.Message message) {
+        String indent = prefix + (message.isCaused() ? "  " : "");
+        List<String> text = layout.wrap(indent, indent.length() + 4, message.text());
+        lines.addAll(withStack(text, message.stack()));
+      } else {
+        lines.addAll(layout.wrap(prefix, prefix.length() + 3, "-- " + row.text()));
+      }
+    }
+    return lines;
+  }
+
+  /** Puts source lines at the right margin: beside the end of a text if they fit, or else below. */
+  private List<String> withStack(List<String> text, List<SourceLine> stack) {
+    if (stack.isEmpty()) {
+      return text;
+    }
+    int width = layout.forProse().width();
+    String place = cut(SourceLine.describe(stack), width);
+    List<String> lines = new ArrayList<>(text);
+    String last = lines.get(lines.size() - 1);
+    if (Layout.columns(last + " " + place) <= width) {
+      lines.remove(lines.size() - 1);
+    } else {
+      last = "";
+    }
+    lines.add(last + " ".repeat(width - Layout.columns(last + place)) + place);
+    return lines;
+  }
+
+  /** Returns the numbered facts, the blocked goroutines, and the failing node's log. */
+  private List<String> findings(Explanation explanation) {
+    List<String> lines = new ArrayList<>();
+    int number = 1;
+    for (Fact fact : explanation.facts()) {
+      lines.addAll(layout.paragraph("(" + number++ + ") ", fact.sentence()));
+      lines.addAll(quote(fact.quotation()));
+    }
+    for (Wait wait : explanation.waits()) {
+      lines.addAll(withStack(layout.item(wait.sentence()), wait.stack()));
+    }
+    if (!explanation.log().isEmpty()) {
+      lines.add("The node's log until then ends with:");
+      explanation.log().forEach(line -> lines.addAll(layout.item("  " + line)));
+    }
+    return lines;
+  }
+
+  private List<String> source(List<CitedLine> source) {
+    List<CitedLine> withText = source.stream().filter(cited -> !cited.text().isEmpty()).toList();
+    int nameWidth =
+        withText.stream().mapToInt(cited -> cited.line().toString().length()).max().orElse(0);
+    return withText.stream()
+        .map(cited -> ("%-" + nameWidth + "s  %s").formatted(cited.line(), cited.text()))
+        .map(line -> cut(line, layout.width()))
+        .toList();
+  }
+
+  private static String cut(String text, int width) {
+    String printable = Layout.printable(text);
+    return Layout.columns(printable) <= width
+        ? printable
+        : Layout.longestPrefix(printable, width - 1) + "…";
+  }
+}

@@ -1,0 +1,123 @@
+package dev.glomers.output.terminal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.simulation.logging.NodeLog;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
+
+/**
+ * Keeps control characters away from the terminal. Our output quotes text from nodes and files. An
+ * escape sequence in that text could overwrite the verdict, a bidirectional override could reverse
+ * a line, and an invisible character would make two different values look equal.
+ *
+ * <p>While an instance is open, {@code System.out} and {@code System.err} write each of these
+ * {@link ControlCharacters} as a JSON escape. Lines of JSON therefore keep their meaning. Only our
+ * own colors and the {@link StatusLine} bypass the filter.
+ *
+ * <p>Text that a simulated node prints goes to that node's log instead of the terminal. Errors and
+ * warnings on stderr pass through a {@link MessageWrapper}.
+ */
+public final class Terminal implements AutoCloseable {
+  private final PrintStream originalOut = System.out;
+  private final PrintStream originalErr = System.err;
+
+  private Terminal() {}
+
+  /** Filters {@code System.out} and {@code System.err} until the returned object is closed. */
+  public static Terminal installFilter() {
+    Terminal terminal = new Terminal();
+    StatusLine statusLine = new StatusLine(terminal.originalErr);
+    System.setOut(new FilteredStream(terminal.originalOut, terminal.originalOut, statusLine));
+    System.setErr(
+        new FilteredStream(
+            terminal.originalErr, new MessageWrapper(terminal.originalErr), statusLine));
+    return terminal;
+  }
+
+  @Override
+  public void close() {
+    System.setOut(originalOut);
+    System.setErr(originalErr);
+  }
+
+  /**
+   * Returns the stream that a filtered stream wraps. Callers must {@linkplain
+   * ControlCharacters#escape escape} any text from nodes or files before they write it there.
+   */
+  public static PrintStream unfiltered(PrintStream stream) {
+    return stream instanceof FilteredStream filtered ? filtered.target : stream;
+  }
+
+  /** Prints a line on stdout with our own colors. Any foreign text in it must be escaped. */
+  static void printStyledLine(String line) {
+    StatusLine statusLine = statusLine();
+    statusLine.beforeOutput();
+    unfiltered(System.out).println(line);
+    statusLine.afterOutput(/* endsLine= */ true);
+  }
+
+  /** Returns the status line that the filtered streams erase before they write. */
+  static StatusLine statusLine() {
+    return System.err instanceof FilteredStream filtered
+        ? filtered.statusLine
+        : new StatusLine(System.err);
+  }
+
+  /**
+   * A stream that escapes control characters. Overriding the two {@code write} methods is enough,
+   * because all printing methods call them.
+   */
+  static final class FilteredStream extends PrintStream {
+    private final PrintStream target;
+    private final StatusLine statusLine;
+    private final CharsetDecoder decoder =
+        UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+
+    /** The first bytes of a character whose remaining bytes have not been written yet. */
+    private ByteBuffer incomplete = ByteBuffer.allocate(0);
+
+    /** Creates a stream whose text reaches the target through {@code next}. */
+    FilteredStream(PrintStream target, OutputStream next, StatusLine statusLine) {
+      super(next, true, UTF_8);
+      this.target = target;
+      this.statusLine = statusLine;
+    }
+
+    @Override
+    public void write(int oneByte) {
+      write(new byte[] {(byte) oneByte}, 0, 1);
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int length) {
+      NodeLog nodeLog = NodeLog.current();
+      if (nodeLog != null) {
+        nodeLog.print(bytes, offset, length);
+        return;
+      }
+      synchronized (this) {
+        byte[] escaped = ControlCharacters.escape(decode(bytes, offset, length)).getBytes(UTF_8);
+        if (escaped.length > 0) {
+          statusLine.beforeOutput();
+          super.write(escaped, 0, escaped.length);
+          statusLine.afterOutput(/* endsLine= */ escaped[escaped.length - 1] == '\n');
+        }
+      }
+    }
+
+    /** Returns the characters that these bytes complete. Malformed bytes become U+FFFD. */
+    private String decode(byte[] bytes, int offset, int length) {
+      ByteBuffer input = ByteBuffer.allocate(incomplete.remaining() + length);
+      input.put(incomplete).put(bytes, offset, length).flip();
+      CharBuffer text = CharBuffer.allocate(input.remaining());
+      decoder.decode(input, text, /* endOfInput= */ false);
+      incomplete = input;
+      return text.flip().toString();
+    }
+  }
+}

@@ -1,0 +1,73 @@
+package dev.glomers.output.terminal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The number of columns that the output may use: the value of the variable {@code COLUMNS}, or else
+ * the width of the terminal, or else 80.
+ */
+public final class TerminalWidth {
+  /** The width of output that goes to a file or a pipe. */
+  private static final int DEFAULT = 80;
+
+  /** The narrowest width in which labels and indents still leave room for text. */
+  private static final int MIN = 60;
+
+  private static volatile int current = DEFAULT;
+
+  private TerminalWidth() {}
+
+  static int current() {
+    return current;
+  }
+
+  /** Adopts the value of {@code COLUMNS}, and returns false if that is not a positive number. */
+  public static boolean readVariable() {
+    Optional<Integer> columns = parse(System.getenv("COLUMNS"));
+    current = columns.orElse(DEFAULT);
+    return columns.isPresent();
+  }
+
+  /** Determines the width. This starts a process, so a node does not call it. */
+  public static void detect() {
+    if (!readVariable()) {
+      current = ofStdout().orElse(DEFAULT);
+    }
+  }
+
+  /** Sets the width for a command that runs inside a test's JVM. */
+  public static void set(int columns) {
+    current = columns;
+  }
+
+  /**
+   * Returns the width of the terminal on stdout, or empty if stdout is no terminal.
+   *
+   * <p>Java has no API for this. The program {@code stty} exists on Linux and macOS, and needs no
+   * native library. It reports on its stdin, so the shell connects that to our stdout.
+   */
+  private static Optional<Integer> ofStdout() {
+    ProcessBuilder stty =
+        new ProcessBuilder("/bin/sh", "-c", "test -t 1 && stty size <&1 >&2")
+            .redirectOutput(Redirect.INHERIT);
+    try (InputStream answer = stty.start().getErrorStream()) {
+      String rowsAndColumns = new String(answer.readAllBytes(), UTF_8).strip();
+      return parse(rowsAndColumns.replaceFirst("^\\d+ ", ""));
+    } catch (IOException e) {
+      return Optional.empty(); // This system has no shell, so the default must do.
+    }
+  }
+
+  /** Parses a number of columns. A terminal whose size was never set reports 0. */
+  static Optional<Integer> parse(@Nullable String columns) {
+    return columns != null && columns.matches("[1-9]\\d{0,5}")
+        ? Optional.of(Math.max(MIN, Integer.parseInt(columns)))
+        : Optional.empty();
+  }
+}

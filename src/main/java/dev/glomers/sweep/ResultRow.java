@@ -1,0 +1,15 @@
+package dev.glomers.sweep;
+
+import dev.glomers.output.report.ResultTable;
+import dev.glomers.part.Figures;
+
+/**
+ * The result of one test, as a row of the {@link ResultTable}.
+ *
+ * @param verdict a short label, such as {@code valid} or {@code over the limit}
+ * @param passed whether the verdict counts as a success, which decides its color
+ * @param figures the measurements, such as messages per operation and latency
+ * @param faults a description of the injected faults and their effects; empty if there were none
+ */
+public record ResultRow(
+    TestCase testCase, String verdict, boolean passed, Figures figures, String faults) {}

@@ -1,0 +1,312 @@
+package dev.glomers.sweep;
+
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.PeerTraffic;
+import dev.glomers.explanation.Transcript;
+import dev.glomers.output.page.Recording;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.SkippedCheck;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The accumulated results of a sweep: the runs of one test with one or many seeds.
+ *
+ * <p>A run is <em>valid</em> if it has no anomaly. It <em>passes</em> if it also stays within the
+ * official performance limits. A sweep keeps the worst value of each measurement and only a few
+ * whole runs, so its memory does not grow with the number of seeds.
+ */
+public final class Sweep {
+
+  private final TestCase testCase;
+  private final LongFunction<String> replayCommand;
+  private final boolean official;
+
+  /** The part's performance limits, or no limits if the user changed the official test. */
+  private final Figures limits;
+
+  private long runCount;
+
+  private long inconclusiveCount;
+
+  /** The number of runs that did not pass, because they were invalid or exceeded a limit. */
+  private long failedCount;
+
+  /** The lowest seed whose run did not pass; null while every run has passed. */
+  private @Nullable Long firstFailedSeed;
+
+  /** The run with the lowest seed; null until a run is added. */
+  private @Nullable Run firstRun;
+
+  private final InvalidSeeds invalidSeeds = new InvalidSeeds();
+
+  /** Whether Maelstrom's own checkers are known to accept every run so far. */
+  private boolean passesMaelstrom = true;
+
+  private final Set<String> maelstromObjections = new TreeSet<>();
+  private Figures worstFigures = Figures.NONE;
+  private final FaultEffects faultEffects = new FaultEffects();
+  private final Set<SkippedCheck> skippedChecks =
+      new TreeSet<>(Comparator.comparing(SkippedCheck::description));
+
+  /** Maps each coverage point that the nodes declare to whether any run has reached it. */
+  private final Map<String, Boolean> coveragePoints = new TreeMap<>();
+
+  private PeerTraffic peerTraffic = PeerTraffic.UNKNOWN;
+
+  /**
+   * Creates a sweep without any runs.
+   *
+   * @param replayCommand maps a seed to the shell command that reproduces its run
+   * @param official whether the test is the unchanged official test, so that its limits apply
+   */
+  public Sweep(TestCase testCase, LongFunction<String> replayCommand, boolean official) {
+    this.testCase = testCase;
+    this.replayCommand = replayCommand;
+    this.official = official;
+    this.limits = official ? testCase.part().limit() : Figures.NONE;
+  }
+
+  /** Adds the result of one seed. Results may arrive in any order of seeds. */
+  public void add(Run run) {
+    runCount++;
+    if (firstRun == null || run.seed() < firstRun.seed()) {
+      firstRun = run;
+    }
+    if (!passes(run)) {
+      failedCount++;
+      if (firstFailedSeed == null || run.seed() < firstFailedSeed) {
+        firstFailedSeed = run.seed();
+      }
+    }
+    if (!run.valid()) {
+      invalidSeeds.add(run);
+    }
+    if (run.inconclusive()) {
+      inconclusiveCount++;
+    }
+    passesMaelstrom &= run.passesMaelstrom();
+    maelstromObjections.addAll(run.maelstrom().sentences());
+    worstFigures = worstFigures.mergeWorst(run.measured());
+    faultEffects.add(run.effects());
+    skippedChecks.addAll(run.skippedChecks());
+    run.situations()
+        .forEach((name, reached) -> coveragePoints.merge(name, reached, Boolean::logicalOr));
+  }
+
+  /** Returns whether the runs had faults, none of which had an effect. */
+  public boolean faultsHadNoEffect() {
+    return faultEffects.provesNothing();
+  }
+
+  /** Notes whether the nodes of a run needed each other, which explains faults without effect. */
+  public void recordPeerTraffic(Transcript transcript) {
+    if (peerTraffic != PeerTraffic.SOME) {
+      peerTraffic = PeerTraffic.of(transcript);
+    }
+  }
+
+  /** Returns the performance limits that apply to the runs. */
+  public Figures limits() {
+    return limits;
+  }
+
+  public TestCase testCase() {
+    return testCase;
+  }
+
+  /** Returns whether the test is the unchanged official test, so that its limits apply. */
+  public boolean isOfficial() {
+    return official;
+  }
+
+  public long runCount() {
+    return runCount;
+  }
+
+  /** Returns the number of runs that had an anomaly. */
+  public long invalidCount() {
+    return invalidSeeds.count();
+  }
+
+  /** Returns the number of runs that had an anomaly or exceeded a performance limit. */
+  public long failedCount() {
+    return failedCount;
+  }
+
+  /** Returns whether every run so far was valid and stayed within the performance limits. */
+  public boolean passed() {
+    return failedCount == 0;
+  }
+
+  /** Returns whether every run has passed, but at least one of them was inconclusive. */
+  public boolean isInconclusive() {
+    return passed() && inconclusiveCount > 0;
+  }
+
+  /** Returns whether one run is valid and stays within this sweep's performance limits. */
+  public boolean passes(Run run) {
+    return run.valid() && exceededLimits(run.measured()).isEmpty();
+  }
+
+  /** Returns the names of the coverage points that the nodes declare but no run has reached. */
+  public List<String> unreachedCoveragePoints() {
+    return coveragePoints.entrySet().stream()
+        .filter(point -> !point.getValue())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /**
+   * Returns the seed that reports explain and that output files show: the lowest seed with the
+   * gravest kind of anomaly, or else the lowest seed that exceeded a limit, or else the lowest
+   * seed.
+   */
+  public long representativeSeed() {
+    return invalidSeeds
+        .gravest()
+        .map(InvalidSeeds.Group::lowestSeed)
+        .orElseGet(() -> firstFailedSeed == null ? firstRun().seed() : firstFailedSeed);
+  }
+
+  /** Names the test and the representative seed, such as {@code 3c-broadcast, seed 7}. */
+  public String describeSeed() {
+    return testCase.name() + ", seed " + representativeSeed();
+  }
+
+  /** Returns the gravest anomaly of the representative seed, unless all runs were valid. */
+  public Optional<Anomaly> gravestAnomaly() {
+    return invalidSeeds.gravest().map(InvalidSeeds.Group::anomaly);
+  }
+
+  /**
+   * Returns whether an earlier sweep of the same part has the same gravest kind of anomaly. A
+   * part's second test only adds faults, so it then needs no explanation of its own.
+   */
+  public boolean repeatsFailureOfEarlier(List<Sweep> sweeps) {
+    Optional<String> kind = gravestAnomaly().map(Anomaly::kind);
+    return kind.isPresent()
+        && sweeps.subList(0, sweeps.indexOf(this)).stream()
+            .filter(earlier -> earlier.testCase.part().name().equals(testCase.part().name()))
+            .anyMatch(earlier -> earlier.gravestAnomaly().map(Anomaly::kind).equals(kind));
+  }
+
+  /** Explains the failure as far as that is possible without running a seed again. */
+  public Explanation explainWithoutMessages() {
+    return gravestAnomaly()
+        .map(Explainer::withoutMessages)
+        .orElseGet(() -> Explainer.withoutMessages(exceededLimits(worstFigures)));
+  }
+
+  /** Returns the shell command that reproduces the run of a seed. */
+  public String replayCommand(long seed) {
+    return replayCommand.apply(seed);
+  }
+
+  /**
+   * Returns whether the nodes are the user's own, which a sweep line records only in its command.
+   */
+  public boolean testsUsersProgram() {
+    String command = replayCommand(0);
+    return command.contains(" --bin ") || command.contains(" --go ");
+  }
+
+  /** Creates an empty recording, in which the run of a seed can be stored for the visualizer. */
+  public Recording newRecording(long seed) {
+    return new Recording(testCase.part(), testCase.test(), seed, replayCommand(seed));
+  }
+
+  /** Describes each measurement that exceeds one of this sweep's performance limits. */
+  public List<String> exceededLimits(Figures figures) {
+    return figures.overLimit(limits);
+  }
+
+  /** Returns the run with the lowest seed. The sweep must have at least one run. */
+  public Run firstRun() {
+    return Objects.requireNonNull(firstRun);
+  }
+
+  /** Returns the invalid seeds by the kind of their gravest anomaly, gravest first. */
+  public List<InvalidSeeds.Group> invalidGroups() {
+    return invalidSeeds.groups();
+  }
+
+  /** Returns whether a run is invalid although Maelstrom's own checkers would accept all runs. */
+  public boolean failsOnlyOurChecks() {
+    return invalidCount() > 0 && passesMaelstrom;
+  }
+
+  /** Returns the reasons, other than anomalies, for which Maelstrom would reject a run. */
+  public List<String> maelstromObjections() {
+    return List.copyOf(maelstromObjections);
+  }
+
+  public Figures worstFigures() {
+    return worstFigures;
+  }
+
+  public List<SkippedCheck> skippedChecks() {
+    return List.copyOf(skippedChecks);
+  }
+
+  /**
+   * Returns the results so far as a row of the table. The row of an invalid sweep has only its
+   * verdict, because the measurements of a wrong solution mean nothing.
+   */
+  public ResultRow toRow() {
+    return invalidCount() > 0
+        ? new ResultRow(testCase, verdict(), false, Figures.NONE, "")
+        : new ResultRow(testCase, verdict(), passed(), worstFigures, describeFaults());
+  }
+
+  private String verdict() {
+    if (invalidCount() > 0) {
+      return withSeedCount("invalid", invalidCount());
+    }
+    if (!passed()) {
+      return withSeedCount("over the limit", failedCount);
+    }
+    long validCount = runCount - inconclusiveCount;
+    if (validCount > 0 && inconclusiveCount > 0) {
+      return "%d valid, %d inconclusive".formatted(validCount, inconclusiveCount);
+    }
+    return validCount > 0 ? passingVerdict(runCount) : withSeedCount("inconclusive", runCount);
+  }
+
+  private String withSeedCount(String verdict, long seedCount) {
+    return runCount == 1 ? verdict : "%s (%d of %d seeds)".formatted(verdict, seedCount, runCount);
+  }
+
+  /** Returns the verdict of a sweep in which this number of runs have all passed. */
+  public static String passingVerdict(long runCount) {
+    return runCount == 1 ? "valid" : "valid (%d seeds)".formatted(runCount);
+  }
+
+  private String describeFaults() {
+    // A partition cannot affect nodes that never send messages to each other.
+    if (faultEffects.onlyHarmlessPartitions()) {
+      if (worstFigures.find(Figure.MSGS_PER_OP).orElse(1.0) == 0) {
+        return "partition: no messages";
+      } else if (peerTraffic == PeerTraffic.NONE) {
+        return "partition: no messages between nodes";
+      }
+    }
+    // The warning that the faults prove nothing concerns passing nodes that depend on their peers.
+    return passed() && peerTraffic == PeerTraffic.SOME
+        ? faultEffects.toString()
+        : faultEffects.describe();
+  }
+}

@@ -1,0 +1,149 @@
+package dev.glomers.workload;
+
+import dev.glomers.protocol.RpcException;
+import dev.glomers.simulation.workload.JepsenForm;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.simulation.workload.Outcome;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.Optional;
+
+/**
+ * A Maelstrom workload: a generator of client operations, together with the checker for their
+ * results. One instance serves one run, and draws all random numbers from its {@link
+ * WorkloadContext}.
+ *
+ * <p>An operation is a record. Most operations send one request, and the record is that request's
+ * body. Every operation except a probe implements {@link JepsenForm}.
+ *
+ * <p>As in Jepsen, operations are run by a fixed number of logical <i>threads</i>, set by the
+ * test's {@code concurrency}. Thread <i>i</i> sends its requests to node <i>i</i> modulo the number
+ * of nodes. After an operation with the outcome {@link Outcome#INFO}, the thread continues with a
+ * new {@link Client} that has a new process number.
+ *
+ * <p>A run has three phases:
+ *
+ * <ol>
+ *   <li>In the main phase, threads run random operations until the time limit, under faults.
+ *   <li>The faults end, the nodes get time to recover, and threads run the <i>final operations</i>,
+ *       such as a last read from each node.
+ *   <li>Threads run <i>probes</i>: extra operations that Maelstrom's clients do not perform, and
+ *       that show whether the nodes still serve every type of request.
+ * </ol>
+ */
+public interface Workload {
+  /** Returns how long a client waits for a reply. The default is that of most Maelstrom clients. */
+  default Duration timeout() {
+    return Duration.ofSeconds(5);
+  }
+
+  /**
+   * Returns the subset of the idle threads that may run the next operation of the main phase. This
+   * method is called just before that operation is drawn, and may draw random numbers itself.
+   */
+  default BitSet selectThreads(BitSet idleThreads) {
+    return idleThreads;
+  }
+
+  /**
+   * Draws the next operation of the main phase, which the given thread invokes immediately.
+   *
+   * @param nowNanos the time since the start of the run
+   */
+  Record nextOperation(int thread, long nowNanos);
+
+  /** Sends a node the requests that precede the first operation, such as {@code topology}. */
+  default void setUp(Connection connection) {}
+
+  /** Creates a client that sends its requests over the given connection. */
+  Client openClient(Connection connection);
+
+  /**
+   * Returns a thread's next final operation, or empty if the thread has no more. Final operations
+   * run after the faults have ended for the thread's node and the nodes have had time to recover.
+   *
+   * @param startedCount the number of final operations that the thread has already started
+   */
+  default Optional<Record> nextFinalOperation(int thread, int startedCount, long nowNanos) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns a thread's next probe, or empty if the thread has no more. Probes are extra operations
+   * that run after all final operations, must succeed, and do not count in the reported figures.
+   *
+   * <p>Every type of operation should occur among the probes or the final operations. The default,
+   * one more random operation, suits a workload with a single type of operation.
+   *
+   * @param startedCount the number of probes that the thread has already started
+   */
+  default Optional<Record> nextProbe(int thread, int startedCount) {
+    return startedCount == 0 ? Optional.of(nextOperation(thread, 0)) : Optional.empty();
+  }
+
+  /** Returns whether a final operation is an extra that Maelstrom's clients do not perform. */
+  default boolean isProbe(Record operation) {
+    return false;
+  }
+
+  /**
+   * Returns the mean time between the invocations of two consecutive final operations of a thread.
+   * The actual times are uniformly distributed.
+   */
+  default Duration finalInterval() {
+    return Duration.ZERO;
+  }
+
+  /**
+   * Returns whether the workload has final operations. If it has none, Maelstrom ends its run at
+   * the time limit without ending the faults.
+   */
+  default boolean hasFinalOperations() {
+    return false;
+  }
+
+  /**
+   * Returns the outcome to record for an operation that failed: by default {@link Outcome#FAIL}
+   * after a definite error, and otherwise {@link Outcome#INFO}. A workload may record every failed
+   * read as {@code FAIL}, because it does not matter whether a read took effect.
+   */
+  default Outcome outcomeOfFailure(Record operation, RpcException failure) {
+    return failure.definite() ? Outcome.FAIL : Outcome.INFO;
+  }
+
+  /**
+   * Returns whether Maelstrom keeps a client open after an operation with an unknown outcome.
+   * Otherwise it closes the client when the thread's next operation begins, and a node must not
+   * reply to that client afterwards.
+   */
+  default boolean reusesClients() {
+    return false;
+  }
+
+  /**
+   * Returns whether a correct node must exchange messages with another server before it can reply
+   * to an operation, as linearizability requires.
+   */
+  default boolean needsRoundTrip() {
+    return false;
+  }
+
+  /**
+   * Returns whether an operation failed with an error that is a normal result, such as a
+   * compare-and-set that found another value. The workload's checker must verify such results.
+   */
+  default boolean isRegularFailure(Operation operation) {
+    return false;
+  }
+
+  /**
+   * Returns a checker for the history of this workload's run so far. The checker may run on another
+   * thread while the run continues, so it must copy any state that the clients go on to modify.
+   */
+  Checker checker();
+
+  /** Creates a fresh workload for each run. */
+  interface Factory {
+    Workload create(WorkloadContext context);
+  }
+}

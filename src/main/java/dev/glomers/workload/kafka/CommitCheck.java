@@ -1,0 +1,143 @@
+package dev.glomers.workload.kafka;
+
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.Findings;
+import dev.glomers.workload.kafka.KafkaHistory.KnownOffset;
+import dev.glomers.workload.kafka.KafkaWorkload.ListCommitted;
+import dev.glomers.workload.kafka.KafkaWorkload.Poll;
+import dev.glomers.workload.kafka.OffsetListing.Bounds;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the committed offsets that nodes list against the commits and polls of the clients.
+ * Maelstrom's clients request these offsets and ignore the reply, so Maelstrom finds none of these
+ * anomalies. {@link KafkaChecker} defines them.
+ */
+final class CommitCheck {
+  /** A committed offset of a key. */
+  private record Commit(int key, long offset) {}
+
+  private final KafkaHistory history;
+  private final Findings findings;
+
+  /** The result of {@link #indexConfirmations}, or null until an anomaly needs it. */
+  private @Nullable Map<Commit, List<Operation>> confirmations;
+
+  CommitCheck(KafkaHistory history, Findings findings) {
+    this.history = history;
+    this.findings = findings;
+  }
+
+  /**
+   * Runs the checks.
+   *
+   * @param requiredAtEnd for each key, the committed offset that every node must have reached when
+   *     the final operations begin
+   */
+  void run(Map<Integer, Long> requiredAtEnd) {
+    List<Operation> listings = history.offsetListings();
+    List<Operation> listingsByArrival =
+        listings.stream().sorted(Comparator.comparingInt(Operation::completion)).toList();
+    listingsByArrival.forEach(this::checkBounds);
+    for (Operation operation : listings) {
+      // An assignment lists offsets too, but only the final operations use ListCommitted.
+      if (operation.request() instanceof ListCommitted) {
+        checkNoCommitLost(operation, requiredAtEnd);
+      }
+    }
+    listingsByArrival.forEach(this::checkNoMessageSkipped);
+  }
+
+  private void checkBounds(Operation operation) {
+    OffsetListing listing = operation.result(OffsetListing.class);
+    for (Bounds bounds : listing.bounds()) {
+      int key = bounds.key();
+      Long listed = listing.offsets().get(key);
+      Long min = bounds.min();
+      Long max = bounds.max();
+      // 0 is always allowed, because a node whose offsets begin at 1 may list 0 for "no commit".
+      // If its offsets begin at 0, checkNoMessageSkipped finds the message that this 0 hides.
+      if (listed != null && listed > (max == null ? 0 : max)) {
+        findings.add("commit-beyond", new KafkaEvidence.CommitBeyond(operation, key, listed, max));
+      } else if (min != null && (listed == null || listed < min)) {
+        Operation earlier =
+            firstToConfirm(key, min, other -> other.node().equals(operation.node()));
+        findings.add(
+            "commit-went-back",
+            new KafkaEvidence.CommitWentBack(operation, key, listed, min, earlier));
+      }
+    }
+  }
+
+  private void checkNoCommitLost(Operation operation, Map<Integer, Long> requiredOffsets) {
+    Map<Integer, Long> offsets = operation.result(OffsetListing.class).offsets();
+    requiredOffsets.forEach(
+        (key, required) -> {
+          Long listed = offsets.get(key);
+          if (listed == null || listed < required) {
+            Operation commit =
+                firstToConfirm(key, required, other -> other.request() instanceof Poll);
+            findings.add(
+                "lost-commit",
+                new KafkaEvidence.LostCommit(operation, key, listed, required, commit));
+          }
+        });
+  }
+
+  private void checkNoMessageSkipped(Operation operation) {
+    OffsetListing listing = operation.result(OffsetListing.class);
+    for (Map.Entry<Integer, Long> committed : listing.offsets().entrySet()) {
+      int key = committed.getKey();
+      long listed = committed.getValue();
+      if (key >= history.logs().size()) {
+        continue; // No client has used this key.
+      }
+      Optional<Observation> skipped =
+          history.log(key).firstUnpolled(listed, listing.pollRepliesBefore());
+      if (skipped.isPresent()) {
+        findings.add(
+            "commit-skip", new KafkaEvidence.CommitSkip(operation, key, listed, skipped.get()));
+      }
+    }
+  }
+
+  /** Returns the eligible operation that was the first to commit or list an offset, if any. */
+  private @Nullable Operation firstToConfirm(
+      int key, long offset, Predicate<Operation> isEligible) {
+    if (confirmations == null) {
+      confirmations = indexConfirmations();
+    }
+    return confirmations.getOrDefault(new Commit(key, offset), List.of()).stream()
+        .filter(isEligible)
+        .min(Comparator.comparingInt(Operation::completion))
+        .orElse(null);
+  }
+
+  /** Maps each committed offset to the polls that committed it and the listings that showed it. */
+  private Map<Commit, List<Operation>> indexConfirmations() {
+    Map<Commit, List<Operation>> index = new HashMap<>();
+    BiConsumer<Commit, Operation> add =
+        (commit, operation) ->
+            index.computeIfAbsent(commit, unused -> new ArrayList<>()).add(operation);
+    for (KnownOffset known : history.knownOffsets()) {
+      if (known.operation().request() instanceof Poll) {
+        add.accept(new Commit(known.key(), known.offset()), known.operation());
+      }
+    }
+    for (Operation listing : history.offsetListings()) {
+      listing
+          .result(OffsetListing.class)
+          .offsets()
+          .forEach((key, offset) -> add.accept(new Commit(key, offset), listing));
+    }
+    return index;
+  }
+}

@@ -1,0 +1,134 @@
+package dev.glomers.workload.listappend;
+
+import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.Checker;
+import dev.glomers.workload.ConsistencyModels;
+import dev.glomers.workload.EndState;
+import dev.glomers.workload.Findings;
+import dev.glomers.workload.transaction.CycleCheck;
+import dev.glomers.workload.transaction.Dependencies;
+import dev.glomers.workload.transaction.DependencyGraph;
+import dev.glomers.workload.transaction.KeyAccess;
+import dev.glomers.workload.transaction.KeyHistory;
+import dev.glomers.workload.transaction.LostUpdateCheck;
+import dev.glomers.workload.transaction.OrderEdges;
+import dev.glomers.workload.transaction.Transaction;
+import dev.glomers.workload.transaction.Transactions;
+import dev.glomers.workload.transaction.Txn;
+import dev.glomers.workload.transaction.Write;
+import java.util.List;
+
+/**
+ * Checks that transactions on lists satisfy the required consistency models. A list shows the order
+ * of its appends, so the longest list that was read from a key gives the key's version order.
+ *
+ * <p>The checker finds these anomalies, and reports those that the models do not allow:
+ *
+ * <ul>
+ *   <li>{@code internal}: a read contradicts an earlier read or append of its own transaction.
+ *   <li>{@code future-read}: a read contains an element that its own transaction appends later.
+ *   <li>{@code never-written}: a read contains an element that no transaction appended.
+ *   <li>{@code duplicate-elements}: a read contains an element twice.
+ *   <li>{@code incompatible-order}: a read is not a prefix of the longest read of the same key.
+ *   <li>{@code G1a} (aborted read): a read contains an element that an aborted transaction
+ *       appended.
+ *   <li>{@code G1b} (intermediate read): a read ends between two appends of another transaction.
+ *   <li>{@code dirty-update}: a committed append follows an aborted append in a list.
+ *   <li>{@code lost-update}: two transactions read the same list, and both appended to it.
+ *   <li>{@code lost-append}: a committed append is missing from a read that began after it, and
+ *       from the longest read.
+ *   <li>{@code G0}, {@code G1c}, {@code G-single}, {@code G-nonadjacent}, {@code G2-item}: cycles
+ *       in the dependency graph, as defined in {@link CycleCheck}.
+ * </ul>
+ *
+ * <p>The checks run twice. The first pass covers only the transactions that Maelstrom's clients
+ * would send, and so predicts Maelstrom's verdict. The second pass includes the final reads. An
+ * anomaly that only the second pass finds is marked as one that Maelstrom would miss.
+ *
+ * @see <a href="https://doi.org/10.14778/3430915.3430918">Kingsbury, Alvaro: Elle</a>
+ * @see <a href="https://pmg.csail.mit.edu/papers/adya-phd.pdf">Adya: Weak Consistency</a>
+ */
+final class ListAppendChecker implements Checker {
+  private final ConsistencyModels models;
+
+  ListAppendChecker(ConsistencyModels models) {
+    this.models = models;
+  }
+
+  @Override
+  public Findings check(History history, EndState endState) {
+    List<Operation> operations = history.of(Txn.class).toList();
+    Findings findings = new Findings(this::failsInMaelstrom, models::allows);
+    runChecks(operations.stream().filter(Operation::isOfMaelstrom).toList(), findings);
+
+    Findings beyondMaelstrom = new Findings(unused -> false, models::allows);
+    Transactions transactions = runChecks(operations, beyondMaelstrom);
+    findings.mergeNewKinds(beyondMaelstrom);
+
+    // Elle also searches for the cycles that a weak model allows. That search can time out, and
+    // Elle's result is then "unknown".
+    boolean elleMayTimeOut = !models.forbids("G2-item");
+    if (elleMayTimeOut || !transactions.hasReadDependency()) {
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
+    }
+    findings.addFigure("keys", transactions.keyHistories().size());
+    findings.addFigure("transactions", transactions.committed().size());
+    findings.addFigure("ordered-appends", transactions.orderedWriteCount());
+    return findings;
+  }
+
+  /**
+   * Returns whether an anomaly of this kind makes a Maelstrom test fail. Two kinds do so although
+   * Elle has no such anomaly: Elle crashes on an element that no transaction appended, and it sees
+   * a lost append as a cycle with a real-time edge.
+   */
+  private boolean failsInMaelstrom(String kind) {
+    return models.forbids(kind) || kind.equals("never-written") || kind.equals("lost-append");
+  }
+
+  /** Runs all checks on the given operations, and returns the index that it built of them. */
+  private Transactions runChecks(List<Operation> operations, Findings findings) {
+    List<Transaction> all = Transaction.listOf(operations);
+    ListReads reads = new ListReads(all);
+    Transactions transactions = new Transactions(all, reads::longestList);
+    new ListCheck(transactions, reads, models, findings).check();
+    LostUpdateCheck.check(transactions, findings);
+    new CycleCheck(transactions, buildGraph(transactions), models, findings).check();
+    return transactions;
+  }
+
+  private DependencyGraph buildGraph(Transactions transactions) {
+    Dependencies dependencies =
+        new Dependencies(transactions, models, append -> !append.writer().isAborted());
+    for (Transaction reader : transactions.committed()) {
+      for (KeyAccess access : reader.accesses()) {
+        if (access.isRead()) {
+          dependencies.addRead(reader, access.version());
+        }
+      }
+    }
+    for (Transaction writer : transactions.all()) {
+      for (KeyAccess access : writer.accesses()) {
+        if (access.isWrite()) {
+          int previous = previousElement(transactions.keyHistory(access.key()), access.value());
+          dependencies.addVersionOrder(access.key(), previous, access.value());
+        }
+      }
+    }
+    OrderEdges.addRequired(transactions, dependencies.graph(), models);
+    return dependencies.graph();
+  }
+
+  /**
+   * Returns the element that precedes the given one in the version order, or {@link
+   * KeyAccess#NO_VALUE} if there is none. An element that is missing from the longest read can only
+   * have been appended after all elements of that read.
+   */
+  private static int previousElement(KeyHistory history, int element) {
+    List<Write> order = history.versionOrder();
+    int position = history.isOrdered(element) ? history.positionOf(element) : order.size();
+    return position == 0 ? KeyAccess.NO_VALUE : order.get(position - 1).value();
+  }
+}

@@ -1,0 +1,165 @@
+package dev.glomers.workload.rwregister;
+
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.EndState;
+import dev.glomers.workload.Findings;
+import dev.glomers.workload.rwregister.RegisterEvidence.Diverged;
+import dev.glomers.workload.rwregister.RegisterEvidence.LostWrite;
+import dev.glomers.workload.transaction.Dependencies;
+import dev.glomers.workload.transaction.KeyAccess;
+import dev.glomers.workload.transaction.KeyValue;
+import dev.glomers.workload.transaction.Read;
+import dev.glomers.workload.transaction.Transaction;
+import dev.glomers.workload.transaction.Transactions;
+import dev.glomers.workload.transaction.Write;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the final reads, which clients make after the faults have ended and the nodes have had
+ * time to converge. All final reads of a key must return its newest version. The check finds:
+ *
+ * <ul>
+ *   <li>{@code diverged}: two final reads of a key return different values.
+ *   <li>{@code lost-write}: the final reads agree on a version that is known to be older than a
+ *       write which had to survive.
+ * </ul>
+ *
+ * <p>Otherwise the final value must be newer than the key's other surviving writes. The check adds
+ * that order to the dependency graph as ww edges, where a contradiction shows as a cycle.
+ */
+final class FinalReadCheck {
+  private final Transactions transactions;
+  private final Dependencies dependencies;
+  private final CausalCheck causalCheck;
+  private final EndState endState;
+  private final Findings findings;
+
+  private final boolean anyNodeKilled;
+
+  /**
+   * The versions that were read at a node which did not lose its state afterward. The set stays
+   * empty if no node was killed, because then no write can have been lost in a kill.
+   */
+  private final Set<KeyValue> versionsAtSurvivors = new HashSet<>();
+
+  /** Maps each key to the first final read that returned each distinct value. */
+  private final SortedMap<Integer, Map<Integer, Read>> finalReadsByKey = new TreeMap<>();
+
+  FinalReadCheck(
+      Transactions transactions,
+      Dependencies dependencies,
+      CausalCheck causalCheck,
+      EndState endState,
+      Findings findings) {
+    this.transactions = transactions;
+    this.dependencies = dependencies;
+    this.causalCheck = causalCheck;
+    this.endState = endState;
+    this.findings = findings;
+    this.anyNodeKilled = endState.anyNodeKilled();
+  }
+
+  void check() {
+    for (Transaction reader : transactions.committed()) {
+      if (anyNodeKilled && !endState.lostStateAfter(reader.operation())) {
+        collectVersionsAtSurvivor(reader);
+      }
+      // The last probe of each node writes a key, and its read of that key is no final read.
+      boolean isReadOnly = reader.accesses().stream().allMatch(KeyAccess::isRead);
+      if (reader.operation().isFinal() && isReadOnly) {
+        collectFinalReads(reader);
+      }
+    }
+    for (Map<Integer, Read> readsByValue : finalReadsByKey.values()) {
+      List<Read> reads = List.copyOf(readsByValue.values());
+      if (reads.size() > 1) {
+        reportDivergence(reads.get(0), reads.get(1));
+      } else {
+        checkIsNewest(reads.get(0));
+      }
+    }
+  }
+
+  private void collectVersionsAtSurvivor(Transaction reader) {
+    for (KeyAccess access : reader.accesses()) {
+      if (access.isRead()) {
+        versionsAtSurvivors.add(access.version());
+      }
+    }
+  }
+
+  private void collectFinalReads(Transaction reader) {
+    for (KeyAccess access : reader.accesses()) {
+      if (access.isRead()) {
+        finalReadsByKey
+            .computeIfAbsent(access.key(), unused -> new LinkedHashMap<>())
+            .putIfAbsent(access.value(), new Read(reader.operation(), access));
+      }
+    }
+  }
+
+  private void reportDivergence(Read first, Read second) {
+    boolean isFirstBehind = seemsOlder(first, second);
+    Read behind = isFirstBehind ? first : second;
+    Read ahead = isFirstBehind ? second : first;
+    findings.add("diverged", new Diverged(behind, ahead, writerOf(ahead), writerOf(behind)));
+  }
+
+  /**
+   * Returns whether one read returned an older version than another. Where that is unknown, the
+   * version whose transaction began earlier counts as the older one.
+   */
+  private boolean seemsOlder(Read read, Read other) {
+    Write write = writeOf(read);
+    Write otherWrite = writeOf(other);
+    if (write == null || otherWrite == null) {
+      return write == null;
+    }
+    return causalCheck.isOlder(write.value(), otherWrite)
+        || (!causalCheck.isOlder(otherWrite.value(), write)
+            && write.writer().id() < otherWrite.writer().id());
+  }
+
+  private @Nullable Write writeOf(Read read) {
+    return transactions.writeOf(read.key(), read.access().value());
+  }
+
+  private @Nullable Operation writerOf(Read read) {
+    Write write = writeOf(read);
+    return write == null ? null : write.writer().operation();
+  }
+
+  private void checkIsNewest(Read finalRead) {
+    int key = finalRead.key();
+    int finalValue = finalRead.access().value();
+    for (Write write : transactions.keyHistory(key).writes()) {
+      if (write.value() == finalValue || !mustSurvive(write)) {
+        continue;
+      }
+      if (causalCheck.isOlder(finalValue, write)) {
+        findings.add(
+            "lost-write", new LostWrite(write.writer().operation(), write.value(), finalRead));
+      } else {
+        dependencies.addWriteOrder(key, write.value(), finalValue);
+      }
+    }
+  }
+
+  /** Returns whether the final reads must return the value of this write or a newer one. */
+  private boolean mustSurvive(Write write) {
+    Operation writer = write.writer().operation();
+    boolean nodeHasRecovered = endState.allNodesRecovered() || endState.isAtCoreNode(writer);
+    boolean outlivedKills =
+        !anyNodeKilled
+            || !endState.lostStateAfter(writer)
+            || versionsAtSurvivors.contains(new KeyValue(write.key(), write.value()));
+    return write.isInstalled() && nodeHasRecovered && outlivedKills;
+  }
+}

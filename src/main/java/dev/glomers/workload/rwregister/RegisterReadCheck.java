@@ -1,0 +1,50 @@
+package dev.glomers.workload.rwregister;
+
+import dev.glomers.workload.Findings;
+import dev.glomers.workload.rwregister.RegisterEvidence.InternalRead;
+import dev.glomers.workload.transaction.KeyAccess;
+import dev.glomers.workload.transaction.Read;
+import dev.glomers.workload.transaction.Transaction;
+import dev.glomers.workload.transaction.Transactions;
+import dev.glomers.workload.transaction.WriterCheck;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Checks each read of a register on its own, without a dependency graph. Besides the anomalies of
+ * {@link WriterCheck}, it finds {@code internal}: a read returns a different value than its own
+ * transaction last read from or wrote to that key.
+ */
+final class RegisterReadCheck {
+  private RegisterReadCheck() {}
+
+  /** Checks all reads of the given committed transactions. */
+  static void check(Transactions transactions, List<Transaction> readers, Findings findings) {
+    for (Transaction reader : readers) {
+      for (int i = 0; i < reader.accesses().size(); i++) {
+        if (reader.accesses().get(i).isRead()) {
+          checkRead(transactions, reader, i, findings);
+        }
+      }
+    }
+  }
+
+  private static void checkRead(
+      Transactions transactions, Transaction reader, int index, Findings findings) {
+    KeyAccess read = reader.accesses().get(index);
+    Optional<KeyAccess> previous = reader.txn().previousAccess(index);
+    if (previous.isPresent()) {
+      if (previous.get().value() == read.value()) {
+        // The value is the transaction's own, or was checked when the transaction first read it.
+        return;
+      }
+      // Elle misses this anomaly if the earlier read returned null.
+      boolean missedByElle = previous.get().values().isEmpty();
+      findings.add(
+          "internal",
+          missedByElle,
+          new InternalRead(new Read(reader.operation(), read), previous.get()));
+    }
+    WriterCheck.check(transactions, reader, index, findings);
+  }
+}

@@ -1,0 +1,63 @@
+package dev.glomers.workload.rwregister;
+
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.EndState;
+import dev.glomers.workload.transaction.DependencyGraph;
+import dev.glomers.workload.transaction.Edge;
+import dev.glomers.workload.transaction.Transaction;
+import dev.glomers.workload.transaction.Transactions;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The division of a history into sessions. A session is the sequence of transactions that one
+ * client sends. If the client's node is killed and has no disk, the node forgets the client's
+ * earlier transactions, so a new session begins.
+ */
+final class Sessions {
+  /** The session of each transaction, indexed by transaction id. Sessions are numbered from 0. */
+  private final int[] sessionByTransaction;
+
+  private final int count;
+
+  /**
+   * The identity of a session.
+   *
+   * @param stateLosses how often the client's node had lost its state before the session began
+   */
+  private record SessionKey(int process, int stateLosses) {}
+
+  Sessions(Transactions transactions, EndState endState) {
+    this.sessionByTransaction = new int[transactions.all().size()];
+    Map<SessionKey, Integer> numbers = new HashMap<>();
+    boolean anyNodeKilled = endState.anyNodeKilled();
+    for (Transaction transaction : transactions.all()) {
+      Operation operation = transaction.operation();
+      int stateLosses = anyNodeKilled ? endState.stateLossesBefore(operation) : 0;
+      SessionKey key = new SessionKey(operation.process(), stateLosses);
+      sessionByTransaction[transaction.id()] =
+          numbers.computeIfAbsent(key, unused -> numbers.size());
+    }
+    this.count = numbers.size();
+  }
+
+  int count() {
+    return count;
+  }
+
+  /** Returns the number of a transaction's session, from 0 to {@code count() - 1}. */
+  int sessionOf(Transaction transaction) {
+    return sessionByTransaction[transaction.id()];
+  }
+
+  /** Adds an edge from each transaction, committed or not, to the next one of its session. */
+  void addEdgesTo(DependencyGraph graph) {
+    Map<Integer, Integer> latestBySession = new HashMap<>();
+    for (int id = 0; id < sessionByTransaction.length; id++) {
+      Integer previous = latestBySession.put(sessionByTransaction[id], id);
+      if (previous != null) {
+        graph.add(new Edge(previous, id, Edge.Type.SESSION, Edge.NO_KEY));
+      }
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package dev.glomers.workload.set;
+
+import static dev.glomers.workload.set.SetHistory.difference;
+import static dev.glomers.workload.set.SetHistory.elementsOf;
+import static dev.glomers.workload.set.SetHistory.intersection;
+
+import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.workload.Latency;
+import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.Checker;
+import dev.glomers.workload.EndState;
+import dev.glomers.workload.Findings;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that the nodes behave like an eventually consistent grow-only set. This is Jepsen's
+ * set-full analysis, with some additional checks.
+ *
+ * <p>An element is <i>known</i> once its add is acknowledged or a read returns it. Of the reads
+ * that completed after the add began, consider the read that began last. If that read returned the
+ * element, the element is <i>stable</i>. Its latency runs from when it became known to the start of
+ * the last read that lacked it.
+ *
+ * <p>Two anomalies are checked only if the faults have ended and the nodes had time to converge:
+ *
+ * <ul>
+ *   <li>{@code lost}: the last read lacks an element that was known before that read began.
+ *   <li>{@code missing}: a known element is not lost, but one of the final reads lacks it.
+ *       Maelstrom starts its final reads in random order, and reports such an element as {@code
+ *       lost} whenever that read happens to come last.
+ * </ul>
+ *
+ * <p>The other anomalies are checked in every run, and Maelstrom does not look for them:
+ *
+ * <ul>
+ *   <li>{@code phantom}: a read returns a value that no client had begun to add.
+ *   <li>{@code duplicate}: a read returns the same element twice.
+ *   <li>{@code refused}: a read returns an element whose add failed with a definite error.
+ *   <li>{@code went-back}: a read lacks an element that the same client's previous read returned,
+ *       although the node was not killed in between.
+ * </ul>
+ *
+ * @see <a
+ *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/checker.clj">Jepsen's
+ *     checker</a>
+ */
+final class SetChecker implements Checker {
+  private final Findings findings = new Findings(Set.of("lost", "missing"));
+
+  @Override
+  public Findings check(History rawHistory, EndState endState) {
+    SetHistory history = new SetHistory(rawHistory);
+    // If the faults ended for only some nodes, those nodes need not know what the others know.
+    List<ElementHistory> elements =
+        history.elementHistories(
+            operation -> endState.isAtCoreNode(operation) || !endState.expectsConvergence());
+    if (endState.expectsConvergence()) {
+      checkConvergence(elements, history.reads().stream().filter(Operation::isFinal).toList());
+    }
+    BitSet refusedElements = history.refusedElements();
+    for (Operation read : history.reads()) {
+      checkReturnedValues(read, history, refusedElements);
+    }
+    checkMonotonicReads(history, endState);
+    addFigures(elements);
+    predictMaelstromVerdict(elements, history.reads());
+    return findings;
+  }
+
+  /** Finds {@code lost} and {@code missing}. */
+  private void checkConvergence(List<ElementHistory> elements, List<Operation> finalReads) {
+    for (ElementHistory element : elements) {
+      if (element.isLost()) {
+        reportAbsence("lost", element, Objects.requireNonNull(element.lastAbsent()));
+      } else if (element.knownBy() != null) {
+        firstReadWithout(element.element(), finalReads)
+            .ifPresent(read -> reportAbsence("missing", element, read));
+      }
+    }
+  }
+
+  private static Optional<Operation> firstReadWithout(int element, List<Operation> reads) {
+    for (Operation read : reads) {
+      if (!elementsOf(read).get(element)) {
+        return Optional.of(read);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void reportAbsence(String kind, ElementHistory element, Operation read) {
+    Operation knownBy = Objects.requireNonNull(element.knownBy());
+    findings.add(kind, new SetEvidence.Absent(element.element(), element.add(), knownBy, read));
+  }
+
+  /** Finds {@code phantom}, {@code duplicate} and {@code refused} in one read. */
+  private void checkReturnedValues(Operation read, SetHistory history, BitSet refusedElements) {
+    ReadResult result = read.result(ReadResult.class);
+    BitSet phantoms = difference(result.elements(), history.possibleElements(read));
+    if (!phantoms.isEmpty()) {
+      int element = phantoms.nextSetBit(0);
+      Operation laterAdd = history.addOf(element).orElse(null);
+      findings.add("phantom", new SetEvidence.Phantom(element, read, laterAdd));
+    }
+    if (!result.invalidValues().isEmpty()) {
+      findings.add("phantom", new SetEvidence.InvalidValue(result.invalidValues().get(0), read));
+    }
+    Integer duplicate = result.firstDuplicate();
+    if (duplicate != null) {
+      Operation add = history.addOf(duplicate).orElse(null);
+      findings.add("duplicate", new SetEvidence.Duplicate(duplicate, read, add));
+    }
+    BitSet refused = intersection(result.elements(), refusedElements);
+    if (!refused.isEmpty()) {
+      int element = refused.nextSetBit(0);
+      Operation add = history.addOf(element).orElseThrow();
+      findings.add("refused", new SetEvidence.Refused(element, read, add));
+    }
+  }
+
+  /** Finds {@code went-back}, at most once for each client process and element. */
+  private void checkMonotonicReads(SetHistory history, EndState endState) {
+    Map<Integer, Operation> lastReadByProcess = new HashMap<>();
+    Map<Integer, BitSet> reportedByProcess = new HashMap<>();
+    for (Operation read : history.reads()) {
+      Operation previousRead = lastReadByProcess.put(read.process(), read);
+      if (previousRead == null
+          || endState.incarnation(previousRead) != endState.incarnation(read)) {
+        continue;
+      }
+      BitSet reported = reportedByProcess.computeIfAbsent(read.process(), unused -> new BitSet());
+      BitSet vanished = difference(elementsOf(previousRead), elementsOf(read));
+      vanished.andNot(reported);
+      if (!vanished.isEmpty()) {
+        reportVanished(vanished.stream().toArray(), previousRead, read, history);
+        reported.or(vanished);
+      }
+    }
+  }
+
+  private void reportVanished(
+      int[] elements, Operation previousRead, Operation read, SetHistory history) {
+    for (int element : elements) {
+      Operation add = history.addOf(element).orElse(null);
+      findings.add("went-back", new SetEvidence.WentBack(element, add, previousRead, read));
+    }
+  }
+
+  private void addFigures(List<ElementHistory> elements) {
+    List<ElementHistory> stable = elements.stream().filter(ElementHistory::isStable).toList();
+    long stableCount = stable.size();
+    long lostCount = elements.stream().filter(ElementHistory::isLost).count();
+    findings.addFigure("elements", elements.size());
+    findings.addFigure("stable", stableCount);
+    findings.addFigure("lost", lostCount);
+    findings.addFigure("never-read", elements.size() - stableCount - lostCount);
+    findings.setLatency(
+        Latency.of(stable.stream().mapToLong(ElementHistory::latencyNanos).toArray()));
+    stable.stream()
+        .max(Comparator.comparingLong(ElementHistory::latencyNanos))
+        .ifPresent(this::noteSlowest);
+  }
+
+  /** Records the element that took longest to reach all nodes. */
+  private void noteSlowest(ElementHistory slowest) {
+    Operation lastAbsent = slowest.lastAbsent();
+    if (lastAbsent != null) {
+      findings.setSlowestValue(
+          new SetEvidence.Slowest(slowest.element(), slowest.add(), lastAbsent));
+    }
+  }
+
+  private void predictMaelstromVerdict(List<ElementHistory> elements, List<Operation> reads) {
+    if (elements.stream().noneMatch(element -> element.isStable() || element.isLost())) {
+      // Jepsen's result for such a history is "unknown", which does not pass.
+      findings.addPrediction(MaelstromVerdict.objection("no added value is ever read"));
+    }
+    if (reads.stream().noneMatch(read -> read.isFinal() && read.isOfMaelstrom())) {
+      // Maelstrom does not retry a final read, so it would judge by a read from before the
+      // recovery.
+      findings.addPrediction(MaelstromVerdict.UNKNOWN);
+    }
+  }
+}

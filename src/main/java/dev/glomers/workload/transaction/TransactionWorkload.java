@@ -1,0 +1,108 @@
+package dev.glomers.workload.transaction;
+
+import dev.glomers.workload.Client;
+import dev.glomers.workload.Connection;
+import dev.glomers.workload.ConsistencyModels;
+import dev.glomers.workload.KeyPool;
+import dev.glomers.workload.Workload;
+import dev.glomers.workload.WorkloadContext;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The base class of the workloads whose clients send random transactions of reads and writes. By
+ * default a transaction has one to four micro-operations.
+ *
+ * <p>At the end of a run, one client of each node reads all keys. Maelstrom's transactional
+ * workloads have no such final reads, so they are sent as {@linkplain Workload#nextProbe probes}.
+ */
+public abstract class TransactionWorkload implements Workload {
+  /** The maximum number of keys that one transaction reads at the end of a run. */
+  private static final int MAX_KEYS_PER_FINAL_READ = 64;
+
+  /** The source of the keys to access and of the values to write. */
+  protected final KeyPool keys;
+
+  /** The consistency models that the test requires of the transactions. */
+  protected final ConsistencyModels models;
+
+  private final WorkloadContext context;
+  private final Datatype datatype;
+
+  /** How often a probe has tried to write each key. */
+  private final Map<Integer, Integer> closingWriteCounts = new HashMap<>();
+
+  protected TransactionWorkload(WorkloadContext context, Datatype datatype) {
+    this.context = context;
+    this.datatype = datatype;
+    this.keys = new KeyPool(context);
+    this.models = ConsistencyModels.of(context.test().consistencyModels());
+  }
+
+  @Override
+  public final Record nextOperation(int thread, long nowNanos) {
+    int length = 1 + context.random().nextInt(context.test().maxTxnLength());
+    List<KeyAccess> accesses = new ArrayList<>(length);
+    for (int i = 0; i < length; i++) {
+      KeyPool.Access drawn = keys.next();
+      int key = drawn.key();
+      accesses.add(drawn.isWrite() ? KeyAccess.write(key, drawn.value()) : KeyAccess.read(key));
+    }
+    return new Txn(datatype, accesses);
+  }
+
+  /**
+   * Lets the first client of each node read all keys in batches, and then write a new key and read
+   * it back. The write shows whether the node still accepts writes. It comes last, because a write
+   * could trigger the replication of data that the reads would otherwise find missing.
+   */
+  @Override
+  public final Optional<Record> nextProbe(int thread, int probeCount) {
+    int keyCount = keys.usedKeyCount();
+    int batchCount = (keyCount + MAX_KEYS_PER_FINAL_READ - 1) / MAX_KEYS_PER_FINAL_READ;
+    if (thread >= context.nodes().size() || probeCount > batchCount) {
+      return Optional.empty();
+    }
+    if (probeCount == batchCount) {
+      int ownKey = keyCount + thread;
+      // A retry writes another value, because the checkers identify a write by its key and value.
+      int value = closingWriteCounts.merge(ownKey, 1, Integer::sum);
+      return Optional.of(
+          new Txn(datatype, List.of(KeyAccess.write(ownKey, value), KeyAccess.read(ownKey))));
+    }
+    int firstKey = probeCount * MAX_KEYS_PER_FINAL_READ;
+    int endKey = Math.min(firstKey + MAX_KEYS_PER_FINAL_READ, keyCount);
+    List<KeyAccess> reads = IntStream.range(firstKey, endKey).mapToObj(KeyAccess::read).toList();
+    return Optional.of(new Txn(datatype, reads));
+  }
+
+  /** The JSON body of a {@code txn} request. */
+  private record TxnBody(List<List<@Nullable Object>> txn) {}
+
+  @Override
+  public final Client openClient(Connection connection) {
+    return request -> {
+      Txn txn = (Txn) request;
+      return connection
+          .call(new TxnBody(txn.toJsonArrays()), "txn_ok", reply -> TxnOk.parse(txn, reply))
+          .thenApply(
+              result -> {
+                onCommit(connection, result);
+                return result;
+              });
+    };
+  }
+
+  /** Called when a client receives a {@code txn_ok}, before the simulation takes another step. */
+  protected void onCommit(Connection connection, TxnOk result) {}
+
+  @Override
+  public final boolean reusesClients() {
+    return true;
+  }
+}

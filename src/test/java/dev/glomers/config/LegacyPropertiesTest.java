@@ -1,0 +1,137 @@
+package dev.glomers.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.glomers.gossip.GossipConfig;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.simulation.Simulation;
+import io.smallrye.config.EnvConfigSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class LegacyPropertiesTest {
+  @TempDir Path directory;
+
+  /** Returns the configuration file of every part of every earlier release. */
+  static List<Path> releasedPartFiles() throws IOException {
+    try (Stream<Path> files = Files.walk(Path.of("src/test/resources/released"))) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("application-.*\\.properties"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasedPartFiles")
+  void partFileOfAnEarlierReleaseStillSimulatesWithoutAnomalies(Path file) {
+    Part part = new Part("old", sourcesOf(file));
+    OfficialTest test = part.tests().get(0).but().timeLimit(2).rate(20).build();
+    assertThat(Simulation.of(part, test).run(1).anomalies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasedPartFiles")
+  void everyPartOfAnEarlierReleaseStillExistsUnderItsName(Path file) {
+    String name = file.getFileName().toString().replaceAll("^application-|\\.properties$", "");
+    assertThat(Parts.find().names()).contains(name);
+  }
+
+  /**
+   * In each row, the first column is a challenge followed by the properties in its file. The second
+   * column is the expected gossip configuration: topology, durability, acknowledgment mode,
+   * interval in milliseconds, and store delay in milliseconds.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          broadcast broadcast.interval=0ms,                      MESH MEMORY RECEIVED 0 0
+          broadcast broadcast.interval=0.5s,                     STAR MEMORY RECEIVED 500 0
+          broadcast broadcast.interval=1s gossip.interval=2s,    STAR MEMORY RECEIVED 2000 0
+          broadcast broadcast.acknowledge=replicated,            STAR MEMORY REPLICATED 0 0
+          broadcast txn.flush-interval=1s service-timeout=1s,    STAR MEMORY RECEIVED 0 0
+          counter,                                               STAR SEQ_KV STORED 1000 0
+          counter counter.acknowledge=received,                  STAR SEQ_KV RECEIVED 1000 1000
+          counter durability=seq-kv,                             STAR SEQ_KV RECEIVED 0 0
+          counter part.workload=pn-counter,                      STAR MEMORY RECEIVED 0 0
+          kafka kafka.log=LIN_KV kafka.lin-kv.linger=9ms,        STAR LIN_KV STORED 100 9
+          kafka kafka.log=lin-kv kafka.replicated.acks=local,    STAR LIN_KV STORED 100 4
+          kafka kafka.log=replicated kafka.replicated.acks=all,  MESH MEMORY ALL 110 0
+          txn,                                                   STAR MEMORY RECEIVED 200 0
+          txn txn.flush-interval=50ms,                           STAR MEMORY RECEIVED 50 0
+          """)
+  void deprecatedPropertiesTranslateToEquivalentGossipSettings(String settings, String expected)
+      throws IOException {
+    assertThat(describeGossipConfig(part(settings, Map.of()))).isEqualTo(expected);
+  }
+
+  @Test
+  void deprecatedEnvironmentVariableOverridesTheFileAndIsListedUnderItsCurrentName()
+      throws IOException {
+    Part part = part("txn gossip.interval=1s", Map.of("GLOMERS_TXN_FLUSH_INTERVAL", "7ms"));
+    assertThat(part.overridden()).isEqualTo(Map.of("glomers.gossip.interval", "7ms"));
+  }
+
+  @Test
+  void environmentVariableOverridesADeprecatedPropertyInAFile() throws IOException {
+    Part part = part("kafka kafka.log=lin-kv", Map.of("GLOMERS_DURABILITY", "disk"));
+    assertThat(describeGossipConfig(part)).contains("DISK");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "kafka.log=paper, 'kafka.log: no such value: paper (allowed: memory, replicated, lin-kv)'",
+    "kafka.lgo=memory, kafka.lgo"
+  })
+  void invalidValueOrMisspelledNameOfADeprecatedPropertyIsReported(
+      String property, String message) {
+    assertThatThrownBy(() -> describeGossipConfig(part("kafka " + property, Map.of())))
+        .hasMessageContaining(message);
+  }
+
+  /**
+   * Creates a part from a temporary configuration file and the given environment variables.
+   *
+   * @param settings the name of a challenge, followed by the file's properties as {@code
+   *     name=value} without the prefix {@code glomers.}, all separated by spaces
+   */
+  private Part part(String settings, Map<String, String> variables) throws IOException {
+    String text = (" part.workload=g-counter challenge=" + settings).replace(" ", "\nglomers.");
+    Path file = Files.writeString(directory.resolve("part.properties"), text);
+    List<ConfigSource> sources = sourcesOf(file);
+    sources.add(new EnvConfigSource(variables, EnvConfigSource.ORDINAL));
+    return new Part("old", sources);
+  }
+
+  /** Returns a mutable list of the sources of a part that consists of one file. */
+  private static List<ConfigSource> sourcesOf(Path file) {
+    List<ConfigSource> sources = Parts.find().sourcesOf(null);
+    sources.add(ConfigFile.read(file, 266));
+    return sources;
+  }
+
+  private static String describeGossipConfig(Part part) {
+    GossipConfig config = part.config(GossipConfig.class);
+    return "%s %s %s %d %d"
+        .formatted(
+            config.topology(),
+            config.durability(),
+            config.acknowledge(),
+            config.interval().toMillis(),
+            config.storeDelay().toMillis());
+  }
+}

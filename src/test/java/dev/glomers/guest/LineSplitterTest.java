@@ -1,0 +1,30 @@
+package dev.glomers.guest;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LineSplitterTest {
+  private final LineSplitter splitter = new LineSplitter();
+  private final List<String> lines = new ArrayList<>();
+
+  @Test
+  void linesDoNotDependOnTheDivisionIntoWrites() {
+    for (byte each : "caf\u00e9\n\nend\n".getBytes(UTF_8)) {
+      splitter.add(new byte[] {each, 'x'}, 1, lines::add);
+    }
+    splitter.finish(lines::add);
+    assertThat(lines).containsExactly("caf\u00e9", "", "end");
+  }
+
+  @Test
+  void lineWithoutANewlineWaitsForTheEndOfTheOutput() {
+    splitter.add("a\nb\nrest".getBytes(UTF_8), 8, lines::add);
+    assertThat(splitter.unterminatedLine()).isEqualTo("rest");
+    splitter.finish(lines::add);
+    assertThat(lines).containsExactly("a", "b", "rest");
+  }
+}
