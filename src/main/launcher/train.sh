@@ -19,7 +19,7 @@ run() {
 }
 
 # A simulation loads what commands need, and a hub, and nodes that are cut off
-run "-XX:DumpLoadedClassList=$list.command" dev.glomers.cli.Main simulate 3d-broadcast \
+run "-XX:DumpLoadedClassList=$list.command" dev.glomers.Main simulate 3d-broadcast \
   --node-count 3 --rate 10 --nemesis partition --shrink 0s </dev/null &
 
 # Our own training run. Quarkus's run only starts and stops: with its archive init_ok takes 1.24
@@ -29,7 +29,7 @@ run "-XX:DumpLoadedClassList=$list.command" dev.glomers.cli.Main simulate 3d-bro
 while read -r line; do
   echo "$line"
   sleep 0.5
-done <"$launcher/training.jsonl" | run "-XX:DumpLoadedClassList=$list.node" dev.glomers.cli.Main node 3d-broadcast
+done <"$launcher/training.jsonl" | run "-XX:DumpLoadedClassList=$list.node" dev.glomers.Main node 3d-broadcast
 wait # Whatever its verdict: a broadcast with a bug must be built too
 # Each list numbers its classes
 sed 's/ id: [0-9]*$//' "$list.node" "$list.command" | awk '!/ source: / && !seen[$0]++' >"$list"

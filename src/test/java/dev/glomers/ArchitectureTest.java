@@ -75,7 +75,7 @@ class ArchitectureTest {
           "java.util.random.RandomGenerator.of");
 
   /** The packages of the tester. */
-  private static final List<String> TESTER =
+  static final List<String> TESTER =
       List.of(
           "cli",
           "maelstrom",
@@ -84,17 +84,33 @@ class ArchitectureTest {
           "guest",
           "explanation",
           "limits",
+          "nativeimage",
           "simulation",
           "workload");
 
   /** The packages that a node's process may load. */
   private static final List<String> NODE =
-      List.of("node", "challenge", "gossip", "consensus", "runtime", "protocol", "part", "config");
+      List.of(
+          "node",
+          "challenge",
+          "gossip",
+          "consensus",
+          "runtime",
+          "protocol",
+          "part",
+          "config",
+          "startup",
+          "support");
 
   @ArchTest
-  static void everyPackageBelongsToOneOfTheTwoProducts(JavaClasses classes) {
-    assertThat(classes.stream().map(type -> type.getPackageName().split("[.]", -1)[2]).distinct())
-        .allMatch(name -> TESTER.contains(name) || NODE.contains(name));
+  static void onlyTheEntryPointBelongsToNeitherProduct(JavaClasses classes) {
+    JavaClasses outsideOfBoth =
+        classes
+            .that(resideOutsideOfPackages(withSubpackages(TESTER)))
+            .that(resideOutsideOfPackages(withSubpackages(NODE)));
+    assertThat(outsideOfBoth.stream().map(JavaClass::getName))
+        .filteredOn(name -> !name.endsWith(".package-info"))
+        .containsExactly(Main.class.getName());
   }
 
   @ArchTest

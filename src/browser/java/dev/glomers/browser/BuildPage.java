@@ -39,7 +39,8 @@ public final class BuildPage {
   private static final Path LOCK = Path.of("target/glomers.html.lock");
 
   /** Every build writes this file before it starts this program. */
-  private static final Path VERSION = Path.of("target/classes/dev/glomers/part/version.txt");
+  private static final Path VERSION =
+      Path.of("target/classes/dev/glomers/support/installation/version.txt");
 
   private BuildPage() {}
 

@@ -2,9 +2,12 @@ package dev.glomers.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.config.ClassIndex;
 import dev.glomers.config.RequiredProperties;
 import dev.glomers.output.terminal.Terminal;
+import dev.glomers.output.terminal.TerminalWidth;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.index.ClassIndex;
 import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.context.Dependent;
 import java.io.FileDescriptor;
@@ -22,7 +25,7 @@ import picocli.CommandLine.ScopeType;
 
 /** Runs the commands that picocli dispatches, which are all commands except a valid node. */
 @Dependent
-class CommandApplication implements QuarkusApplication {
+public class CommandApplication implements QuarkusApplication {
   /** The name that picocli gives to a command whose annotation has none. */
   private static final String UNNAMED = "<main class>";
 
@@ -30,6 +33,15 @@ class CommandApplication implements QuarkusApplication {
 
   CommandApplication(CommandLine commands) {
     this.commands = commands;
+  }
+
+  /**
+   * Makes stdout and stderr safe for text from nodes and files, and fits messages to the terminal.
+   * Must be called before Quarkus starts, because its logger captures the streams.
+   */
+  public static void setUpTerminal() {
+    Terminal.installFilter();
+    TerminalWidth.detect();
   }
 
   @Override
@@ -75,7 +87,7 @@ class CommandApplication implements QuarkusApplication {
     try {
       return execute(commands.parseArgs(args));
     } catch (CommandLine.ParameterException e) {
-      System.err.println("glomers: " + ErrorReport.describeUsageError(e));
+      System.err.println("glomers: " + UsageErrors.describe(e));
     } catch (CommandLine.ExecutionException e) {
       ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
     } catch (CommandLine.InitializationException e) {

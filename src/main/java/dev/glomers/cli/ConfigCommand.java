@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.support.error.UserError;
 import io.smallrye.config.ConfigValue;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.glomers.cli;
 
-import dev.glomers.part.BuildVersion;
+import dev.glomers.support.installation.BuildVersion;
 import io.quarkus.picocli.runtime.annotations.TopCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The root picocli command, which lists the subcommands. {@link Main} bypasses it for a node. */
+/** The root picocli command, which lists the subcommands. A node bypasses it. */
 @TopCommand
 @Command(
     name = "glomers",

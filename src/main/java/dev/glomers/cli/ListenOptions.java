@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.output.page.VisualizerServer;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;

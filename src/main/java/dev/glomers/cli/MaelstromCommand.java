@@ -13,6 +13,7 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.ResultRow;
 import dev.glomers.sweep.TestCase;
 import java.io.IOException;

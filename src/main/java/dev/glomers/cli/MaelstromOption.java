@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.maelstrom.Maelstrom;
+import dev.glomers.support.error.UserError;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

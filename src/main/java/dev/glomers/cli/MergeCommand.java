@@ -1,9 +1,10 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.TextFiles;
-import dev.glomers.config.UserError;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.SweepReport;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.TextFiles;
 import dev.glomers.sweep.MergedSweeps;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepLine;

@@ -1,7 +1,7 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.module.ModuleSource;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.SavedFailure;
 import dev.glomers.sweep.SavedModule;
 import java.nio.file.Path;

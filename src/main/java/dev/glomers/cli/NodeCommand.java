@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 
 /**
  * The help text and the usage errors of {@code glomers node}. This class never starts a node: if
- * the arguments are valid, {@link Main} starts the node without picocli.
+ * the arguments are valid, the main method starts the node without picocli.
  */
 @Command(
     name = "node",

@@ -1,8 +1,8 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.TextFiles;
-import dev.glomers.config.UserError;
 import dev.glomers.part.NodeNames;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

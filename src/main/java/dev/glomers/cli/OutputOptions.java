@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
+import dev.glomers.support.error.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

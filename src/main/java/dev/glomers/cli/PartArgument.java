@@ -1,10 +1,10 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.Installation;
-import dev.glomers.config.Spelling;
-import dev.glomers.config.UserError;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.Installation;
+import dev.glomers.support.text.Spelling;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;

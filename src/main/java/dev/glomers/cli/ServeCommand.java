@@ -1,9 +1,10 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.maelstrom.Maelstrom;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.StoreServer;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.error.UserError;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -7,6 +7,7 @@ import dev.glomers.guest.module.UserModule;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.world.StallMonitor;
+import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.SavedFailure;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -13,6 +13,8 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.search.Swarm;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.SavedModule;
 import dev.glomers.sweep.SeedRange;
 import dev.glomers.sweep.StopCondition;

@@ -1,6 +1,5 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.module.ModuleSource;
 import dev.glomers.guest.module.UserModule;
 import dev.glomers.guest.trial.ShrinkableFailure;
@@ -16,7 +15,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Faults;
-import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.TestCase;
 import java.io.IOException;
@@ -66,7 +65,7 @@ final class SimulatorSearch {
     }
     try (UserModule module = new UserModule(source)) {
       return search(module, failure, budget, whyNot);
-    } catch (UserError | WasmException | CannotSimulateException e) {
+    } catch (UserError e) {
       // The exception's own message would recommend the command that is running.
       whyNot.accept("the simulator cannot test this node; glomers simulate --go says why");
       return Optional.empty();

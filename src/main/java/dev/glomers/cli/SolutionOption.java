@@ -1,10 +1,10 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.Spelling;
-import dev.glomers.config.UserError;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
 import dev.glomers.simulation.Wiring;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Spelling;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,6 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.SeedRange;
 import dev.glomers.sweep.Shard;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.module.ModuleSource;
 import dev.glomers.guest.trial.Program;
 import dev.glomers.output.report.TestText;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

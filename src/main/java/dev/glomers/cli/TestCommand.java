@@ -1,6 +1,5 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.guest.go.GoExecutable;
@@ -18,6 +17,8 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.TestCase;
 import io.quarkus.runtime.Quarkus;

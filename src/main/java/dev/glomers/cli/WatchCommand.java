@@ -1,6 +1,5 @@
 package dev.glomers.cli;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.module.ModuleReplay;
 import dev.glomers.guest.module.ModuleSource;
 import dev.glomers.guest.module.UserModule;
@@ -11,6 +10,7 @@ import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.output.page.VisualizerServer;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.SavedFailure;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;

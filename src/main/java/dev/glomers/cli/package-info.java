@@ -1,11 +1,11 @@
 /**
  * The {@code glomers} command line.
  *
- * <p>{@link dev.glomers.cli.Main} is the entry point, and {@code Glomers} lists the subcommands.
- * Each {@code *Command} class is one picocli subcommand; begin with {@code SimulateCommand}. The
- * {@code *Options}, {@code *Option} and {@code *Argument} classes are picocli mixins, which hold
- * only parsed arguments. The state of a running command lives in objects that the command creates,
- * such as {@code SweepRunner} and {@code ProcessTestRunner}.
+ * <p>{@link dev.glomers.cli.CommandApplication} runs a command line, and {@code Glomers} lists the
+ * subcommands. Each {@code *Command} class is one picocli subcommand; begin with {@code
+ * SimulateCommand}. The {@code *Options}, {@code *Option} and {@code *Argument} classes are picocli
+ * mixins, which hold only parsed arguments. The state of a running command lives in objects that
+ * the command creates, such as {@code SweepRunner} and {@code ProcessTestRunner}.
  *
  * <p>{@code HelpPage} lays out {@code --help}, and {@code OptionGroup} assigns each option to a
  * heading there.

@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.text.TextFiles;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;

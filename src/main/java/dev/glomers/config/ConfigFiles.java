@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

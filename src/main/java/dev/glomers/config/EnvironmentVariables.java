@@ -1,5 +1,7 @@
 package dev.glomers.config;
 
+import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.text.Spelling;
 import io.smallrye.config.common.utils.StringUtil;
 import java.io.PrintStream;
 import java.util.Collection;

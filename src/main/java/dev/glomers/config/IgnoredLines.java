@@ -2,6 +2,7 @@ package dev.glomers.config;
 
 import static dev.glomers.config.EnvironmentVariables.toVariableName;
 
+import dev.glomers.support.text.Spelling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.glomers.config;
 
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.TestOption;
+import dev.glomers.support.index.ClassIndex;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import java.util.LinkedHashSet;

@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.index.ApplicationClasses;
 import io.quarkus.runtime.configuration.QuarkusConfigBuilderCustomizer;
 import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.SmallRyeConfig;

@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.installation.Installation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

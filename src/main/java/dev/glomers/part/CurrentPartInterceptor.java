@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Makes {@code ConfigProvider.getConfig()} answer with the values of the {@link CurrentPart}. A
  * simulated node would otherwise see the configuration of the command that simulates it.
  */
-final class CurrentPartInterceptor implements ConfigSourceInterceptor {
+public final class CurrentPartInterceptor implements ConfigSourceInterceptor {
   private static final long serialVersionUID = 1L;
 
   @Override

@@ -1,14 +1,14 @@
 package dev.glomers.part;
 
-import dev.glomers.config.ApplicationClasses;
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.ConfigFiles;
 import dev.glomers.config.EnvironmentVariables;
-import dev.glomers.config.Installation;
 import dev.glomers.config.Profiles;
 import dev.glomers.config.PropertyNames;
 import dev.glomers.config.RequiredProperties;
 import dev.glomers.config.WorkingDirectory;
+import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.nio.file.Files;
@@ -279,7 +279,7 @@ public final class Parts {
   }
 
   /** Returns the sources with which Quarkus is to start now. */
-  static List<ConfigSource> takeSourcesOfStartingProcess() {
+  public static List<ConfigSource> takeSourcesOfStartingProcess() {
     List<ConfigSource> sources = NEXT_START.getAndSet(null);
     if (sources != null) {
       return sources;

@@ -11,10 +11,11 @@
  *
  * <p>A part is a Quarkus configuration profile. {@code ConfigFiles} reads the files, and {@code
  * Profiles} decides which profiles are active. The resulting sources reach a real node through
- * {@link dev.glomers.part.PartConfigCustomizer}, and a simulated node through {@code
+ * {@link dev.glomers.startup.PartConfigCustomizer}, and a simulated node through {@code
  * QuarkusConfigBuilder}.
  *
  * <p>Every node process loads its configuration through this package before it can reply to {@code
- * init}. Code on that path avoids the {@link dev.glomers.config.ClassIndex} and other slow steps.
+ * init}. Code on that path avoids the {@link dev.glomers.support.index.ClassIndex} and other slow
+ * steps.
  */
 package dev.glomers.part;

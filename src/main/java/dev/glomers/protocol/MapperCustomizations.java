@@ -1,7 +1,7 @@
 package dev.glomers.protocol;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.glomers.config.ClassIndex;
+import dev.glomers.support.index.ClassIndex;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.jackson.JacksonMixin;

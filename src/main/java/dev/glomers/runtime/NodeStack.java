@@ -31,6 +31,7 @@ public record NodeStack(List<StackTraceElement> frames) {
           "io.smallrye.",
           "org.jboss.",
           "org.slf4j.",
+          "dev.glomers.Main",
           "dev.glomers.cli.",
           "dev.glomers.node.",
           "dev.glomers.output.",
@@ -38,7 +39,9 @@ public record NodeStack(List<StackTraceElement> frames) {
           "dev.glomers.runtime.",
           "dev.glomers.simulation.logging.",
           "dev.glomers.simulation.network.",
-          "dev.glomers.simulation.world.");
+          "dev.glomers.simulation.world.",
+          "dev.glomers.startup.",
+          "dev.glomers.support.");
 
   /** A thread that waits inside these classes is writing output or a trace, which may be slow. */
   private static final List<String> OUTPUT_CLASSES =

@@ -2,7 +2,7 @@ package dev.glomers.simulation;
 
 import static java.util.Map.entry;
 
-import dev.glomers.config.Spelling;
+import dev.glomers.support.text.Spelling;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.counter.CounterWorkload;
 import dev.glomers.workload.echo.EchoWorkload;

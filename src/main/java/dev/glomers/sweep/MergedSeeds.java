@@ -1,6 +1,6 @@
 package dev.glomers.sweep;
 
-import dev.glomers.config.UserError;
+import dev.glomers.support.error.UserError;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

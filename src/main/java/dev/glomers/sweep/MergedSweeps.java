@@ -1,7 +1,7 @@
 package dev.glomers.sweep;
 
-import dev.glomers.config.UserError;
 import dev.glomers.simulation.Run;
+import dev.glomers.support.error.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.glomers.sweep;
 
-import dev.glomers.config.UserError;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.glomers.config.UserError;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.manual.GeneratedSection;
+import dev.glomers.support.error.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

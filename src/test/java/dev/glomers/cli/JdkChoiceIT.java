@@ -65,7 +65,7 @@ class JdkChoiceIT {
   void shimThatSelectsTheBuildJdkUsesTheClassArchiveFromTheBuild() throws Exception {
     variables.put("SELECTED_JDK", System.getProperty("java.home"));
     variables.put("_JAVA_OPTIONS", "-Xlog:class+load:stderr");
-    assertThat(glomers("node", "1").err()).contains("cli.Main source: shared objects file");
+    assertThat(glomers("node", "1").err()).contains("glomers.Main source: shared objects file");
     assertThat(directory.resolve("cache")).doesNotExist();
   }
 

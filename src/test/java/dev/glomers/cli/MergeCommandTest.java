@@ -4,7 +4,7 @@ import static dev.glomers.cli.InProcess.unwrapped;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.UserError;
+import dev.glomers.support.error.UserError;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;
 import java.io.IOException;

@@ -104,7 +104,7 @@ class PackageIT {
 
     variables.put("_JAVA_OPTIONS", "-Xlog:class+load:stderr");
     Result second = shell.run("", GLOMERS, "node", "1");
-    assertThat(second.err().lines().filter(line -> line.contains("cli.Main source")))
+    assertThat(second.err().lines().filter(line -> line.contains("glomers.Main source")))
         .singleElement()
         .asString()
         .endsWith("shared objects file");

@@ -3,12 +3,12 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.UserError;
 import dev.glomers.output.page.LiveRun;
 import dev.glomers.output.page.Recording;
 import dev.glomers.output.page.VisualizerServer;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Tests;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;

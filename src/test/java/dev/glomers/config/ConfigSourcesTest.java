@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.SmallRyeConfig;

@@ -2,13 +2,13 @@ package dev.glomers.manual;
 
 import static io.smallrye.config.common.utils.StringUtil.skewer;
 
-import dev.glomers.config.ClassIndex;
 import dev.glomers.consensus.Consensus;
 import dev.glomers.consensus.ConsensusConfig;
 import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.GossipConfig;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.support.index.ClassIndex;
 import jakarta.inject.Named;
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static io.smallrye.config.common.utils.StringUtil.skewer;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.config.ClassIndex;
+import dev.glomers.support.index.ClassIndex;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import com.acme.StaticFields;
-import dev.glomers.config.ClassIndex;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -13,6 +12,7 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.support.index.ClassIndex;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.Map;

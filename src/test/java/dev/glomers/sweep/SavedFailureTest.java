@@ -3,8 +3,6 @@ package dev.glomers.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.UserError;
-import dev.glomers.part.BuildVersion;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.Challenge;
@@ -13,6 +11,8 @@ import dev.glomers.runtime.Handlers;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.BuildVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

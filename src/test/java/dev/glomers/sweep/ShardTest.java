@@ -3,7 +3,7 @@ package dev.glomers.sweep;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.UserError;
+import dev.glomers.support.error.UserError;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.stream.Collectors;

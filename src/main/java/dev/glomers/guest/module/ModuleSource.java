@@ -1,12 +1,12 @@
 package dev.glomers.guest.module;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.go.GoCompiler;
 import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.go.GoSourceTree;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.SavedModule;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,5 @@
 package dev.glomers.guest.module;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.NodeJs;
 import dev.glomers.guest.wasm.WasmModule;
@@ -10,6 +9,7 @@ import dev.glomers.output.page.ModuleView;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Faults;
+import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.SavedModule;
 import java.io.IOException;
 import java.util.List;

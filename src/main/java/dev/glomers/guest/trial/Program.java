@@ -1,11 +1,11 @@
 package dev.glomers.guest.trial;
 
-import dev.glomers.config.UserError;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.support.error.UserError;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,11 +2,11 @@ package dev.glomers.output.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.part.BuildVersion;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.fault.Faults;
+import dev.glomers.support.installation.BuildVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.glomers.output.terminal;
 
+import dev.glomers.support.text.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;

@@ -3,6 +3,7 @@ package dev.glomers.output.terminal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.simulation.logging.NodeLog;
+import dev.glomers.support.text.ControlCharacters;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;

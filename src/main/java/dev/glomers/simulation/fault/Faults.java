@@ -2,7 +2,6 @@ package dev.glomers.simulation.fault;
 
 import static java.util.Map.entry;
 
-import dev.glomers.config.Spelling;
 import dev.glomers.part.Figures;
 import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.ActiveFaults.Delay;
@@ -11,6 +10,7 @@ import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
+import dev.glomers.support.text.Spelling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

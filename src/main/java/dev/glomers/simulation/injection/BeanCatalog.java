@@ -1,6 +1,6 @@
 package dev.glomers.simulation.injection;
 
-import dev.glomers.config.ClassIndex;
+import dev.glomers.support.index.ClassIndex;
 import io.quarkus.runtime.Startup;
 import io.smallrye.common.annotation.Identifier;
 import jakarta.decorator.Decorator;
@@ -36,7 +36,8 @@ import java.util.stream.Stream;
 final class BeanCatalog {
   /** The packages whose beans run the process. The simulator has {@link BuiltIn} beans instead. */
   private static final List<String> PROCESS_PACKAGES =
-      List.of("dev.glomers.cli.", "dev.glomers.node.", "dev.glomers.protocol.");
+      List.of(
+          "dev.glomers.cli.", "dev.glomers.node.", "dev.glomers.protocol.", "dev.glomers.startup.");
 
   /** The packages whose classes become beans only through a producer. */
   private static final List<String> LIBRARY_PACKAGES =

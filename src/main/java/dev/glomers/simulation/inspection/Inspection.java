@@ -1,9 +1,9 @@
 package dev.glomers.simulation.inspection;
 
-import dev.glomers.config.ClassIndex;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.simulation.inspection.ReachableCode.MethodAnnotation;
 import dev.glomers.simulation.inspection.ReachableCode.StaticField;
+import dev.glomers.support.index.ClassIndex;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.glomers.simulation.inspection;
 
-import dev.glomers.config.ClassIndex;
+import dev.glomers.support.index.ClassIndex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

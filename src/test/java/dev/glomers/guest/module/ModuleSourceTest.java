@@ -2,7 +2,7 @@ package dev.glomers.guest.module;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.UserError;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

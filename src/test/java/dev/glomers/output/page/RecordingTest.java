@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.output.diagram.SequenceDiagram;
-import dev.glomers.part.BuildVersion;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -14,6 +13,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.support.installation.BuildVersion;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
-package dev.glomers.cli;
+package dev.glomers.startup;
 
-import dev.glomers.config.Installation;
 import dev.glomers.node.StdioNode;
-import dev.glomers.output.terminal.Terminal;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.context.Dependent;
@@ -10,7 +10,7 @@ import java.io.InputStream;
 
 /** Runs this process as one node of a cluster until its input ends. */
 @Dependent
-class NodeApplication implements QuarkusApplication {
+public class NodeApplication implements QuarkusApplication {
   private final StdioNode node;
 
   NodeApplication(StdioNode node) {
@@ -18,7 +18,7 @@ class NodeApplication implements QuarkusApplication {
   }
 
   /** Starts to read the node's input. Must be called before Quarkus starts. */
-  static void startReadingInput() {
+  public static void startReadingInput() {
     if (Installation.isPackaged()) {
       StdioNode.startReadingStdin();
       return;
@@ -26,8 +26,7 @@ class NodeApplication implements QuarkusApplication {
     // Dev mode and tests replace the standard streams. A test cannot write to the new System.in, so
     // its node gets an empty input, and exits once it has created its beans.
     boolean isTest = LaunchMode.current() == LaunchMode.TEST;
-    StdioNode.startReading(
-        isTest ? InputStream.nullInputStream() : System.in, Terminal.unfiltered(System.out));
+    StdioNode.startReading(isTest ? InputStream.nullInputStream() : System.in, System.out);
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.glomers.output.terminal;
+package dev.glomers.support.text;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
  * Writes the characters that a terminal would obey or hide as JSON escapes: a backslash, {@code u}
  * and four digits for each UTF-16 code unit.
  */
-final class ControlCharacters {
+public final class ControlCharacters {
   /**
    * Unicode's control characters, format characters such as the bidirectional overrides, unpaired
    * surrogates, and separators, of which the spaces look like the ordinary space.
@@ -30,7 +30,7 @@ final class ControlCharacters {
   private ControlCharacters() {}
 
   /** Replaces the control and invisible characters in a text, except tabs and line ends. */
-  static String escape(String text) {
+  public static String escape(String text) {
     return HIDDEN
         .matcher(text)
         .replaceAll(match -> Matcher.quoteReplacement(toJsonEscapes(match.group())));

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.support.installation;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,7 +37,7 @@ public record Installation(Path home, Path config) {
       boolean isProjectRoot = Files.exists(directory.resolve("pom.xml"));
       // A project may define all of its parts on the class path, and have no config/.
       boolean hasNoConfig = directory.equals(home.getParent()) && !Files.isDirectory(copyOfConfig);
-      if (Files.isRegularFile(config.resolve(ConfigFiles.SHARED_FILE))
+      if (Files.isRegularFile(config.resolve("application.properties"))
           || (isProjectRoot && (Files.isDirectory(config) || hasNoConfig))) {
         return new Installation(home, config);
       }
@@ -86,7 +86,7 @@ public record Installation(Path home, Path config) {
   }
 
   /** Returns the build's directory of compiled classes and resources, which a package lacks. */
-  Path classes() {
+  public Path classes() {
     return home.resolve("classes");
   }
 

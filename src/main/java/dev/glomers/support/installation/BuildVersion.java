@@ -1,4 +1,4 @@
-package dev.glomers.part;
+package dev.glomers.support.installation;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,4 +1,4 @@
-package dev.glomers.cli;
+package dev.glomers.support.error;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.support.text;
 
 import java.util.Collection;
 import java.util.Locale;

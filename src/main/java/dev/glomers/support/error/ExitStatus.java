@@ -1,7 +1,7 @@
-package dev.glomers.cli;
+package dev.glomers.support.error;
 
 /** The exit statuses of {@code glomers}. Users' scripts rely on the numeric codes. */
-enum ExitStatus {
+public enum ExitStatus {
   /** The command succeeded, and every test passed. */
   OK(0),
 
@@ -20,7 +20,7 @@ enum ExitStatus {
     this.code = code;
   }
 
-  int code() {
+  public int code() {
     return code;
   }
 }

@@ -1,4 +1,4 @@
-package dev.glomers.cli;
+package dev.glomers.support.error;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The usual error is a full heap, and then every allocation may take seconds or fail. The
  * message and the thread for that case are therefore created in advance.
  */
-final class FatalErrors implements Thread.UncaughtExceptionHandler {
+public final class FatalErrors implements Thread.UncaughtExceptionHandler {
   /** How long the shutdown hooks may take to kill child processes and delete temporary files. */
   private static final long SHUTDOWN_TIMEOUT_MILLIS = 2000;
 
@@ -42,7 +42,7 @@ final class FatalErrors implements Thread.UncaughtExceptionHandler {
   private FatalErrors() {}
 
   /** Applies to all threads of the JVM from now on, so tests and dev mode must not call this. */
-  static void install() {
+  public static void install() {
     FatalErrors handler = new FatalErrors();
     try {
       // The first call of a method links it, which needs memory. This rehearsal prints nothing.

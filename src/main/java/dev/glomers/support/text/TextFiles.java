@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.support.text;
 
 import java.io.FileInputStream;
 import java.io.IOException;

@@ -1,27 +1,19 @@
-package dev.glomers.cli;
+package dev.glomers.support.error;
 
-import dev.glomers.config.Spelling;
-import dev.glomers.config.UserError;
-import dev.glomers.guest.wasm.WasmException;
 import dev.glomers.runtime.StorageException;
-import dev.glomers.simulation.world.CannotSimulateException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import picocli.CommandLine;
-import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Explains why a command failed. An error that the user can correct takes one message; any other
  * exception is a bug and gets its full stack trace.
  */
-final class ErrorReport {
+public final class ErrorReport {
   /**
    * Matches a message that begins with the name of a property, environment variable or option. The
    * other packages reject an invalid setting with a plain JDK exception, so this prefix is the only
@@ -38,7 +30,7 @@ final class ErrorReport {
   private ErrorReport() {}
 
   /** Prints the failure on stderr. */
-  static void print(Throwable failure) {
+  public static void print(Throwable failure) {
     userMessage(failure)
         .ifPresentOrElse(
             message -> System.err.println("glomers: " + message.replaceAll("\\s+", " ")),
@@ -46,37 +38,10 @@ final class ErrorReport {
   }
 
   /**
-   * Describes an invalid command line in one sentence, and suggests a correction for a likely typo.
-   */
-  static String describeUsageError(CommandLine.ParameterException failure) {
-    CommandSpec command = failure.getCommandLine().getCommandSpec();
-    String seeHelp = "; see " + command.qualifiedName() + " --help";
-    if (!(failure instanceof CommandLine.UnmatchedArgumentException unmatched)
-        || unmatched.getUnmatched().isEmpty()) {
-      return failure.getMessage() + seeHelp;
-    }
-    String argument = unmatched.getUnmatched().get(0).split("=", 2)[0];
-    boolean isOption = argument.startsWith("-");
-    Set<String> validNames =
-        new TreeSet<>(isOption ? command.optionsMap().keySet() : command.subcommands().keySet());
-    // Never suggest a short option such as -h: any two of them differ by only one character.
-    validNames.removeIf(name -> name.length() == 2);
-    if (validNames.isEmpty()) {
-      return "unexpected argument: " + argument + seeHelp;
-    }
-    String advice =
-        Spelling.closestMatch(argument, validNames)
-            .or(() -> validNames.stream().filter(name -> name.startsWith(argument)).findFirst())
-            .map(name -> "; did you mean " + name + "?")
-            .orElse(seeHelp);
-    return (isOption ? "unknown option: " : "unknown command: ") + argument + advice;
-  }
-
-  /**
    * Returns a message for the user if the failure, or one of its causes, is an error that the user
    * can correct. Returns empty if the failure is a bug.
    */
-  static Optional<String> userMessage(Throwable failure) {
+  public static Optional<String> userMessage(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof ConfigValidationException invalid) {
         return Optional.of(describeProblems(invalid));
@@ -99,8 +64,6 @@ final class ErrorReport {
   private static boolean hasMessageForUsers(Throwable failure) {
     String message = failure.getMessage();
     return failure instanceof UserError
-        || failure instanceof WasmException
-        || failure instanceof CannotSimulateException
         || failure instanceof StorageException
         || failure instanceof ConfigurationException
         || (message != null && NAMES_A_SETTING.matcher(message).matches());

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.support.index;
 
 /**
  * Finds the class loader that can see the whole application. In dev mode and in tests, Quarkus

@@ -1,20 +1,26 @@
-package dev.glomers.cli;
+package dev.glomers;
 
+import dev.glomers.cli.CommandApplication;
 import dev.glomers.config.CommandLineProperties;
-import dev.glomers.config.Installation;
 import dev.glomers.config.RequiredProperties;
-import dev.glomers.config.UserError;
-import dev.glomers.output.terminal.Terminal;
-import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.startup.NodeApplication;
+import dev.glomers.startup.StartOptions;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.error.FatalErrors;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.Installation;
+import dev.glomers.support.text.EscapingStream;
 import io.quarkus.arc.Arc;
 import io.quarkus.runtime.Application;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.QuarkusApplication;
 import io.quarkus.runtime.annotations.QuarkusMain;
-import java.util.ArrayList;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The entry point of {@code glomers}. It starts a node directly, because building picocli's model
  * of the commands would slow down the start of every node. A process is a node if its arguments are
  * {@code node <part>}, or if it has no arguments and {@code quarkus.profile} names a part. All
- * other command lines go through picocli; {@link Glomers} lists the subcommands.
+ * other command lines go through picocli.
  */
 @QuarkusMain
 public final class Main {
@@ -46,16 +52,21 @@ public final class Main {
     if (Installation.isPackaged()) {
       FatalErrors.install();
     }
-    Terminal terminal = Terminal.installFilter();
-    TerminalWidth.readVariable();
+    PrintStream stdout = System.out;
+    PrintStream stderr = System.err;
     try {
-      List<String> arguments = new ArrayList<>(List.of(args));
-      CommandLineProperties.set(ConfigOptions.removeProperties(arguments));
-      Parts.setUserDirectory(ConfigOptions.removeDirectory(arguments));
+      StartOptions options = StartOptions.parse(args);
+      if (options.mayStartNode()) {
+        System.setErr(new PrintStream(new EscapingStream(stderr), true, StandardCharsets.UTF_8));
+      } else {
+        CommandApplication.setUpTerminal();
+      }
+      CommandLineProperties.set(options.properties());
+      Parts.setUserDirectory(options.partsDirectory());
       if (!Installation.isPackaged()) {
         determineLaunchMode();
       }
-      Quarkus.run(selectApplication(Parts.find(), arguments), Main::exit, args);
+      Quarkus.run(selectApplication(Parts.find(), options.otherArguments()), Main::exit, args);
     } catch (ExceptionInInitializerError | RuntimeException failure) {
       if (!Installation.isPackaged()) {
         // Determining the launch mode has created the bean container. Quarkus never started, so it
@@ -65,7 +76,8 @@ public final class Main {
       exit(ExitStatus.ERROR.code(), failure);
     } finally {
       // Dev mode and tests call this method again in the same JVM.
-      terminal.close();
+      System.setOut(stdout);
+      System.setErr(stderr);
       CommandLineProperties.clear();
     }
   }
@@ -113,7 +125,6 @@ public final class Main {
           "no command is given, and quarkus.profile=%s names no part; see glomers parts"
               .formatted(String.join(",", profiles)));
     }
-    TerminalWidth.detect();
     return CommandApplication.class;
   }
 

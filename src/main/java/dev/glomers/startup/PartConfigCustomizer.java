@@ -1,10 +1,14 @@
-package dev.glomers.part;
+package dev.glomers.startup;
 
 import dev.glomers.config.LegacyProperties;
 import dev.glomers.config.PropertyNames;
 import dev.glomers.config.QuarkusConfigBuilder;
 import dev.glomers.config.RequiredProperties;
 import dev.glomers.config.SolutionInterceptor;
+import dev.glomers.part.CurrentPartInterceptor;
+import dev.glomers.part.Part;
+import dev.glomers.part.PartConfig;
+import dev.glomers.part.Parts;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
-package dev.glomers.part;
+package dev.glomers.nativeimage;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
-import dev.glomers.config.ClassIndex;
 import dev.glomers.config.PropertyNames;
+import dev.glomers.support.index.ClassIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;

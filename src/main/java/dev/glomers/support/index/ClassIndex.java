@@ -1,5 +1,6 @@
-package dev.glomers.config;
+package dev.glomers.support.index;
 
+import dev.glomers.support.installation.Installation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClassIndex {
   private static final String BUILT_IN_INDEX = "META-INF/glomers.idx";
   private static final String USER_PROJECT_INDEX = "META-INF/glomers-project.idx";
+  private static final String OWN_CLASS_FILE =
+      ClassIndex.class.getName().replace('.', '/') + ".class";
 
   /** An index, with the loader of its classes. Dev mode replaces that loader at each restart. */
   private record Loaded(ClassLoader loader, IndexView index) {}
@@ -103,7 +106,7 @@ public final class ClassIndex {
   }
 
   /** Returns the index of all classes of the application. */
-  static synchronized IndexView index() {
+  public static synchronized IndexView index() {
     ClassLoader loader = ApplicationClasses.loader();
     if (loaded == null || !loaded.loader().equals(loader)) {
       try {
@@ -117,7 +120,8 @@ public final class ClassIndex {
 
   private static IndexView readIndexes(ClassLoader loader) throws IOException {
     Path classes = Installation.isPackaged() ? null : Installation.find().classes();
-    if (classes != null && Files.exists(classes.resolve("dev/glomers/config/ClassIndex.class"))) {
+    if (classes != null
+        && Files.exists(classes.resolve(OWN_CLASS_FILE))) {
       return indexDirectory(classes, BUILT_IN_INDEX);
     }
     IndexView builtIn =
