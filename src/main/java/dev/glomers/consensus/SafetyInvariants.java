@@ -79,8 +79,6 @@ final class SafetyInvariants implements Observed {
 
   /** Names the states that a thorough simulation should reach, and reports which hold now. */
   private void reportCoveragePoints(Invariants always) {
-    always.reaches("a node is the leader", raft::isLeader);
-    always.reaches("a node is a candidate", raft::isCandidate);
     always.reaches("a follower installed a snapshot", () -> hasInstalledSnapshot);
     always.reaches(
         "a follower deleted conflicting log entries", state::hasDeletedConflictingEntries);

@@ -4,8 +4,6 @@ import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.scheduling.Membership;
-import dev.glomers.runtime.Durability;
-import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -75,13 +73,5 @@ final class ClientAcks {
       case REACHABLE -> stability.commonLength(log, membership.responsiveTargets()) >= end;
       case ALL -> replica.stableLength(log) >= end;
     };
-  }
-
-  /** Declares the coverage point for waiting requests, if this configuration can reach it. */
-  void coveragePoints(Invariants always) {
-    if (config.durability() == Durability.DISK || config.acknowledge() != Acknowledge.RECEIVED) {
-      always.reaches(
-          "a client's request waits for persistence or replication", () -> !waiters.isEmpty());
-    }
   }
 }

@@ -333,8 +333,6 @@ public final class Replication implements Observed {
     replica.checkInvariants(always);
     items.invariants(always);
     membership.checkInvariants(always);
-    repair.coveragePoints(always);
-    clientAcks.coveragePoints(always);
     persister.coveragePoints(always);
   }
 }

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  *   if (isLeader) {
  *     always.settles("the leader of term " + term, self);
  *   }
- *   always.reaches("a node is the leader", () -> isLeader);
+ *   always.reaches("a leader stepped down", () -> wasLeader && !isLeader);
  * }
  * }</pre>
  *

@@ -280,7 +280,6 @@ final class MergedLogs {
       Item append = visibleAppends.get(i);
       always.has(append.key(), append.toEntry());
     }
-    always.reaches("a log entry waits until all nodes hold it", () -> unstableCount > 0);
   }
 
   /** Returns the numbers of visible entries, unstable items and keys, for the visualizer. */

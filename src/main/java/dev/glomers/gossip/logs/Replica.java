@@ -305,9 +305,6 @@ public final class Replica {
    * each log. If the application drops items, only the positions must agree, not the values.
    */
   public void checkInvariants(Invariants always) {
-    if (tracksDurability) {
-      always.reaches("an item or stability notice waits to be persisted", () -> !isAllDurable());
-    }
     always.grows("the number of items and stability notices held", arrivals.size());
     for (; checkedCount < arrivals.size(); checkedCount++) {
       Arrival arrival = arrivals.get(checkedCount);

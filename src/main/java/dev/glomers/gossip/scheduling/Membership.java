@@ -206,6 +206,5 @@ public final class Membership {
       always.reaches("a node other than the first acts as the hub", () -> cluster.index() > 0);
     }
     always.reaches("a node suspects a peer of having failed", this::suspectsAnyPeer);
-    always.reaches("a peer has not acknowledged all items", this::isAnyTargetBehind);
   }
 }

@@ -7,7 +7,6 @@ import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.FailureDetector;
 import dev.glomers.gossip.peers.Peer;
-import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
@@ -296,9 +295,5 @@ public final class Repair {
 
   private boolean isAwaitedByCatchUp(Peer peer) {
     return catchUp != null && !peer.progress().hasAppliedBatch();
-  }
-
-  public void coveragePoints(Invariants always) {
-    always.reaches("a node has received no items since its start", () -> bootstrapping);
   }
 }

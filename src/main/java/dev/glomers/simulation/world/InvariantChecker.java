@@ -97,7 +97,6 @@ public final class InvariantChecker {
 
   void onNodeStarted(String node) {
     incarnations.putIfAbsent(node, new Incarnation(node, true));
-    coverage.onNodeStarted(node);
   }
 
   /** Forgets everything that a killed node has reported, except for the values declared final. */
@@ -105,7 +104,6 @@ public final class InvariantChecker {
     Incarnation killed = incarnation(node);
     incarnations.put(node, new Incarnation(node, false));
     killed.prefixes.forEach((name, prefix) -> truncateToLongestLivePrefix(name, prefix.sequence));
-    coverage.onNodeKilled(node);
   }
 
   private void truncateToLongestLivePrefix(Object name, List<Object> sequence) {
@@ -221,7 +219,7 @@ public final class InvariantChecker {
 
     @Override
     public void reaches(String coveragePoint, BooleanSupplier condition) {
-      coverage.update(incarnation.node, coveragePoint, condition);
+      coverage.update(coveragePoint, condition);
     }
 
     @Override

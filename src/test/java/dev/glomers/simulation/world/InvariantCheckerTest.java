@@ -200,13 +200,7 @@ class InvariantCheckerTest {
         };
     Map<String, Boolean> reached = simulation(nodeInvariants, "kill").marking().run(1).situations();
     assertThat(reached)
-        .containsEntry("it counts", true)
-        .containsEntry("it counts, two nodes at once", true)
-        .containsEntry("it counts, when killed", true)
-        .containsEntry("it is n0", true)
-        .containsEntry("it is n0, two nodes at once", false)
-        .containsEntry("it is nobody", false)
-        .containsEntry("it is nobody, when killed", false);
+        .isEqualTo(Map.of("it counts", true, "it is n0", true, "it is nobody", false));
     assertThat(simulation(nodeInvariants, "kill").run(1).situations()).isEmpty();
   }
 
