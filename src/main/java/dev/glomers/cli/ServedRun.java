@@ -1,7 +1,6 @@
 package dev.glomers.cli;
 
 import dev.glomers.explanation.Explainer;
-import dev.glomers.explanation.Gravity;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.output.page.EventSink;
@@ -10,6 +9,7 @@ import dev.glomers.output.report.TestText;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.search.Shrinker;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +38,8 @@ final class ServedRun {
     // Each further run of a blocked node may wait for seconds, and its anomaly names the line.
     simulated
         .streamTo(sink)
-        .filter(failed -> failed.valid() || !Gravity.gravestOf(failed).kind().equals("blocked"))
+        .filter(
+            failed -> failed.valid() || !CommonAnomalies.BLOCKED.matches(failed.gravestAnomaly()))
         .ifPresent(this::explain);
   }
 

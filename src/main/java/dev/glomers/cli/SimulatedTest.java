@@ -9,6 +9,7 @@ import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
@@ -68,7 +69,7 @@ record SimulatedTest(
       return run;
     }
     return DeterminismCheck.findDivergence(simulation, seed)
-        .map(divergence -> run.with(new Anomaly("indeterminate", divergence, true)))
+        .map(divergence -> run.with(CommonAnomalies.INDETERMINATE.toAnomaly(divergence)))
         .orElse(run);
   }
 
@@ -160,7 +161,7 @@ record SimulatedTest(
       throws IOException {
     String kind = sweep.gravestAnomaly().map(Anomaly::kind).orElse("");
     // A blocked node's anomaly already names the line, and each further run may wait for seconds.
-    if (kind.isEmpty() || (kind.equals("blocked") && saveFile == null)) {
+    if (kind.isEmpty() || (kind.equals(CommonAnomalies.BLOCKED.name()) && saveFile == null)) {
       return Optional.empty();
     }
     long seed = sweep.representativeSeed();

@@ -11,6 +11,9 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.Gravity;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.transaction.Cycle;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,7 +60,7 @@ public final class Explainer {
    */
   public static Optional<Explanation> explain(Run run, Transcript transcript, Figures limits) {
     if (!run.valid()) {
-      return Optional.of(explain(Gravity.gravestOf(run), new RecordedRun(run, transcript)));
+      return Optional.of(explain(run.gravestAnomaly(), new RecordedRun(run, transcript)));
     }
     List<String> exceeded = run.measured().overLimit(limits);
     return exceeded.isEmpty()
@@ -84,7 +87,8 @@ public final class Explainer {
   }
 
   private static Explanation explain(Anomaly anomaly, RecordedRun run) {
-    Focus focus = new Focus(run, Gravity.of(anomaly), anomaly.evidence());
+    AnomalyKind kind = AnomalyKinds.named(anomaly.kind());
+    Focus focus = new Focus(run, kind.gravity(), anomaly.evidence());
     ValuePath path = new ValuePath(focus);
     List<Fact> facts =
         Stream.of(
@@ -110,13 +114,13 @@ public final class Explainer {
         places,
         blocked.isEmpty() && pointsToLocalState(facts) ? lastLogLines(focus) : List.of(),
         citedLines(linesOfViolation(focus), places, rows),
-        Hints.choose(focus, anomaly.kind(), facts, waits));
+        Hints.choose(focus, kind, facts, waits));
   }
 
   private static Headline headlineOf(Anomaly anomaly) {
     Evidence evidence = anomaly.evidence();
     boolean isCause =
-        Gravity.of(anomaly) == Gravity.BROKEN_PROTOCOL
+        AnomalyKinds.gravityOf(anomaly) == Gravity.BROKEN_PROTOCOL
             || evidence instanceof ProtocolViolation.Silenced;
     // The details of other anomalies only repeat their operations, which the rows show.
     boolean needsDetails = isCause || evidence instanceof Cycle || evidence.operations().isEmpty();

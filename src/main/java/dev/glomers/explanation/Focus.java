@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,12 +1,15 @@
 package dev.glomers.explanation;
 
 import dev.glomers.simulation.network.ThreadDump.Activity;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.Gravity;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Chooses the one hint of an explanation. A hint says what usually helps; the run does not prove
- * it. A blocked goroutine supplies the hint before a fact does, and a fact before the anomaly.
+ * it. A blocked goroutine supplies the hint first, then a violation of the protocol, then a fact,
+ * and last the kind of the anomaly.
  */
 final class Hints {
   static final String TOO_MANY_MESSAGES =
@@ -19,11 +22,13 @@ final class Hints {
   private Hints() {}
 
   /** Returns the hint, or an empty text if there is none. */
-  static String choose(Focus focus, String kind, List<Fact> facts, Waits waits) {
+  static String choose(Focus focus, AnomalyKind kind, List<Fact> facts, Waits waits) {
     return forWaits(waits)
         .or(() -> ProtocolHints.forEvidence(focus.evidence(), focus.run()))
+        .or(() -> kind.hint().filter(unused -> kind.gravity() == Gravity.BROKEN_PROTOCOL))
         .or(() -> facts.stream().flatMap(fact -> forFact(fact.kind()).stream()).findFirst())
-        .orElseGet(() -> forAnomaly(focus.gravity(), kind));
+        .or(kind::hint)
+        .orElse(kind.gravity().isAboutData() ? LOCAL_STATE : "");
   }
 
   private static Optional<String> forWaits(Waits waits) {
@@ -90,12 +95,5 @@ final class Hints {
               "The reply came from the node's own copy of the data, so look at how that copy is kept up to date.";
           case UNANSWERED, TRAFFIC -> null;
         });
-  }
-
-  private static String forAnomaly(Gravity gravity, String kind) {
-    if (kind.equals("late-answer")) {
-      return "Reply before the client's timeout, or not at all.";
-    }
-    return gravity.isAboutData() && !kind.equals("invariant") ? LOCAL_STATE : "";
   }
 }

@@ -84,7 +84,7 @@ final class ProtocolHints {
     return Optional.of(hintFor(violation)).filter(hint -> !isStuckInInit && !hint.isEmpty());
   }
 
-  /** Returns the hint, or an empty text if the violation is only a consequence of another one. */
+  /** Returns the hint, or an empty text if the evidence says no more than its kind. */
   private static String hintFor(ProtocolViolation violation) {
     if (violation instanceof ProtocolViolation.Silenced silenced) {
       return hintFor(silenced.violation());
@@ -97,16 +97,12 @@ final class ProtocolHints {
     } else if (violation instanceof ProtocolViolation.UnknownDestination) {
       return "dest must be one of the node_ids from init, which begin at n0, the src of a request,"
           + " or a store such as seq-kv.";
-    } else if (violation instanceof ProtocolViolation.TextAfterMessage) {
-      return "Write a message and its newline in one step, under a lock.";
+
     } else if (violation instanceof ProtocolViolation.SecondReply reply) {
       return reply.requestType().equals("init")
           ? "Reply to init once. Go's library does it for you, so a handler of init must not reply."
           : "Reply to each request once.";
-    } else if (violation instanceof ProtocolViolation.ClosedStdout) {
-      return "Keep stdout open as long as the node runs.";
-    } else if (violation instanceof ProtocolViolation.NotReadingStdin) {
-      return "Keep reading stdin while handlers wait.";
+
     } else if (violation instanceof ProtocolViolation.InitTimedOut timeout) {
       return timeout.unterminatedLine().isEmpty()
           ? "Does the node flush stdout after each line? Does it read stdin line by line, rather"

@@ -1,6 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.Gravity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

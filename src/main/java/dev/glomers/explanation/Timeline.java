@@ -2,6 +2,7 @@ package dev.glomers.explanation;
 
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.Fact.Kind;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

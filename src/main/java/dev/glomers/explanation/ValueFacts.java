@@ -1,6 +1,7 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.Fact.Kind;
+import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

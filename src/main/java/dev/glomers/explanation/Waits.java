@@ -5,6 +5,7 @@ import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import dev.glomers.simulation.network.ThreadDump.Stack;
+import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -18,6 +18,7 @@ import dev.glomers.simulation.world.World;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -128,7 +129,8 @@ final class Clients {
     RandomGenerator currentOperationRandom = () -> operationRandom.nextLong();
     workload =
         Workloads.named(test.workload())
-            .create(new WorkloadContext(world.nodeIds(), test, currentOperationRandom));
+            .factory()
+            .apply(new WorkloadContext(world.nodeIds(), test, currentOperationRandom));
   }
 
   Workload workload() {

@@ -2,6 +2,7 @@ package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
@@ -38,7 +39,7 @@ final class CommonChecks implements Checker {
   private final OfficialTest test;
   private final Workload workload;
   private final OperationStats stats;
-  private final Findings findings = new Findings(Set.of("availability", "never-ok"));
+  private final Findings findings = new Findings();
 
   CommonChecks(OfficialTest test, Workload workload, OperationStats stats) {
     this.test = test;
@@ -72,7 +73,7 @@ final class CommonChecks implements Checker {
     Operation firstFailure =
         failuresAtRunningNodes.stream().min(Comparator.comparing(Operation::isCrash)).orElseThrow();
     findings.add(
-        "availability",
+        CommonAnomalies.AVAILABILITY,
         /* missedByMaelstrom= */ stats.availabilityInMaelstrom() >= test.share(),
         new FailedOperation.LowAvailability(stats.availability(), test.share(), firstFailure));
   }
@@ -90,7 +91,7 @@ final class CommonChecks implements Checker {
     }
     for (Operation failure : stats.failures()) {
       if (failure.isFinal() && !failure.isCrash() && !failure.wasRetried()) {
-        findings.add("unanswered", new FailedOperation.AfterRecovery(failure));
+        findings.add(CommonAnomalies.UNANSWERED, new FailedOperation.AfterRecovery(failure));
       }
     }
   }
@@ -117,7 +118,9 @@ final class CommonChecks implements Checker {
             .filter(failure -> !mayTimeOut || !failure.failedWith(ErrorCode.TIMEOUT))
             .findFirst();
     if (avoidable.isPresent() || probesFailed) {
-      findings.add("never-ok", new FailedOperation.NeverSucceeded(avoidable.orElse(firstFailure)));
+      findings.add(
+          CommonAnomalies.NEVER_OK,
+          new FailedOperation.NeverSucceeded(avoidable.orElse(firstFailure)));
     } else {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.SLOW_NETWORK));
     }

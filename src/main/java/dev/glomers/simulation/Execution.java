@@ -3,6 +3,7 @@ package dev.glomers.simulation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.fault.Nemesis;
 import dev.glomers.simulation.network.Clock;
@@ -22,7 +23,9 @@ import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.simulation.world.World;
+import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Findings;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -121,7 +124,7 @@ final class Execution {
     for (Operation operation : clients.history().operations()) {
       if (operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash()) {
         Evidence evidence = new FailedOperation.InEndlessLoop(operation);
-        throw new Violation(new Anomaly("unanswered", evidence, /* beyondMaelstrom= */ true));
+        throw new Violation(CommonAnomalies.UNANSWERED.toAnomaly(evidence));
       }
     }
   }
@@ -307,7 +310,7 @@ final class Execution {
   private Run checkRunThatEndedEarly(EarlyEnd end, List<Anomaly> fatalAnomalies) {
     clients.abandonPendingOperations();
     Findings workload = checkWorkload(Set.of());
-    workload.removeKinds(Certainty::needsCompleteRun);
+    workload.removeKinds(name -> AnomalyKinds.named(name).certainty() != Certainty.AT_ONCE);
     Run run =
         result(
             messageCounts(),
@@ -335,11 +338,11 @@ final class Execution {
 
   /** A correct node may rely on sequential consistency, and pass on the values that it reads. */
   private boolean mayBeCausedBySeqKv(String anomalyKind) {
-    return anomalyKind.equals("went-back") && servers.hasSeqKvGoneBackInTime();
+    return AnomalyKinds.named(anomalyKind).isExcusedBySeqKv() && servers.hasSeqKvGoneBackInTime();
   }
 
   private static Findings skipped(SkippedCheck check) {
-    Findings findings = new Findings(Set.of());
+    Findings findings = new Findings();
     findings.skip(check);
     return findings;
   }

@@ -7,6 +7,7 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -116,6 +117,15 @@ public record Run(
   /** Returns whether the checkers found no anomaly. */
   public boolean valid() {
     return anomalies.isEmpty();
+  }
+
+  /**
+   * Returns the anomaly by which an invalid run is explained, shrunk, saved and grouped.
+   *
+   * @throws java.util.NoSuchElementException if the run is valid
+   */
+  public Anomaly gravestAnomaly() {
+    return anomalies.stream().sorted(AnomalyKinds.GRAVEST_FIRST).findFirst().orElseThrow();
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.glomers.simulation.fault.Faults;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.Platform;
+import dev.glomers.workload.catalog.Workloads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

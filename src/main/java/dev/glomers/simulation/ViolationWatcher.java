@@ -8,8 +8,11 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.world.ProtocolMonitor;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.Certainty;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
+import dev.glomers.workload.catalog.Workloads;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -97,9 +100,13 @@ final class ViolationWatcher {
         () -> checker.check(history, state).anomalies(),
         anomalies -> {
           nextCheckNanos = clock.nowNanos() + PAUSE_FACTOR * (clock.nowNanos() - startNanos);
-          reportFirstWatched(
-              anomalies.stream().filter(anomaly -> Certainty.isCertain(anomaly, test)).toList());
+          reportFirstWatched(anomalies.stream().filter(this::isCertain).toList());
         });
+  }
+
+  private boolean isCertain(Anomaly anomaly) {
+    AnomalyCatalog catalog = Workloads.named(test.workload()).anomalies();
+    return catalog.find(anomaly.kind()).orElseThrow().isCertain(anomaly, test);
   }
 
   /** Returns a state that requires no convergence, and hides the nodes, which are still running. */

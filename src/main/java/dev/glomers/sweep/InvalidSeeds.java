@@ -1,8 +1,8 @@
 package dev.glomers.sweep;
 
-import dev.glomers.explanation.Gravity;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class InvalidSeeds {
   private final Map<String, Group> groupsByKind = new HashMap<>();
 
   void add(Run invalid) {
-    Anomaly gravest = Gravity.gravestOf(invalid);
+    Anomaly gravest = invalid.gravestAnomaly();
     groupsByKind.merge(
         gravest.kind(), new Group(1, List.of(invalid.seed()), gravest), Group::merge);
   }
@@ -63,7 +63,7 @@ public final class InvalidSeeds {
   List<Group> groups() {
     return groupsByKind.values().stream()
         .sorted(
-            Comparator.comparing(Group::anomaly, Gravity.GRAVEST_FIRST)
+            Comparator.comparing(Group::anomaly, AnomalyKinds.GRAVEST_FIRST)
                 .thenComparingLong(Group::lowestSeed))
         .toList();
   }

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -25,41 +24,37 @@ public final class Findings {
    * The anomalies that share one limit on how many are kept. Anomalies that Maelstrom finds have a
    * group of their own, so that anomalies which it misses cannot use up their limit.
    */
-  private record Group(String kind, boolean beyondMaelstrom) {}
+  private record Group(AnomalyKind kind, boolean beyondMaelstrom) {}
 
-  private final Predicate<String> isCheckedByMaelstrom;
-  private final Predicate<String> isAllowed;
+  private final Predicate<AnomalyKind> isCheckedByMaelstrom;
+  private final Predicate<AnomalyKind> isAllowed;
   private final List<Anomaly> anomalies = new ArrayList<>();
   private final List<SkippedCheck> skippedChecks = new ArrayList<>();
   private final Map<String, Number> figures = new LinkedHashMap<>();
-  private final Map<String, Integer> countByKind = new LinkedHashMap<>();
+  private final Map<AnomalyKind, Integer> countByKind = new LinkedHashMap<>();
   private final Map<Group, Integer> countByGroup = new HashMap<>();
   private Optional<Latency> latency = Optional.empty();
   private Optional<Evidence> slowestValue = Optional.empty();
   private MaelstromVerdict verdict = MaelstromVerdict.NO_OBJECTION;
 
-  /**
-   * Creates empty findings that report every kind of anomaly.
-   *
-   * @param maelstromKinds the kinds of anomalies that Maelstrom's checker looks for too
-   */
-  public Findings(Set<String> maelstromKinds) {
-    this(maelstromKinds::contains, kind -> false);
+  /** Creates empty findings that report every kind of anomaly. */
+  public Findings() {
+    this(AnomalyKind::isCheckedByMaelstrom, kind -> false);
   }
 
   /**
-   * Creates empty findings that ignore some kinds of anomalies.
+   * Creates empty findings for a checker whose rules depend on the test.
    *
    * @param isCheckedByMaelstrom tests whether Maelstrom's checker looks for a kind too
    * @param isAllowed tests whether a kind is to be ignored, as under a weak consistency model
    */
-  public Findings(Predicate<String> isCheckedByMaelstrom, Predicate<String> isAllowed) {
+  public Findings(Predicate<AnomalyKind> isCheckedByMaelstrom, Predicate<AnomalyKind> isAllowed) {
     this.isCheckedByMaelstrom = isCheckedByMaelstrom;
     this.isAllowed = isAllowed;
   }
 
   /** Adds an anomaly that Maelstrom finds too, provided that it looks for this kind. */
-  public void add(String kind, Evidence evidence) {
+  public void add(AnomalyKind kind, Evidence evidence) {
     add(kind, false, evidence);
   }
 
@@ -69,7 +64,7 @@ public final class Findings {
    * @param missedByMaelstrom whether Maelstrom's checker misses this particular anomaly even if it
    *     looks for this kind
    */
-  public void add(String kind, boolean missedByMaelstrom, Evidence evidence) {
+  public void add(AnomalyKind kind, boolean missedByMaelstrom, Evidence evidence) {
     if (isAllowed.test(kind)) {
       return;
     }
@@ -80,7 +75,7 @@ public final class Findings {
     countByKind.merge(kind, 1, Integer::sum);
     int groupCount = countByGroup.merge(new Group(kind, beyondMaelstrom), 1, Integer::sum);
     if (groupCount <= MAX_KEPT_PER_GROUP) {
-      anomalies.add(new Anomaly(kind, evidence, beyondMaelstrom));
+      anomalies.add(new Anomaly(kind.name(), evidence, beyondMaelstrom));
     }
   }
 
@@ -88,7 +83,7 @@ public final class Findings {
    * Makes Maelstrom's verdict unpredictable if Maelstrom looks for this kind of anomaly. It missed
    * the anomaly in this history, but the same bug may show in a run of its own.
    */
-  private void recordMissedByMaelstrom(String kind) {
+  private void recordMissedByMaelstrom(AnomalyKind kind) {
     if (isCheckedByMaelstrom.test(kind)) {
       addPrediction(MaelstromVerdict.UNKNOWN);
     }
@@ -100,7 +95,7 @@ public final class Findings {
    */
   public void mergeNewKinds(Findings stricter) {
     for (Anomaly anomaly : stricter.anomalies) {
-      if (!countByKind.containsKey(anomaly.kind())) {
+      if (countByKind.keySet().stream().noneMatch(kind -> kind.matches(anomaly))) {
         anomalies.add(anomaly);
       }
     }
@@ -109,12 +104,12 @@ public final class Findings {
     figures.putAll(stricter.figures);
   }
 
-  /** Removes the anomalies of some kinds, together with their counts. */
+  /** Removes the anomalies and the figures whose names a predicate selects. */
   public void removeKinds(Predicate<String> isRemoved) {
     anomalies.removeIf(anomaly -> isRemoved.test(anomaly.kind()));
     figures.keySet().removeIf(isRemoved);
-    countByKind.keySet().removeIf(isRemoved);
-    countByGroup.keySet().removeIf(group -> isRemoved.test(group.kind()));
+    countByKind.keySet().removeIf(kind -> isRemoved.test(kind.name()));
+    countByGroup.keySet().removeIf(group -> isRemoved.test(group.kind().name()));
   }
 
   /**
@@ -177,7 +172,7 @@ public final class Findings {
    */
   public Map<String, Number> figures() {
     Map<String, Number> figuresAndCounts = new LinkedHashMap<>(figures);
-    countByKind.forEach(figuresAndCounts::putIfAbsent);
+    countByKind.forEach((kind, count) -> figuresAndCounts.putIfAbsent(kind.name(), count));
     return figuresAndCounts;
   }
 }

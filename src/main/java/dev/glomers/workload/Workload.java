@@ -141,9 +141,4 @@ public interface Workload {
    * thread while the run continues, so it must copy any state that the clients go on to modify.
    */
   Checker checker();
-
-  /** Creates a fresh workload for each run. */
-  interface Factory {
-    Workload create(WorkloadContext context);
-  }
 }

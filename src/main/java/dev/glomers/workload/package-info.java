@@ -7,8 +7,8 @@
  * dev.glomers.workload.Client} turns each operation into requests on a {@link
  * dev.glomers.workload.Connection}, and the replies into a result. The {@link
  * dev.glomers.simulation.workload.History} records each invocation and completion with its time.
- * After the run, a {@link dev.glomers.workload.Checker} searches the history for
- * anomalies, each of which carries its {@link dev.glomers.simulation.workload.Evidence}:
+ * After the run, a {@link dev.glomers.workload.Checker} searches the history for anomalies, each of
+ * which carries its {@link dev.glomers.simulation.workload.Evidence}:
  *
  * <pre>{@code
  * workload -> operation -> client -> connection -> ok | fail | info
@@ -23,10 +23,10 @@
  *
  * <ol>
  *   <li>Implement {@code Workload} and {@code Checker}, and register the workload in {@link
- *       dev.glomers.simulation.Workloads}.
+ *       dev.glomers.workload.catalog.Workloads}.
  *   <li>Keep the checks of safety apart from the checks of convergence. If {@link
- *       dev.glomers.workload.EndState#expectsConvergence} is false, the faults never
- *       ended, and missing values may still arrive.
+ *       dev.glomers.workload.EndState#expectsConvergence} is false, the faults never ended, and
+ *       missing values may still arrive.
  *   <li>For each guarantee, add a test with a node that violates it, to show that the checker
  *       detects the violation.
  * </ol>

@@ -1,5 +1,6 @@
 package dev.glomers.manual;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,13 +9,17 @@ import dev.glomers.simulation.evidence.ProtocolViolation.NotReadingStdin;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.Violation;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.transaction.TransactionAnomalies;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -22,49 +27,82 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Keeps the manual's list of anomalies true. To document a new kind, copy an entry of the page and
- * name the workload in the example's opening fence; {@link HistoryExample} describes the notation.
+ * Generates the manual's page of anomalies from the catalogs, and runs an example of each kind
+ * through the checkers.
  */
 @ResourceLock("child processes")
 class AnomaliesReferenceTest {
   private static final String PAGE = "reference/anomalies.md";
 
   @Test
-  void pageListsEveryKindThatTheCodeCanReport() throws IOException {
-    Set<String> undocumented = new TreeSet<>(ReportableKinds.find());
-    documentedKinds().forEach(undocumented::remove);
-    assertThat(undocumented)
-        .as("kinds that %s lacks; add any that is not a kind to ReportableKinds.OTHER_WORDS", PAGE)
-        .isEmpty();
+  void tablesOfKindsAreUpToDate() throws IOException {
+    String tables =
+        AnomalyKinds.catalogs().stream()
+            .map(AnomaliesReferenceTest::section)
+            .collect(joining("\n"));
+    new GeneratedSection(PAGE, "kinds").assertIsUpToDate(tables);
+  }
+
+  /** Returns a catalog's title and table. Kinds with the same meaning share a row. */
+  private static String section(AnomalyCatalog catalog) {
+    Map<String, List<String>> namesByCells = new LinkedHashMap<>();
+    for (AnomalyKind kind : catalog.kinds()) {
+      String cells = kind.meaning() + " | " + maelstromAnswer(kind);
+      // A shared row stands at the place of its last kind.
+      List<String> names =
+          Objects.requireNonNullElseGet(namesByCells.remove(cells), ArrayList::new);
+      names.add("`" + kind.name() + "`");
+      namesByCells.put(cells, names);
+    }
+    StringBuilder section = new StringBuilder("## " + catalog.title() + "\n\n");
+    section.append("| Kind | Meaning | Maelstrom |\n| --- | --- | --- |\n");
+    namesByCells.forEach(
+        (cells, names) ->
+            section.append("| %s | %s |\n".formatted(String.join(", ", names), cells)));
+    return section.toString();
+  }
+
+  private static String maelstromAnswer(AnomalyKind kind) {
+    if (!kind.isCheckedByMaelstrom()) {
+      return "no";
+    }
+    return kind.maelstromNote().isEmpty() ? "yes" : "yes, " + kind.maelstromNote();
   }
 
   @Test
-  void pageListsNoKindThatTheCodeCannotReport() throws IOException {
-    Set<String> obsolete = new TreeSet<>(documentedKinds());
-    obsolete.removeAll(ReportableKinds.find());
-    assertThat(obsolete).as("kinds in %s that the code does not report", PAGE).isEmpty();
+  void everyKindHasAnExample() throws IOException {
+    Set<AnomalyKind> illustrated =
+        examples().stream().flatMap(example -> example.kinds().stream()).collect(toSet());
+    for (AnomalyCatalog catalog : AnomalyKinds.catalogs()) {
+      assertThat(catalog.kinds())
+          .as(
+              "the kinds that need an example under '## %s' in %s",
+              catalog.title(), AnomalyExample.FILE)
+          .isSubsetOf(illustrated);
+    }
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("entries")
-  void exampleCausesItsAnomalyAndMaelstromChecksItAsThePageSays(AnomalyEntry entry)
+  @MethodSource("examples")
+  void exampleCausesItsAnomalyAndMaelstromChecksItAsDeclared(AnomalyExample example)
       throws IOException {
-    List<Anomaly> anomalies = runExample(entry);
+    AnomalyKind kind = example.shownKind();
+    List<Anomaly> anomalies = runExample(example);
     assertThat(anomalies)
         .extracting(Anomaly::kind)
-        .as("the anomalies of the example for %s", entry)
-        .contains(entry.exampleKind());
+        .as("the anomalies of the example for %s", example)
+        .contains(kind.name());
     assertThat(anomalies)
-        .filteredOn(anomaly -> anomaly.kind().equals(entry.exampleKind()))
+        .filteredOn(kind::matches)
         .extracting(anomaly -> !anomaly.beyondMaelstrom())
-        .as("whether Maelstrom checks %s", entry)
-        .containsOnly(entry.checkedByMaelstrom());
+        .as("whether Maelstrom checks %s", example)
+        .containsOnly(kind.isCheckedByMaelstrom());
   }
 
   @Test
   void tableOfConsistencyModelsIsUpToDate() throws IOException {
     new GeneratedSection(PAGE, "consistency-models")
-        .assertIsUpToDate(ConsistencyModelTable.generate(documentedKinds()));
+        .assertIsUpToDate(ConsistencyModelTable.generate(TransactionAnomalies.ANOMALIES.kinds()));
   }
 
   @Test
@@ -83,20 +121,23 @@ class AnomaliesReferenceTest {
         checks.stream()
             .map(check -> check.description().replaceFirst(":.*", "").replace("1", "N"))
             .collect(toSet());
-    assertThat(Pattern.compile("(?m)^- \\*\\*(.+?)\\*\\*:").matcher(readPage()).results())
+    assertThat(
+            Pattern.compile("(?m)^- \\*\\*(.+?)\\*\\*:")
+                .matcher(GeneratedSection.readPage(PAGE))
+                .results())
         .extracting(item -> item.group(1))
         .as("the list 'Not checked' in %s", PAGE)
         .containsExactlyInAnyOrderElementsOf(names);
   }
 
-  private static List<Anomaly> runExample(AnomalyEntry entry) throws IOException {
-    return switch (entry.exampleType()) {
-      case "process" -> ProcessExample.run("echo", entry.example());
-      case "process broadcast" -> ProcessExample.run("broadcast", entry.example());
-      case "node" -> NodeExample.run(entry.example());
-      case "handler" -> HandlerExample.run(entry.example());
-      case "report" -> List.of(deafNodeWithReport(entry.example()));
-      default -> HistoryExample.run(entry.exampleType(), entry.example());
+  private static List<Anomaly> runExample(AnomalyExample example) throws IOException {
+    return switch (example.type()) {
+      case "process" -> ProcessExample.run("echo", example.lines());
+      case "process broadcast" -> ProcessExample.run("broadcast", example.lines());
+      case "node" -> NodeExample.run(example.lines());
+      case "handler" -> HandlerExample.run(example.lines());
+      case "report" -> List.of(deafNodeWithReport(example.lines()));
+      default -> HistoryExample.run(example.type(), example.lines());
     };
   }
 
@@ -107,15 +148,7 @@ class AnomaliesReferenceTest {
     return anomaly;
   }
 
-  private static List<String> documentedKinds() throws IOException {
-    return entries().stream().flatMap(entry -> entry.kinds().stream()).distinct().toList();
-  }
-
-  static List<AnomalyEntry> entries() throws IOException {
-    return AnomalyEntry.allOf(readPage());
-  }
-
-  private static String readPage() throws IOException {
-    return Files.readString(Path.of("src/docs", PAGE)).replace("\r\n", "\n");
+  static List<AnomalyExample> examples() throws IOException {
+    return AnomalyExample.all();
   }
 }

@@ -3,7 +3,8 @@ package dev.glomers.manual;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.catchIllegalArgumentException;
 
-import dev.glomers.workload.ConsistencyModels;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.transaction.ConsistencyModels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,11 +20,12 @@ final class ConsistencyModelTable {
   private record Row(List<String> models, List<String> forbiddenKinds) {}
 
   /** Returns the table as Markdown. Each row lists its kinds in the order of {@code allKinds}. */
-  static String generate(List<String> allKinds) {
+  static String generate(List<AnomalyKind> allKinds) {
     Map<List<String>, List<String>> modelsByKinds = new LinkedHashMap<>();
     for (String model : modelNames()) {
       ConsistencyModels required = ConsistencyModels.of(List.of(model));
-      List<String> forbidden = allKinds.stream().filter(required::forbids).toList();
+      List<String> forbidden =
+          allKinds.stream().filter(required::forbids).map(AnomalyKind::name).toList();
       modelsByKinds.computeIfAbsent(forbidden, unused -> new ArrayList<>()).add(model);
     }
     StringBuilder table = new StringBuilder("| Model | Forbids |\n| --- | --- |\n");

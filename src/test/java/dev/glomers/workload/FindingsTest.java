@@ -7,21 +7,30 @@ import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.transaction.ConsistencyModels;
+import dev.glomers.workload.transaction.TransactionAnomalies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class FindingsTest {
-  /** Findings for a workload in which Maelstrom looks only for anomalies of the kind "lost". */
-  private final Findings findings = new Findings(Set.of("lost"));
+  private static final AnomalyCatalog ANOMALIES = new AnomalyCatalog("Test");
+  private static final AnomalyKind LOST =
+      ANOMALIES
+          .kind("lost", Gravity.MISSING_DATA, Certainty.AFTER_RECOVERY)
+          .checkedByMaelstrom()
+          .declare();
+  private static final AnomalyKind STALE =
+      ANOMALIES.kind("stale", Gravity.WRONG_DATA, Certainty.AT_ONCE).declare();
+
+  private final Findings findings = new Findings();
 
   @Test
   void findingsKeepTheFirstEightAnomaliesOfEachKindAndCountAll() {
     for (int i = 0; i < 10; i++) {
-      findings.add("lost", text("number " + i));
-      findings.add("stale", text("number " + i));
+      findings.add(LOST, text("number " + i));
+      findings.add(STALE, text("number " + i));
     }
     assertThat(findings.anomalies()).hasSize(16).contains(new Anomaly("lost", "number 7"));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 10, "stale", 10));
@@ -29,8 +38,8 @@ class FindingsTest {
 
   @Test
   void anomalyOfAKindThatMaelstromDoesNotCheckIsLabeledAsSuch() {
-    findings.add("lost", text("first"));
-    findings.add("stale", text("second"));
+    findings.add(LOST, text("first"));
+    findings.add(STALE, text("second"));
     assertThat(findings.anomalies())
         .extracting(Anomaly::toString)
         .containsExactly("lost: first", "stale (Maelstrom does not look for it): second");
@@ -39,19 +48,19 @@ class FindingsTest {
   @Test
   void anomaliesThatMaelstromMissesDoNotDisplaceAnAnomalyThatItFinds() {
     for (int i = 0; i < 10; i++) {
-      findings.add("lost", true, text("missed"));
+      findings.add(LOST, true, text("missed"));
     }
-    findings.add("lost", false, text("found"));
+    findings.add(LOST, false, text("found"));
     assertThat(findings.anomalies()).hasSize(9).contains(new Anomaly("lost", "found"));
     assertThat(findings.figures()).isEqualTo(Map.of("lost", 11));
   }
 
   @Test
   void mergingFindingsCopiesOnlyAnomaliesOfNewKinds() {
-    findings.add("lost", text("first"));
-    Findings stricter = new Findings(Set.of());
-    stricter.add("lost", text("second"));
-    stricter.add("stale", text("second"));
+    findings.add(LOST, text("first"));
+    Findings stricter = new Findings(kind -> false, kind -> false);
+    stricter.add(LOST, text("second"));
+    stricter.add(STALE, text("second"));
     findings.mergeNewKinds(stricter);
     assertThat(findings.anomalies())
         .containsExactly(new Anomaly("lost", "first"), new Anomaly("stale", "second", true));
@@ -63,7 +72,7 @@ class FindingsTest {
     ConsistencyModels models = ConsistencyModels.of(List.of("read-committed"));
     Findings readCommitted = new Findings(models::forbids, models::allows);
     for (String kind : List.of("G1a", "lost-update", "internal", "diverged")) {
-      readCommitted.add(kind, text("first"));
+      readCommitted.add(TransactionAnomalies.ANOMALIES.find(kind).orElseThrow(), text("first"));
     }
     assertThat(readCommitted.anomalies())
         .containsExactly(
@@ -74,7 +83,7 @@ class FindingsTest {
 
   @Test
   void figuresSkippedChecksAndLatencyAreReturnedAsRecorded() {
-    findings.add("lost", text("first"));
+    findings.add(LOST, text("first"));
     findings.skip(SkippedCheck.Simple.RUN_ENDED_EARLY);
     Optional<Latency> latency = Latency.of(new long[] {1});
     findings.setLatency(latency);
@@ -87,16 +96,16 @@ class FindingsTest {
 
   @Test
   void maelstromVerdictIsUnknownIfItMissesAnAnomalyOfAKindThatItChecks() {
-    findings.add("stale", true, text("first"));
+    findings.add(STALE, true, text("first"));
     assertThat(findings.maelstromVerdict().passes()).isTrue();
-    findings.add("lost", true, text("first"));
+    findings.add(LOST, true, text("first"));
     assertThat(findings.maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }
 
   @Test
   void maelstromVerdictIsUnknownIfOnlyAStricterCheckFindsAKindThatItChecks() {
-    Findings stricter = new Findings(Set.of());
-    stricter.add("lost", text("first"));
+    Findings stricter = new Findings(kind -> false, kind -> false);
+    stricter.add(LOST, text("first"));
     findings.mergeNewKinds(stricter);
     assertThat(findings.maelstromVerdict()).isEqualTo(MaelstromVerdict.UNKNOWN);
   }

@@ -2,14 +2,18 @@ package dev.glomers.guest.trial;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.Gravity;
 import dev.glomers.explanation.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.workload.History;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.Certainty;
+import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.set.SetChecker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,22 +62,6 @@ public final class ProcessShrinker {
 
   /** A test with faults is tried with more seeds, because a random fault often has no effect. */
   private static final int SEEDS_WITH_FAULTS = 4;
-
-  /** The kinds of anomalies that only the final operations, after all faults have ended, reveal. */
-  private static final Set<String> KINDS_FOUND_AFTER_RECOVERY =
-      Set.of(
-          "lost",
-          "missing",
-          "lost-add",
-          "wrong-sum",
-          "diverged",
-          "unseen",
-          "unreached",
-          "lost-write",
-          "lost-append",
-          "lost-commit",
-          "unanswered",
-          "late-answer");
 
   /** A run of a smaller test that failed in the same way as the original run. */
   public record Reproduction(OfficialTest test, Run run, Explanation explanation) {}
@@ -142,7 +130,7 @@ public final class ProcessShrinker {
     OfficialTest.Builder test = original.but();
     test.with(
         TestOption.RECOVERY, Math.min(SHORT_RECOVERY_SECONDS, original.get(TestOption.RECOVERY)));
-    if (!KINDS_FOUND_AFTER_RECOVERY.contains(originalExplanation.headline().kind())) {
+    if (!needsRecovery(AnomalyKinds.named(originalExplanation.headline().kind()))) {
       test.with(TestOption.HEAL, "none");
     }
     if (original.workload().equals("kafka") || original.workload().startsWith("txn")) {
@@ -238,7 +226,7 @@ public final class ProcessShrinker {
     History history = failure.run.history().orElseThrow();
     // A history begins with the planned operations in the plan's order, so the indices correspond.
     List<Integer> numbers = List.copyOf(failure.run.plan().orElseThrow().operations());
-    return Gravity.gravestOf(failure.run).evidence().operations().stream()
+    return failure.run.gravestAnomaly().evidence().operations().stream()
         .filter(operation -> !operation.isFinal())
         .map(operation -> history.operations().indexOf(operation))
         .filter(index -> index >= 0 && index < numbers.size())
@@ -322,12 +310,17 @@ public final class ProcessShrinker {
         .map(found -> new Reproduction(candidate.test, run, found));
   }
 
+  /** A late answer needs the recovery too, because it is often sent once a fault has ended. */
+  private static boolean needsRecovery(AnomalyKind kind) {
+    return kind.certainty() == Certainty.AFTER_RECOVERY || kind.equals(CommonAnomalies.LATE_ANSWER);
+  }
+
   /**
    * Treats the anomaly kinds {@code missing} and {@code lost} as equal. Which of the two a checker
    * reports for a value depends only on which node happens to be read last.
    */
   private static String normalizedKind(Explanation explanation) {
     String kind = explanation.headline().kind();
-    return kind.equals("missing") ? "lost" : kind;
+    return kind.equals(SetChecker.MISSING.name()) ? SetChecker.LOST.name() : kind;
   }
 }

@@ -7,6 +7,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import java.io.IOException;
@@ -172,8 +173,7 @@ public final class WorkloadDetector {
           }
         };
     Run run = program.run(test, PROBE_SEED, replyMatcher);
-    boolean nodesStarted =
-        run.anomalies().stream().noneMatch(anomaly -> anomaly.kind().equals("no-init"));
+    boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
     return new Probe(test, unmatched.isEmpty(), nodesStarted);
   }
 }

@@ -4,8 +4,10 @@ import dev.glomers.guest.StdoutLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.workload.Gravity;
+import dev.glomers.workload.catalog.AnomalyKinds;
+import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -31,9 +33,6 @@ final class WasmLimits {
       Pattern.compile(
           "[Nn]ot implemented (on|for) wasip1|Connection refused|unknown time zone"
               + "|executable file not found|failed to spawn thread|not supported on this platform");
-
-  private static final Set<String> FAILED_OPERATION_KINDS =
-      Set.of("availability", "late-answer", "never-ok", "unanswered");
 
   private WasmLimits() {}
 
@@ -113,7 +112,7 @@ final class WasmLimits {
   static void checkProcessIds(String workload, List<Anomaly> anomalies, WasmModule module) {
     boolean hasDuplicateId =
         workload.equals("unique-ids")
-            && anomalies.stream().anyMatch(anomaly -> anomaly.kind().equals("duplicate"));
+            && anomalies.stream().anyMatch(UniqueIdsChecker.DUPLICATE::matches);
     if (hasDuplicateId && module.mayHaveFixedProcessId()) {
       throw new CannotSimulateException(
           "the nodes issued an ID twice, but that may be because os.Getpid returns 3 on every node"
@@ -127,7 +126,8 @@ final class WasmLimits {
    * was not endless. A delay can make an operation fail, but it excuses no wrong data.
    */
   static void checkThrottledLoop(StdoutLine example, List<Anomaly> anomalies) {
-    if (anomalies.stream().allMatch(anomaly -> FAILED_OPERATION_KINDS.contains(anomaly.kind()))) {
+    if (anomalies.stream()
+        .allMatch(anomaly -> AnomalyKinds.gravityOf(anomaly) == Gravity.FAILED_OPERATION)) {
       throw limit(
           ("the nodes were in a message storm: %s repeated this message to %s over and over"
                   + " while a client waited: %s. The simulator delayed the repetitions, and that"

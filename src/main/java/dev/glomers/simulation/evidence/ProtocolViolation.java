@@ -1,8 +1,8 @@
 package dev.glomers.simulation.evidence;
 
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.AnomalyKind;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,8 +17,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** Returns the id of the node that broke the protocol. */
   String node();
 
-  /** Returns the {@linkplain Anomaly#kind kind} of the anomaly that this evidence proves. */
-  String kind();
+  /** Returns the kind of the anomaly that this evidence proves. */
+  AnomalyKind kind();
 
   @Override
   default List<Operation> operations() {
@@ -43,8 +43,8 @@ public sealed interface ProtocolViolation extends Evidence {
   record Exited(String node, int exitStatus, StderrExcerpt stderr, List<SourceLine> sourceLines)
       implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "ended";
+    public AnomalyKind kind() {
+      return CommonAnomalies.ENDED;
     }
 
     @Override
@@ -65,8 +65,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node's process closed its stdout and kept running. */
   record ClosedStdout(String node, List<String> stderr) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "closed-stdout";
+    public AnomalyKind kind() {
+      return CommonAnomalies.CLOSED_STDOUT;
     }
 
     @Override
@@ -84,8 +84,8 @@ public sealed interface ProtocolViolation extends Evidence {
   record NotReadingStdin(String node, long waitingBytes, List<String> stderr)
       implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "deaf";
+    public AnomalyKind kind() {
+      return CommonAnomalies.DEAF;
     }
 
     @Override
@@ -108,8 +108,8 @@ public sealed interface ProtocolViolation extends Evidence {
       String node, long timeoutSeconds, String unterminatedLine, List<String> stderr)
       implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "no-init";
+    public AnomalyKind kind() {
+      return CommonAnomalies.NO_INIT;
     }
 
     @Override
@@ -129,8 +129,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node was {@link Silenced} before it replied to {@code init}. */
   record SilencedBeforeInit(String node) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "no-init";
+    public AnomalyKind kind() {
+      return CommonAnomalies.NO_INIT;
     }
 
     @Override
@@ -143,8 +143,8 @@ public sealed interface ProtocolViolation extends Evidence {
   record SetUpFailed(String node, String requestType, Throwable failure, List<String> stderr)
       implements ProtocolViolation {
     @Override
-    public String kind() {
-      return requestType.equals("init") ? "no-init" : "no-set-up";
+    public AnomalyKind kind() {
+      return requestType.equals("init") ? CommonAnomalies.NO_INIT : CommonAnomalies.NO_SET_UP;
     }
 
     @Override
@@ -167,8 +167,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node wrote a line that is not a message. {@code line} may be only its beginning. */
   record InvalidLine(String node, LineDefect defect, String line) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "not-a-message";
+    public AnomalyKind kind() {
+      return CommonAnomalies.NOT_A_MESSAGE;
     }
 
     @Override
@@ -186,8 +186,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node wrote a message whose {@code src} names no node, client or service. */
   record UnknownSource(String node, String src) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "not-a-message";
+    public AnomalyKind kind() {
+      return CommonAnomalies.NOT_A_MESSAGE;
     }
 
     @Override
@@ -199,8 +199,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node wrote a message whose {@code dest} names no node, client or service. */
   record UnknownDestination(String node, String dest) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "not-a-message";
+    public AnomalyKind kind() {
+      return CommonAnomalies.NOT_A_MESSAGE;
     }
 
     @Override
@@ -212,8 +212,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node wrote more text after a message, on the same line. Maelstrom ignores that text. */
   record TextAfterMessage(String node, String ignoredText) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "ignored-text";
+    public AnomalyKind kind() {
+      return CommonAnomalies.IGNORED_TEXT;
     }
 
     @Override
@@ -226,8 +226,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node replied to a client that had timed out and closed its connection. */
   record LateReply(String node, String client, long timeoutMillis) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "late-answer";
+    public AnomalyKind kind() {
+      return CommonAnomalies.LATE_ANSWER;
     }
 
     @Override
@@ -245,8 +245,8 @@ public sealed interface ProtocolViolation extends Evidence {
   /** The node wrote to a client that had received its reply and closed its connection. */
   record SecondReply(String node, String client, String requestType) implements ProtocolViolation {
     @Override
-    public String kind() {
-      return "late-answer";
+    public AnomalyKind kind() {
+      return CommonAnomalies.LATE_ANSWER;
     }
 
     @Override
@@ -270,8 +270,8 @@ public sealed interface ProtocolViolation extends Evidence {
     }
 
     @Override
-    public String kind() {
-      return "malformed-reply";
+    public AnomalyKind kind() {
+      return CommonAnomalies.MALFORMED_REPLY;
     }
 
     @Override
@@ -301,7 +301,7 @@ public sealed interface ProtocolViolation extends Evidence {
     }
 
     @Override
-    public String kind() {
+    public AnomalyKind kind() {
       return violation.kind();
     }
 

@@ -2,7 +2,6 @@ package dev.glomers.simulation.search;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.Gravity;
 import dev.glomers.explanation.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
@@ -58,7 +57,7 @@ public final class Shrinker {
       return new Failure(
           run.plan().orElseThrow().applyTo(test),
           run,
-          Gravity.gravestOf(run),
+          run.gravestAnomaly(),
           Explainer.explain(run, transcript, Figures.NONE).orElseThrow());
     }
   }
@@ -213,7 +212,7 @@ public final class Shrinker {
     try {
       Transcript transcript = new Transcript();
       Run run = simulation.testing(candidate).run(seed, Trace.all(transcript, messageLimit()));
-      if (run.valid() || !Gravity.gravestOf(run).kind().equals(original.headline().kind())) {
+      if (run.valid() || !run.gravestAnomaly().kind().equals(original.headline().kind())) {
         return Optional.empty();
       }
       return Optional.of(Failure.of(candidate, run, transcript))

@@ -2,8 +2,8 @@ package dev.glomers.simulation.world;
 
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.Node;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Clock;
-import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.InvariantViolation.BrokenInvariant;
 import dev.glomers.simulation.world.InvariantViolation.ConditionFalse;
@@ -230,7 +230,7 @@ public final class InvariantChecker {
     private Violation violation(BrokenInvariant invariant) {
       InvariantViolation evidence =
           new InvariantViolation(incarnation.node, clock.nowNanos(), invariant, event);
-      return new Violation(new Anomaly("invariant", evidence, /* beyondMaelstrom= */ true));
+      return new Violation(CommonAnomalies.INVARIANT.toAnomaly(evidence));
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.glomers.simulation.world;
 
 import dev.glomers.runtime.NodeBug;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
@@ -14,8 +15,8 @@ import java.util.List;
 public record NodeBugEvidence(String node, long timeNanos, NodeBug bug) implements Evidence {
   Anomaly toAnomaly() {
     return switch (bug.kind()) {
-      case BLOCKED -> new Anomaly("blocked", this, /* beyondMaelstrom= */ false);
-      case NOT_A_REPLY -> new Anomaly("not-a-reply", this, /* beyondMaelstrom= */ true);
+      case BLOCKED -> CommonAnomalies.BLOCKED.toAnomaly(this);
+      case NOT_A_REPLY -> CommonAnomalies.NOT_A_REPLY.toAnomaly(this);
     };
   }
 

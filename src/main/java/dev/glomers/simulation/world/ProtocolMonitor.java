@@ -19,11 +19,7 @@ public final class ProtocolMonitor {
   private final Trace trace;
   private final int nodeCount;
 
-  /**
-   * The violations so far. Maelstrom also rejects a malformed reply, but for the other kinds of
-   * violation it at most logs a warning.
-   */
-  private final Findings findings = new Findings(Set.of("malformed-reply"));
+  private final Findings findings = new Findings();
 
   private final Set<String> silencedNodes = new HashSet<>();
   private boolean workloadStarted;

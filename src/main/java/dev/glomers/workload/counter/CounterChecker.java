@@ -1,9 +1,16 @@
 package dev.glomers.workload.counter;
 
+import static dev.glomers.workload.Certainty.AFTER_RECOVERY;
+import static dev.glomers.workload.Certainty.AT_ONCE;
+import static dev.glomers.workload.Gravity.MISSING_DATA;
+import static dev.glomers.workload.Gravity.WRONG_DATA;
+
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
@@ -15,28 +22,56 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Checks the history of a replicated counter against four rules.
+ * Checks the history of a replicated counter. A final read must return the sum of all acknowledged
+ * adds and of any subset of the adds with an unknown outcome; see {@link PossibleSums}.
  *
- * <ol>
- *   <li>A final read returns the sum of all acknowledged adds and of any subset of the adds with an
- *       unknown outcome. A value below every such sum is a {@code lost-add}, and any other wrong
- *       value is a {@code wrong-sum}.
- *   <li>All final reads return the same value ({@code diverged}).
- *   <li>Every read lies between the sum of the negative adds and the sum of the positive adds that
- *       were invoked before the read completed ({@code never-added}).
- *   <li>One client's reads of a grow-only counter never decrease ({@code went-back}).
- * </ol>
- *
- * <p>An add that a node refused with a definite error must not take effect. Maelstrom checks only
- * rule 1, and treats a refused add as an add with an unknown outcome.
+ * <p>An add that a node refused with a definite error must not take effect. Maelstrom treats such
+ * an add as an add with an unknown outcome.
  */
-final class CounterChecker implements Checker {
-  private static final Set<String> MAELSTROM_KINDS = Set.of("lost-add", "wrong-sum");
+public final class CounterChecker implements Checker {
+  public static final AnomalyCatalog ANOMALIES = new AnomalyCatalog("Counters");
+
+  private static final AnomalyKind LOST_ADD =
+      ANOMALIES
+          .kind("lost-add", MISSING_DATA, AFTER_RECOVERY)
+          .meaning("A final read returned less than every possible sum.")
+          .checkedByMaelstrom("unless a refused add explains the value")
+          .declare();
+
+  private static final AnomalyKind WRONG_SUM =
+      ANOMALIES
+          .kind("wrong-sum", WRONG_DATA, AFTER_RECOVERY)
+          .meaning(
+              "A final read returned any other impossible sum, for example because an add was"
+                  + " applied twice.")
+          .checkedByMaelstrom("unless a refused add explains the value")
+          .declare();
+
+  private static final AnomalyKind DIVERGED =
+      ANOMALIES
+          .kind("diverged", MISSING_DATA, AFTER_RECOVERY)
+          .meaning("Two final reads returned different values, even if each value is possible.")
+          .declare();
+
+  private static final AnomalyKind NEVER_ADDED =
+      ANOMALIES
+          .kind("never-added", WRONG_DATA, AT_ONCE)
+          .meaning(
+              "A read returned more than the sum of the positive adds sent so far, or less"
+                  + " than the sum of the negative adds.")
+          .declare();
+
+  private static final AnomalyKind WENT_BACK =
+      ANOMALIES
+          .kind("went-back", WRONG_DATA, AT_ONCE)
+          .meaning("A client read a lower value from a `g-counter` than it had read before.")
+          .excusedBySeqKv()
+          .declare();
+
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final boolean growOnly;
@@ -54,7 +89,7 @@ final class CounterChecker implements Checker {
     List<Operation> finalReads = reads.stream().filter(Operation::isFinal).toList();
     PossibleSums sums = PossibleSums.of(adds, endState);
 
-    Findings findings = new Findings(MAELSTROM_KINDS);
+    Findings findings = new Findings();
     checkFinalSum(allAdds, finalReads, sums, endState, findings);
     checkAgreement(finalReads, findings);
     checkBounds(adds, reads, findings);
@@ -85,7 +120,7 @@ final class CounterChecker implements Checker {
     // Maelstrom also accepts sums that include refused adds.
     PossibleSums maelstromSums = PossibleSums.of(allAdds, endState);
     for (Operation read : wrongReads) {
-      String kind = value(read) < sums.min() ? "lost-add" : "wrong-sum";
+      AnomalyKind kind = value(read) < sums.min() ? LOST_ADD : WRONG_SUM;
       boolean missedByMaelstrom = maelstromSums.contains(value(read));
       findings.add(kind, missedByMaelstrom, new WrongFinalSum(read, sums));
     }
@@ -108,7 +143,7 @@ final class CounterChecker implements Checker {
     for (Operation read : finalReads) {
       Operation firstRead = finalReads.get(0);
       if (value(read) != value(firstRead)) {
-        findings.add("diverged", new FinalReadsDiffer(read, firstRead));
+        findings.add(DIVERGED, new FinalReadsDiffer(read, firstRead));
       }
     }
   }
@@ -132,7 +167,7 @@ final class CounterChecker implements Checker {
         nextAdd++;
       }
       if (value(read) < min || value(read) > max) {
-        findings.add("never-added", new ReadOutOfBounds(read, min, max));
+        findings.add(NEVER_ADDED, new ReadOutOfBounds(read, min, max));
       }
     }
   }
@@ -143,7 +178,7 @@ final class CounterChecker implements Checker {
     for (Operation read : reads) {
       Operation previousRead = lastReadByProcess.put(read.process(), read);
       if (previousRead != null && value(read) < value(previousRead)) {
-        findings.add("went-back", new ReadDecreased(read, previousRead));
+        findings.add(WENT_BACK, new ReadDecreased(read, previousRead));
       }
     }
   }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the committed offsets that nodes list against the commits and polls of the clients.
  * Maelstrom's clients request these offsets and ignore the reply, so Maelstrom finds none of these
- * anomalies. {@link KafkaChecker} defines them.
+ * anomalies.
  */
 final class CommitCheck {
   /** A committed offset of a key. */
@@ -66,12 +66,14 @@ final class CommitCheck {
       // 0 is always allowed, because a node whose offsets begin at 1 may list 0 for "no commit".
       // If its offsets begin at 0, checkNoMessageSkipped finds the message that this 0 hides.
       if (listed != null && listed > (max == null ? 0 : max)) {
-        findings.add("commit-beyond", new KafkaEvidence.CommitBeyond(operation, key, listed, max));
+        findings.add(
+            KafkaAnomalies.COMMIT_BEYOND,
+            new KafkaEvidence.CommitBeyond(operation, key, listed, max));
       } else if (min != null && (listed == null || listed < min)) {
         Operation earlier =
             firstToConfirm(key, min, other -> other.node().equals(operation.node()));
         findings.add(
-            "commit-went-back",
+            KafkaAnomalies.COMMIT_WENT_BACK,
             new KafkaEvidence.CommitWentBack(operation, key, listed, min, earlier));
       }
     }
@@ -86,7 +88,7 @@ final class CommitCheck {
             Operation commit =
                 firstToConfirm(key, required, other -> other.request() instanceof Poll);
             findings.add(
-                "lost-commit",
+                KafkaAnomalies.LOST_COMMIT,
                 new KafkaEvidence.LostCommit(operation, key, listed, required, commit));
           }
         });
@@ -104,7 +106,8 @@ final class CommitCheck {
           history.log(key).firstUnpolled(listed, listing.pollRepliesBefore());
       if (skipped.isPresent()) {
         findings.add(
-            "commit-skip", new KafkaEvidence.CommitSkip(operation, key, listed, skipped.get()));
+            KafkaAnomalies.COMMIT_SKIP,
+            new KafkaEvidence.CommitSkip(operation, key, listed, skipped.get()));
       }
     }
   }

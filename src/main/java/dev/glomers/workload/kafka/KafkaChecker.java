@@ -12,59 +12,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that the nodes behave like one append-only log for each key.
+ * Checks that the nodes behave like one append-only log for each key. {@link KafkaAnomalies}
+ * defines what it finds.
  *
- * <p>These anomalies are those of Jepsen's Kafka checker, which Maelstrom uses:
- *
- * <ul>
- *   <li>{@code inconsistent-offsets}: replies place two messages at the same offset.
- *   <li>{@code duplicate}: replies place one message at two offsets.
- *   <li>{@code nonmonotonic-poll}: a poll begins at or before the offset at which the same client's
- *       previous poll ended. {@code int-nonmonotonic-poll}: offsets within one poll do not ascend.
- *   <li>{@code poll-skip}: the log has a message between the end of a client's previous poll and
- *       the start of its next poll. {@code int-poll-skip}: the log has a message between two
- *       successive entries of one poll.
- *   <li>{@code nonmonotonic-send}: a message gets a lower offset than the same client's previous
- *       message to that key.
- *   <li>{@code lost-write}: no poll returned an acknowledged message, although a poll returned a
- *       message at the same or a higher offset.
- *   <li>{@code unseen}: no poll returned an acknowledged message at the end of a log, although the
- *       faults ended for all nodes.
- *   <li>{@code G1a} (aborted read): a poll returned a message whose send was refused.
- *   <li>{@code G1c-realtime}: a poll returned a message, and ended before that message was sent.
- *   <li>{@code never-sent}: a poll returned a message that no client sent. Jepsen has no name for
- *       this; its checker fails on such a history.
- * </ul>
- *
- * <p>This checker applies those definitions more strictly than Jepsen in three ways, and marks an
- * anomaly as beyond Maelstrom if only the stricter rule finds it. The reply to a poll must be
- * correct even if the commit after the poll fails. A client's first poll of a key must begin at the
- * requested offset. A client's sends must ascend even across changes of its assigned keys.
- *
- * <p>Jepsen does not look for the following anomalies at all:
+ * <p>This checker applies Jepsen's definitions more strictly than Jepsen in three ways, and marks
+ * an anomaly as beyond Maelstrom if only the stricter rule finds it:
  *
  * <ul>
- *   <li>{@code unreached}: the final polls of a client thread, which start from offset 0, did not
- *       reach the last message that was known before them. Jepsen requires only that some client
- *       receives each message.
- *   <li>{@code commit-beyond}: a node lists a committed offset that is higher than 0 and higher
- *       than any offset that a client has tried to commit.
- *   <li>{@code commit-went-back}: a node lists a lower committed offset than the same node had
- *       listed or acknowledged before.
- *   <li>{@code lost-commit}: after the faults have ended, a node lists a lower committed offset
- *       than some node had acknowledged.
- *   <li>{@code commit-skip}: a node lists a committed offset at or above a message that no poll had
- *       returned yet, so a consumer that resumed after that offset would miss the message.
+ *   <li>The reply to a poll must be correct even if the commit after the poll fails.
+ *   <li>A client's first poll of a key must begin at the requested offset.
+ *   <li>A client's sends must ascend even across changes of its assigned keys.
  * </ul>
  */
 final class KafkaChecker implements Checker {
-  private static final Set<String> KINDS_BEYOND_MAELSTROM =
-      Set.of("unreached", "commit-beyond", "commit-went-back", "lost-commit", "commit-skip");
 
   /**
    * The sum of all keys' highest offsets up to which Jepsen's checker is known to fit in memory.
@@ -74,8 +38,7 @@ final class KafkaChecker implements Checker {
 
   private final List<PollReply> pollReplies;
   private final CommitTracker commits;
-  private final Findings findings =
-      new Findings(kind -> !KINDS_BEYOND_MAELSTROM.contains(kind), kind -> false);
+  private final Findings findings = new Findings();
 
   /**
    * Creates a checker for one run.
@@ -112,7 +75,7 @@ final class KafkaChecker implements Checker {
       boolean maelstromMisses =
           maelstromLog.conflicts().stream().noneMatch(conflict -> conflict.offset() == offset);
       Evidence evidence = new KafkaEvidence.InconsistentOffsets(log.key(), first, second);
-      findings.add("inconsistent-offsets", maelstromMisses, evidence);
+      findings.add(KafkaAnomalies.INCONSISTENT_OFFSETS, maelstromMisses, evidence);
     }
   }
 
@@ -123,7 +86,7 @@ final class KafkaChecker implements Checker {
       boolean maelstromMisses =
           maelstromLog.duplicates().stream().noneMatch(duplicate -> duplicate.message() == message);
       Evidence evidence = new KafkaEvidence.Duplicate(log.key(), first, second);
-      findings.add("duplicate", maelstromMisses, evidence);
+      findings.add(KafkaAnomalies.DUPLICATE, maelstromMisses, evidence);
     }
   }
 
@@ -144,10 +107,12 @@ final class KafkaChecker implements Checker {
         if (entry.offset() <= highestPolledOffset) {
           Operation poll = log.lastPollAcross(entry.offset()).orElse(history.lastPoll());
           findings.add(
-              "lost-write",
+              KafkaAnomalies.LOST_WRITE,
               new KafkaEvidence.LostWrite(key, entry, send, poll, highestPolledOffset));
         } else if (endState.allNodesRecovered()) {
-          findings.add("unseen", new KafkaEvidence.Unseen(key, entry, send, history.lastPoll()));
+          findings.add(
+              KafkaAnomalies.UNSEEN,
+              new KafkaEvidence.Unseen(key, entry, send, history.lastPoll()));
         }
       }
     }
@@ -182,7 +147,8 @@ final class KafkaChecker implements Checker {
             .log(end.key())
             .firstBetween(reached == null ? -1 : reached, end.offset() + 1)
             .orElse(null);
-    findings.add("unreached", new KafkaEvidence.Unreached(lastPoll, reached, next, end));
+    findings.add(
+        KafkaAnomalies.UNREACHED, new KafkaEvidence.Unreached(lastPoll, reached, next, end));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.glomers.workload.kafka;
 
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.kafka.KafkaEvidence.Predecessor;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;
@@ -14,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the messages that polls returned: each message must have been sent, and each client must
- * receive a key's messages in ascending order of offset without skipping any. {@link KafkaChecker}
- * defines the anomalies.
+ * receive a key's messages in ascending order of offset without skipping any.
  */
 record PollCheck(KafkaHistory history, Findings findings) {
   void run() {
@@ -48,7 +48,7 @@ record PollCheck(KafkaHistory history, Findings findings) {
       if (send.isPresent() && poll.endedBefore(send.get())) {
         Evidence evidence =
             new KafkaEvidence.PolledBeforeSent(batch.key(), entry.message(), poll, send.get());
-        findings.add("G1c-realtime", !poll.isOfMaelstrom(), evidence);
+        findings.add(KafkaAnomalies.G1C_REALTIME, !poll.isOfMaelstrom(), evidence);
       }
     }
   }
@@ -67,11 +67,13 @@ record PollCheck(KafkaHistory history, Findings findings) {
     for (LogEntry entry : poll.batch().entries()) {
       if (!log.wasSent(entry.message())) {
         Evidence evidence = new KafkaEvidence.NeverSent(poll, entry.message());
-        findings.add("never-sent", !poll.isVisibleToMaelstrom(), evidence);
+        findings.add(KafkaAnomalies.NEVER_SENT, !poll.isVisibleToMaelstrom(), evidence);
       }
       if (entry.offset() <= previousOffset) {
         findings.add(
-            kind("nonmonotonic-poll", predecessor),
+            predecessor == Predecessor.SAME_POLL
+                ? KafkaAnomalies.INT_NONMONOTONIC_POLL
+                : KafkaAnomalies.NONMONOTONIC_POLL,
             !maelstromCompares(poll, predecessor),
             new KafkaEvidence.NonmonotonicPoll(poll, predecessor, previousOffset, entry.offset()));
       } else if (entry.offset() > previousOffset + 1) {
@@ -92,14 +94,12 @@ record PollCheck(KafkaHistory history, Findings findings) {
     Optional<Observation> inMaelstromsGap =
         history.maelstromLog(poll.key()).firstBetween(previousOffset, offset);
     Observation skipped = inMaelstromsGap.orElse(inGap.get());
-    String kind = kind("poll-skip", predecessor);
+    AnomalyKind kind =
+        predecessor == Predecessor.SAME_POLL
+            ? KafkaAnomalies.INT_POLL_SKIP
+            : KafkaAnomalies.POLL_SKIP;
     boolean maelstromMisses = !maelstromCompares(poll, predecessor) || inMaelstromsGap.isEmpty();
     findings.add(kind, maelstromMisses, new KafkaEvidence.PollSkip(poll, skipped, offset));
-  }
-
-  /** Adds Jepsen's prefix "int-" (internal) to the kind of an anomaly within a single poll. */
-  private static String kind(String baseKind, Predecessor predecessor) {
-    return predecessor == Predecessor.SAME_POLL ? "int-" + baseKind : baseKind;
   }
 
   /**

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * Checks sends: no poll may return a message whose send was refused, and the messages that one
- * client sends to one key must get ascending offsets. {@link KafkaChecker} defines the anomalies.
+ * client sends to one key must get ascending offsets.
  */
 record SendCheck(KafkaHistory history, Findings findings) {
   /**
@@ -51,7 +51,8 @@ record SendCheck(KafkaHistory history, Findings findings) {
 
   private void reportRefusedSend(int key, Observation polled) {
     boolean maelstromMisses = !history.maelstromLog(key).wasPolled(polled.message());
-    findings.add("G1a", maelstromMisses, new KafkaEvidence.RefusedButPolled(key, polled));
+    findings.add(
+        KafkaAnomalies.G1A, maelstromMisses, new KafkaEvidence.RefusedButPolled(key, polled));
   }
 
   /** Compares a message with the same client's previous message, and then remembers it instead. */
@@ -64,7 +65,7 @@ record SendCheck(KafkaHistory history, Findings findings) {
               && maelstromLog.observationOf(previous.message()).isPresent()
               && maelstromLog.observationOf(current.message()).isPresent();
       Evidence evidence = new KafkaEvidence.NonmonotonicSend(key, previous, current);
-      findings.add("nonmonotonic-send", !maelstromFinds, evidence);
+      findings.add(KafkaAnomalies.NONMONOTONIC_SEND, !maelstromFinds, evidence);
     }
     earlierSends.keysTrackedByMaelstrom().add(key);
   }

@@ -1,5 +1,7 @@
 package dev.glomers.workload.linkv;
 
+import static dev.glomers.workload.Certainty.AT_ONCE;
+import static dev.glomers.workload.Gravity.WRONG_DATA;
 import static dev.glomers.workload.linkv.RegisterOperation.ABSENT;
 
 import dev.glomers.protocol.ErrorCode;
@@ -8,6 +10,8 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
@@ -24,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -34,16 +37,30 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A <i>refusal</i> is a reply that says that the key has no value, or that a compare-and-set did
  * not find its expected value. Knossos, the checker that Maelstrom uses, accepts a refusal at any
- * time. This checker requires refusals to be true, and so distinguishes two anomalies:
- *
- * <ul>
- *   <li>{@code nonlinearizable}: no legal order exists, even if the refusals are ignored.
- *   <li>{@code nonlinearizable-refusal}: no legal order includes the refusals, and the search finds
- *       no violation without them.
- * </ul>
+ * time. This checker requires refusals to be true.
  */
-final class LinKvChecker implements Checker {
-  private final Findings findings = new Findings(Set.of("nonlinearizable"));
+public final class LinKvChecker implements Checker {
+  public static final AnomalyCatalog ANOMALIES = new AnomalyCatalog("Key-value store");
+
+  private static final AnomalyKind NONLINEARIZABLE =
+      ANOMALIES
+          .kind("nonlinearizable", WRONG_DATA, AT_ONCE)
+          .meaning(
+              "The operations on a key have no sequential order in which each takes effect"
+                  + " between its request and its reply. The usual cause is a stale read.")
+          .checkedByMaelstrom()
+          .declare();
+
+  private static final AnomalyKind NONLINEARIZABLE_REFUSAL =
+      ANOMALIES
+          .kind("nonlinearizable-refusal", WRONG_DATA, AT_ONCE)
+          .meaning(
+              "A node replied that a key does not exist (error 20, or a read of `null`) or"
+                  + " that a `cas` found another value (error 22), and no such order makes that"
+                  + " reply true.")
+          .declare();
+
+  private final Findings findings = new Findings();
   private final Map<Integer, List<Operation>> refusedByKey = new HashMap<>();
 
   @Override
@@ -103,9 +120,9 @@ final class LinKvChecker implements Checker {
           operations.stream().filter(operation -> !isRefusal(operation)).toList();
       Linearizer.Result withoutRefusals = Linearizer.check(accepted);
       if (withoutRefusals instanceof NotLinearizable violationWithoutRefusals) {
-        report("nonlinearizable", key, violationWithoutRefusals, accepted);
+        report(NONLINEARIZABLE, key, violationWithoutRefusals, accepted);
       } else {
-        report("nonlinearizable-refusal", key, violation, operations);
+        report(NONLINEARIZABLE_REFUSAL, key, violation, operations);
       }
       if (withoutRefusals instanceof GaveUp) {
         findings.addPrediction(MaelstromVerdict.UNKNOWN);
@@ -120,7 +137,7 @@ final class LinKvChecker implements Checker {
   }
 
   private void report(
-      String kind, int key, NotLinearizable violation, List<RegisterOperation> operations) {
+      AnomalyKind kind, int key, NotLinearizable violation, List<RegisterOperation> operations) {
     Operation unexplained = violation.operation().operation();
     Map<Json, Version> possibleValues = new LinkedHashMap<>();
     for (Configuration configuration : violation.configurations()) {

@@ -1,12 +1,16 @@
 package dev.glomers.workload.listappend;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_APPEND;
+import static dev.glomers.workload.transaction.TransactionAnomalies.NEVER_WRITTEN;
+
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;
-import dev.glomers.workload.ConsistencyModels;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
+import dev.glomers.workload.transaction.ConsistencyModels;
 import dev.glomers.workload.transaction.CycleCheck;
 import dev.glomers.workload.transaction.Dependencies;
 import dev.glomers.workload.transaction.DependencyGraph;
@@ -15,6 +19,7 @@ import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.LostUpdateCheck;
 import dev.glomers.workload.transaction.OrderEdges;
 import dev.glomers.workload.transaction.Transaction;
+import dev.glomers.workload.transaction.TransactionAnomalies;
 import dev.glomers.workload.transaction.Transactions;
 import dev.glomers.workload.transaction.Txn;
 import dev.glomers.workload.transaction.Write;
@@ -24,28 +29,10 @@ import java.util.List;
  * Checks that transactions on lists satisfy the required consistency models. A list shows the order
  * of its appends, so the longest list that was read from a key gives the key's version order.
  *
- * <p>The checker finds these anomalies, and reports those that the models do not allow:
- *
- * <ul>
- *   <li>{@code internal}: a read contradicts an earlier read or append of its own transaction.
- *   <li>{@code future-read}: a read contains an element that its own transaction appends later.
- *   <li>{@code never-written}: a read contains an element that no transaction appended.
- *   <li>{@code duplicate-elements}: a read contains an element twice.
- *   <li>{@code incompatible-order}: a read is not a prefix of the longest read of the same key.
- *   <li>{@code G1a} (aborted read): a read contains an element that an aborted transaction
- *       appended.
- *   <li>{@code G1b} (intermediate read): a read ends between two appends of another transaction.
- *   <li>{@code dirty-update}: a committed append follows an aborted append in a list.
- *   <li>{@code lost-update}: two transactions read the same list, and both appended to it.
- *   <li>{@code lost-append}: a committed append is missing from a read that began after it, and
- *       from the longest read.
- *   <li>{@code G0}, {@code G1c}, {@code G-single}, {@code G-nonadjacent}, {@code G2-item}: cycles
- *       in the dependency graph, as defined in {@link CycleCheck}.
- * </ul>
- *
- * <p>The checks run twice. The first pass covers only the transactions that Maelstrom's clients
- * would send, and so predicts Maelstrom's verdict. The second pass includes the final reads. An
- * anomaly that only the second pass finds is marked as one that Maelstrom would miss.
+ * <p>The checker reports the {@link TransactionAnomalies} that the models do not allow. The checks
+ * run twice. The first pass covers only the transactions that Maelstrom's clients would send, and
+ * so predicts Maelstrom's verdict. The second pass includes the final reads. An anomaly that only
+ * the second pass finds is marked as one that Maelstrom would miss.
  *
  * @see <a href="https://doi.org/10.14778/3430915.3430918">Kingsbury, Alvaro: Elle</a>
  * @see <a href="https://pmg.csail.mit.edu/papers/adya-phd.pdf">Adya: Weak Consistency</a>
@@ -69,7 +56,7 @@ final class ListAppendChecker implements Checker {
 
     // Elle also searches for the cycles that a weak model allows. That search can time out, and
     // Elle's result is then "unknown".
-    boolean elleMayTimeOut = !models.forbids("G2-item");
+    boolean elleMayTimeOut = models.allowsWriteSkew();
     if (elleMayTimeOut || !transactions.hasReadDependency()) {
       findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
@@ -84,8 +71,8 @@ final class ListAppendChecker implements Checker {
    * Elle has no such anomaly: Elle crashes on an element that no transaction appended, and it sees
    * a lost append as a cycle with a real-time edge.
    */
-  private boolean failsInMaelstrom(String kind) {
-    return models.forbids(kind) || kind.equals("never-written") || kind.equals("lost-append");
+  private boolean failsInMaelstrom(AnomalyKind kind) {
+    return models.forbids(kind) || kind.equals(NEVER_WRITTEN) || kind.equals(LOST_APPEND);
   }
 
   /** Runs all checks on the given operations, and returns the index that it built of them. */

@@ -1,7 +1,12 @@
 package dev.glomers.workload.listappend;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.DIRTY_UPDATE;
+import static dev.glomers.workload.transaction.TransactionAnomalies.DUPLICATE_ELEMENTS;
+import static dev.glomers.workload.transaction.TransactionAnomalies.INCOMPATIBLE_ORDER;
+import static dev.glomers.workload.transaction.TransactionAnomalies.INTERNAL;
+import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_APPEND;
+
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.workload.ConsistencyModels;
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.listappend.ListEvidence.DirtyUpdate;
 import dev.glomers.workload.listappend.ListEvidence.DuplicateElement;
@@ -9,6 +14,7 @@ import dev.glomers.workload.listappend.ListEvidence.IncompatibleOrder;
 import dev.glomers.workload.listappend.ListEvidence.LostAppend;
 import dev.glomers.workload.listappend.ListEvidence.UnexpectedList;
 import dev.glomers.workload.listappend.ListEvidence.UnexpectedSuffix;
+import dev.glomers.workload.transaction.ConsistencyModels;
 import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.Read;
@@ -22,19 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/**
- * Finds the anomalies that show in the contents of the lists, without a dependency graph. Besides
- * those of {@link WriterCheck}, they are:
- *
- * <ul>
- *   <li>{@code internal}: a read contradicts an earlier read or append of its own transaction.
- *   <li>{@code duplicate-elements}: a read contains an element twice.
- *   <li>{@code incompatible-order}: a read is not a prefix of the longest read of the same key.
- *   <li>{@code lost-append}: a committed append is missing from a read that began after it, and
- *       from the longest read.
- *   <li>{@code dirty-update}: a committed append follows an aborted append in a list.
- * </ul>
- */
+/** Finds the anomalies that show in the contents of the lists, without a dependency graph. */
 final class ListCheck {
   private final Transactions transactions;
   private final ListReads reads;
@@ -51,7 +45,7 @@ final class ListCheck {
     this.transactions = transactions;
     this.reads = reads;
     this.findings = findings;
-    this.forbidsStaleReads = models.forbids("G-single-realtime");
+    this.forbidsStaleReads = !models.allowsStaleReads();
   }
 
   void check() {
@@ -93,9 +87,9 @@ final class ListCheck {
     List<Integer> actual = read.access().values();
     if (wasReadBefore && !actual.equals(expected)) {
       // Elle misses this if the earlier read returned null, but not if it returned an empty list.
-      findings.add("internal", new UnexpectedList(read, expected));
+      findings.add(INTERNAL, new UnexpectedList(read, expected));
     } else if (!endsWith(actual, expected)) {
-      findings.add("internal", new UnexpectedSuffix(read, expected));
+      findings.add(INTERNAL, new UnexpectedSuffix(read, expected));
     }
   }
 
@@ -110,7 +104,7 @@ final class ListCheck {
       if (!seen.add(element)) {
         Write append = transactions.writeOf(read.key(), element);
         Operation writer = append == null ? null : append.writer().operation();
-        findings.add("duplicate-elements", new DuplicateElement(read, element, writer));
+        findings.add(DUPLICATE_ELEMENTS, new DuplicateElement(read, element, writer));
         return;
       }
     }
@@ -123,7 +117,7 @@ final class ListCheck {
         List<Integer> prefix = longest.access().values().subList(0, access.values().size());
         if (!access.values().equals(prefix)) {
           Read read = new Read(reader.operation(), access);
-          findings.add("incompatible-order", new IncompatibleOrder(read, longest));
+          findings.add(INCOMPATIBLE_ORDER, new IncompatibleOrder(read, longest));
         }
       }
     }
@@ -133,7 +127,7 @@ final class ListCheck {
     for (KeyAccess access : writer.accesses()) {
       Read lastRead = reads.last(access.key());
       if (access.isWrite() && lastRead != null && isLost(writer, access.value(), lastRead)) {
-        findings.add("lost-append", new LostAppend(writer.operation(), access.value(), lastRead));
+        findings.add(LOST_APPEND, new LostAppend(writer.operation(), access.value(), lastRead));
       }
     }
   }
@@ -156,7 +150,7 @@ final class ListCheck {
         aborted = append;
       } else if (append.writer().isCommitted() && aborted != null) {
         findings.add(
-            "dirty-update",
+            DIRTY_UPDATE,
             new DirtyUpdate(
                 append.writer().operation(),
                 append.key(),

@@ -1,6 +1,9 @@
 package dev.glomers.workload.rwregister;
 
 import static dev.glomers.workload.transaction.KeyAccess.NO_VALUE;
+import static dev.glomers.workload.transaction.TransactionAnomalies.CAUSAL;
+import static dev.glomers.workload.transaction.TransactionAnomalies.FRACTURED_READ;
+import static dev.glomers.workload.transaction.TransactionAnomalies.READ_YOUR_WRITES;
 
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.rwregister.RegisterEvidence.FracturedRead;
@@ -208,7 +211,7 @@ final class CausalCheck {
     for (Write write : missed) {
       if (readsFrom(reader, write.writer())) {
         findings.add(
-            "fractured-read", new FracturedRead(read, write.value(), write.writer().operation()));
+            FRACTURED_READ, new FracturedRead(read, write.value(), write.writer().operation()));
         return;
       }
     }
@@ -218,7 +221,7 @@ final class CausalCheck {
     List<Write> examples = own.isEmpty() ? missed : own;
     Write example = examples.get(examples.size() - 1);
     findings.add(
-        own.isEmpty() ? "causal" : "read-your-writes",
+        own.isEmpty() ? CAUSAL : READ_YOUR_WRITES,
         new StaleRead(read, example.value(), example.writer().operation()));
   }
 

@@ -1,5 +1,8 @@
 package dev.glomers.workload.rwregister;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.DIVERGED;
+import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_WRITE;
+
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
@@ -109,7 +112,7 @@ final class FinalReadCheck {
     boolean isFirstBehind = seemsOlder(first, second);
     Read behind = isFirstBehind ? first : second;
     Read ahead = isFirstBehind ? second : first;
-    findings.add("diverged", new Diverged(behind, ahead, writerOf(ahead), writerOf(behind)));
+    findings.add(DIVERGED, new Diverged(behind, ahead, writerOf(ahead), writerOf(behind)));
   }
 
   /**
@@ -145,7 +148,7 @@ final class FinalReadCheck {
       }
       if (causalCheck.isOlder(finalValue, write)) {
         findings.add(
-            "lost-write", new LostWrite(write.writer().operation(), write.value(), finalRead));
+            LOST_WRITE, new LostWrite(write.writer().operation(), write.value(), finalRead));
       } else {
         dependencies.addWriteOrder(key, write.value(), finalValue);
       }

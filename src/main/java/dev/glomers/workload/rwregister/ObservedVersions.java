@@ -21,14 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The versions that the simulator saw by inspecting the nodes' state during a run. A version is a
  * value of a key with the timestamp that the node gave it. The timestamps yield each key's version
- * order, which Elle can only infer in part. Inspection also finds these anomalies:
- *
- * <ul>
- *   <li>{@code lost-write}: a node has no value for a key just after it acknowledged a write to it.
- *   <li>{@code unstable-version}: one value of a key is seen with two different timestamps.
- *   <li>{@code reused-version}: two values of a key have the same timestamp.
- *   <li>{@code version-went-back}: a running node replaces a version by an older one.
- * </ul>
+ * order, which Elle can only infer in part. Inspection also finds each {@link VersionViolation}.
  */
 final class ObservedVersions {
   private final Map<Integer, KeyVersions> versionsByKey = new HashMap<>();

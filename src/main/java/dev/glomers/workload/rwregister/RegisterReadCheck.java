@@ -1,5 +1,7 @@
 package dev.glomers.workload.rwregister;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.INTERNAL;
+
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.rwregister.RegisterEvidence.InternalRead;
 import dev.glomers.workload.transaction.KeyAccess;
@@ -41,7 +43,7 @@ final class RegisterReadCheck {
       // Elle misses this anomaly if the earlier read returned null.
       boolean missedByElle = previous.get().values().isEmpty();
       findings.add(
-          "internal",
+          INTERNAL,
           missedByElle,
           new InternalRead(new Read(reader.operation(), read), previous.get()));
     }

@@ -1,48 +1,32 @@
 package dev.glomers.workload.rwregister;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.CAUSAL;
+import static dev.glomers.workload.transaction.TransactionAnomalies.CYCLIC_VERSIONS;
+import static dev.glomers.workload.transaction.TransactionAnomalies.FRACTURED_READ;
+import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_UPDATE;
+
 import dev.glomers.runtime.Inspectable;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.Checker;
-import dev.glomers.workload.ConsistencyModels;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
+import dev.glomers.workload.transaction.ConsistencyModels;
 import dev.glomers.workload.transaction.CycleCheck;
 import dev.glomers.workload.transaction.Dependencies;
 import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.LostUpdateCheck;
 import dev.glomers.workload.transaction.OrderEdges;
 import dev.glomers.workload.transaction.Transaction;
+import dev.glomers.workload.transaction.TransactionAnomalies;
 import dev.glomers.workload.transaction.Transactions;
 import dev.glomers.workload.transaction.Write;
 import java.util.List;
 
 /**
- * Checks that transactions on registers satisfy the required consistency models. The checker finds
- * these anomalies, and reports those that the models do not allow:
- *
- * <ul>
- *   <li>{@code internal}: a read contradicts an earlier read or write of its own transaction.
- *   <li>{@code future-read}: a read returns a value that its own transaction writes later.
- *   <li>{@code never-written}: a read returns a value that no transaction wrote.
- *   <li>{@code G1a} (aborted read): a read returns a value that an aborted transaction wrote.
- *   <li>{@code G1b} (intermediate read): a read returns a value that another transaction wrote and
- *       then overwrote.
- *   <li>{@code lost-update}: two transactions read the same value of a key, and both overwrote it.
- *   <li>{@code cyclic-versions}: several transactions each read and overwrote the value that the
- *       next of them wrote, in a cycle.
- *   <li>{@code G0}, {@code G1c}, {@code G-single}, {@code G-nonadjacent}, {@code G2-item}: cycles
- *       in the dependency graph, as defined in {@link CycleCheck}.
- *   <li>{@code fractured-read}: a transaction sees one write of another transaction, but misses
- *       another write of that transaction.
- *   <li>{@code read-your-writes}: a read misses an earlier write of the same client.
- *   <li>{@code causal}: a read misses some other write that causally precedes it.
- *   <li>{@code diverged}: the nodes return different values for a key at the end of the run.
- *   <li>{@code lost-write}: an acknowledged write is gone, and no newer write has replaced it.
- *   <li>{@code unstable-version}, {@code reused-version}, {@code version-went-back}: a value has
- *       two timestamps, two values have one timestamp, or a node returns to an older version.
- * </ul>
+ * Checks that transactions on registers satisfy the required consistency models. The checker
+ * reports the {@link TransactionAnomalies} that the models do not allow.
  *
  * <p>The check has two passes. The first uses only the facts that Elle has in a Maelstrom test, and
  * so predicts Maelstrom's verdict. The second adds the nodes' own timestamps, causality and the
@@ -79,7 +63,7 @@ final class RwRegisterChecker implements Checker {
 
     // Under the stronger models any wrong read can close a cycle, so Maelstrom might find an
     // anomaly in a run of its own even if it would pass this history.
-    boolean mayCloseCycle = models.forbids("lost-update") && !findings.anomalies().isEmpty();
+    boolean mayCloseCycle = models.forbids(LOST_UPDATE) && !findings.anomalies().isEmpty();
     if (mayCloseCycle || !transactions.hasReadDependency()) {
       findings.addPrediction(MaelstromVerdict.UNKNOWN);
     }
@@ -107,10 +91,10 @@ final class RwRegisterChecker implements Checker {
     List<Transaction> readers =
         transactions.committed().stream().filter(Transaction::isOfMaelstrom).toList();
     RegisterReadCheck.check(transactions, readers, findings);
-    if (!models.allows("lost-update")) {
+    if (!models.allows(LOST_UPDATE)) {
       LostUpdateCheck.check(transactions, findings);
     }
-    inferredOrder.cycle().ifPresent(cycle -> findings.add("cyclic-versions", cycle));
+    inferredOrder.cycle().ifPresent(cycle -> findings.add(CYCLIC_VERSIONS, cycle));
 
     // Elle derives edges only from the final writes of committed transactions.
     Dependencies dependencies = new Dependencies(transactions, models, Write::isInstalled);
@@ -139,9 +123,9 @@ final class RwRegisterChecker implements Checker {
     // The causal check and the final-read check add further ww edges, so cycles are checked last.
     CausalCheck causalCheck = new CausalCheck(transactions, sessions, dependencies, findings);
     int causallyChecked = 0;
-    if (models.forbids("causal")) {
+    if (models.forbids(CAUSAL)) {
       causallyChecked = causalCheck.checkCausality();
-    } else if (models.forbids("fractured-read")) {
+    } else if (models.forbids(FRACTURED_READ)) {
       causalCheck.checkAtomicVisibility();
     }
     if (endState.expectsConvergence()) {

@@ -1,9 +1,15 @@
 package dev.glomers.workload.rwregister;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_WRITE;
+import static dev.glomers.workload.transaction.TransactionAnomalies.REUSED_VERSION;
+import static dev.glomers.workload.transaction.TransactionAnomalies.UNSTABLE_VERSION;
+import static dev.glomers.workload.transaction.TransactionAnomalies.VERSION_WENT_BACK;
+
 import dev.glomers.runtime.Inspectable;
 import dev.glomers.runtime.Inspectable.Version;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.AnomalyKind;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -13,7 +19,7 @@ import java.util.OptionalLong;
  */
 sealed interface VersionViolation extends Evidence {
   /** Returns the kind of the anomaly that this evidence proves. */
-  String kind();
+  AnomalyKind kind();
 
   int key();
 
@@ -30,8 +36,8 @@ sealed interface VersionViolation extends Evidence {
   /** A node had no version of a key immediately after it acknowledged a write to that key. */
   record MissingAfterWrite(String node, int key, int value) implements VersionViolation {
     @Override
-    public String kind() {
-      return "lost-write";
+    public AnomalyKind kind() {
+      return LOST_WRITE;
     }
 
     @Override
@@ -50,8 +56,8 @@ sealed interface VersionViolation extends Evidence {
   record UnstableTimestamp(String node, int key, Version firstSeen, Version current)
       implements VersionViolation {
     @Override
-    public String kind() {
-      return "unstable-version";
+    public AnomalyKind kind() {
+      return UNSTABLE_VERSION;
     }
 
     @Override
@@ -66,8 +72,8 @@ sealed interface VersionViolation extends Evidence {
   record ReusedTimestamp(int key, int firstValue, int secondValue, List<Long> timestamp)
       implements VersionViolation {
     @Override
-    public String kind() {
-      return "reused-version";
+    public AnomalyKind kind() {
+      return REUSED_VERSION;
     }
 
     @Override
@@ -81,8 +87,8 @@ sealed interface VersionViolation extends Evidence {
   record Regression(String node, int key, Version previous, Version current)
       implements VersionViolation {
     @Override
-    public String kind() {
-      return "version-went-back";
+    public AnomalyKind kind() {
+      return VERSION_WENT_BACK;
     }
 
     @Override

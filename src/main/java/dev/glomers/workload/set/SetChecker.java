@@ -1,5 +1,9 @@
 package dev.glomers.workload.set;
 
+import static dev.glomers.workload.Certainty.AFTER_RECOVERY;
+import static dev.glomers.workload.Certainty.AT_ONCE;
+import static dev.glomers.workload.Gravity.MISSING_DATA;
+import static dev.glomers.workload.Gravity.WRONG_DATA;
 import static dev.glomers.workload.set.SetHistory.difference;
 import static dev.glomers.workload.set.SetHistory.elementsOf;
 import static dev.glomers.workload.set.SetHistory.intersection;
@@ -8,6 +12,8 @@ import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
@@ -18,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Checks that the nodes behave like an eventually consistent grow-only set. This is Jepsen's
@@ -29,31 +34,57 @@ import java.util.Set;
  * element, the element is <i>stable</i>. Its latency runs from when it became known to the start of
  * the last read that lacked it.
  *
- * <p>Two anomalies are checked only if the faults have ended and the nodes had time to converge:
- *
- * <ul>
- *   <li>{@code lost}: the last read lacks an element that was known before that read began.
- *   <li>{@code missing}: a known element is not lost, but one of the final reads lacks it.
- *       Maelstrom starts its final reads in random order, and reports such an element as {@code
- *       lost} whenever that read happens to come last.
- * </ul>
- *
- * <p>The other anomalies are checked in every run, and Maelstrom does not look for them:
- *
- * <ul>
- *   <li>{@code phantom}: a read returns a value that no client had begun to add.
- *   <li>{@code duplicate}: a read returns the same element twice.
- *   <li>{@code refused}: a read returns an element whose add failed with a definite error.
- *   <li>{@code went-back}: a read lacks an element that the same client's previous read returned,
- *       although the node was not killed in between.
- * </ul>
- *
  * @see <a
  *     href="https://github.com/jepsen-io/jepsen/blob/main/jepsen/src/jepsen/checker.clj">Jepsen's
  *     checker</a>
  */
-final class SetChecker implements Checker {
-  private final Findings findings = new Findings(Set.of("lost", "missing"));
+public final class SetChecker implements Checker {
+  public static final AnomalyCatalog ANOMALIES = new AnomalyCatalog("Broadcast and sets");
+
+  public static final AnomalyKind LOST =
+      ANOMALIES
+          .kind("lost", MISSING_DATA, AFTER_RECOVERY)
+          .meaning(
+              "The last read of the run lacks a value that a node had acknowledged or"
+                  + " returned.")
+          .checkedByMaelstrom()
+          .declare();
+
+  public static final AnomalyKind MISSING =
+      ANOMALIES
+          .kind("missing", MISSING_DATA, AFTER_RECOVERY)
+          .meaning("Another final read lacks such a value, so the value did not reach every node.")
+          .checkedByMaelstrom("as `lost`, but only if that read happens to come last")
+          .declare();
+
+  private static final AnomalyKind PHANTOM =
+      ANOMALIES
+          .kind("phantom", WRONG_DATA, AT_ONCE)
+          .meaning("A read returned a value that no client had sent yet.")
+          .declare();
+
+  private static final AnomalyKind DUPLICATE =
+      ANOMALIES
+          .kind("duplicate", WRONG_DATA, AT_ONCE)
+          .meaning("A read returned the same value twice.")
+          .declare();
+
+  private static final AnomalyKind REFUSED =
+      ANOMALIES
+          .kind("refused", WRONG_DATA, AT_ONCE)
+          .meaning("A read returned a value that a node had refused.")
+          .declare();
+
+  private static final AnomalyKind WENT_BACK =
+      ANOMALIES
+          .kind("went-back", WRONG_DATA, AT_ONCE)
+          .meaning(
+              "A read lacks a value that the same client's previous read returned, although"
+                  + " the node was not killed in between.")
+          .excusedBySeqKv()
+          .declare();
+
+  private final Findings findings = new Findings();
 
   @Override
   public Findings check(History rawHistory, EndState endState) {
@@ -79,10 +110,10 @@ final class SetChecker implements Checker {
   private void checkConvergence(List<ElementHistory> elements, List<Operation> finalReads) {
     for (ElementHistory element : elements) {
       if (element.isLost()) {
-        reportAbsence("lost", element, Objects.requireNonNull(element.lastAbsent()));
+        reportAbsence(LOST, element, Objects.requireNonNull(element.lastAbsent()));
       } else if (element.knownBy() != null) {
         firstReadWithout(element.element(), finalReads)
-            .ifPresent(read -> reportAbsence("missing", element, read));
+            .ifPresent(read -> reportAbsence(MISSING, element, read));
       }
     }
   }
@@ -96,7 +127,7 @@ final class SetChecker implements Checker {
     return Optional.empty();
   }
 
-  private void reportAbsence(String kind, ElementHistory element, Operation read) {
+  private void reportAbsence(AnomalyKind kind, ElementHistory element, Operation read) {
     Operation knownBy = Objects.requireNonNull(element.knownBy());
     findings.add(kind, new SetEvidence.Absent(element.element(), element.add(), knownBy, read));
   }
@@ -108,21 +139,21 @@ final class SetChecker implements Checker {
     if (!phantoms.isEmpty()) {
       int element = phantoms.nextSetBit(0);
       Operation laterAdd = history.addOf(element).orElse(null);
-      findings.add("phantom", new SetEvidence.Phantom(element, read, laterAdd));
+      findings.add(PHANTOM, new SetEvidence.Phantom(element, read, laterAdd));
     }
     if (!result.invalidValues().isEmpty()) {
-      findings.add("phantom", new SetEvidence.InvalidValue(result.invalidValues().get(0), read));
+      findings.add(PHANTOM, new SetEvidence.InvalidValue(result.invalidValues().get(0), read));
     }
     Integer duplicate = result.firstDuplicate();
     if (duplicate != null) {
       Operation add = history.addOf(duplicate).orElse(null);
-      findings.add("duplicate", new SetEvidence.Duplicate(duplicate, read, add));
+      findings.add(DUPLICATE, new SetEvidence.Duplicate(duplicate, read, add));
     }
     BitSet refused = intersection(result.elements(), refusedElements);
     if (!refused.isEmpty()) {
       int element = refused.nextSetBit(0);
       Operation add = history.addOf(element).orElseThrow();
-      findings.add("refused", new SetEvidence.Refused(element, read, add));
+      findings.add(REFUSED, new SetEvidence.Refused(element, read, add));
     }
   }
 
@@ -150,7 +181,7 @@ final class SetChecker implements Checker {
       int[] elements, Operation previousRead, Operation read, SetHistory history) {
     for (int element : elements) {
       Operation add = history.addOf(element).orElse(null);
-      findings.add("went-back", new SetEvidence.WentBack(element, add, previousRead, read));
+      findings.add(WENT_BACK, new SetEvidence.WentBack(element, add, previousRead, read));
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.workload.ConsistencyModels;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +33,7 @@ public final class Dependencies {
     this.transactions = transactions;
     this.isIncluded = isIncluded;
     this.graph = new DependencyGraph(transactions.all().size());
-    this.needsRwEdges = models.forbids("G-single");
+    this.needsRwEdges = models.forbids(TransactionAnomalies.G_SINGLE.plain());
   }
 
   public DependencyGraph graph() {

@@ -1,5 +1,7 @@
 package dev.glomers.workload.transaction;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_UPDATE;
+
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.OperationText;
@@ -48,7 +50,7 @@ public final class LostUpdateCheck {
         Read read = new Read(transaction.operation(), access);
         Read first = firstReads.putIfAbsent(access, read);
         if (first != null) {
-          findings.add("lost-update", new LostUpdate(first, read));
+          findings.add(LOST_UPDATE, new LostUpdate(first, read));
         }
       }
     }

@@ -1,6 +1,5 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.workload.ConsistencyModels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,10 +17,12 @@ public final class OrderEdges {
 
   /** Returns the type of the edges for the order that the models require, if they require one. */
   static Optional<Edge.Type> requiredType(ConsistencyModels models) {
-    if (models.forbids("G0-realtime")) {
+    if (models.forbids(TransactionAnomalies.G0.realtime())) {
       return Optional.of(Edge.Type.REAL_TIME);
     }
-    return models.forbids("G0-process") ? Optional.of(Edge.Type.SESSION) : Optional.empty();
+    return models.forbids(TransactionAnomalies.G0.process())
+        ? Optional.of(Edge.Type.SESSION)
+        : Optional.empty();
   }
 
   /** Adds the real-time edges or the session edges to a graph, if the models require them. */

@@ -2,7 +2,6 @@ package dev.glomers.workload.transaction;
 
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;
-import dev.glomers.workload.ConsistencyModels;
 import dev.glomers.workload.KeyPool;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;

@@ -1,5 +1,10 @@
 package dev.glomers.workload.transaction;
 
+import static dev.glomers.workload.transaction.TransactionAnomalies.FUTURE_READ;
+import static dev.glomers.workload.transaction.TransactionAnomalies.G1A;
+import static dev.glomers.workload.transaction.TransactionAnomalies.G1B;
+import static dev.glomers.workload.transaction.TransactionAnomalies.NEVER_WRITTEN;
+
 import dev.glomers.workload.Findings;
 import dev.glomers.workload.transaction.ReadEvidence.AbortedRead;
 import dev.glomers.workload.transaction.ReadEvidence.FutureRead;
@@ -7,15 +12,8 @@ import dev.glomers.workload.transaction.ReadEvidence.IntermediateRead;
 import dev.glomers.workload.transaction.ReadEvidence.NeverWritten;
 
 /**
- * Checks that each value that a read returned comes from a write that the read may see. It finds:
- *
- * <ul>
- *   <li>{@code never-written}: no transaction wrote the value to that key.
- *   <li>{@code G1a} (aborted read): the transaction that wrote the value aborted.
- *   <li>{@code G1b} (intermediate read): another transaction wrote the value, and later wrote to
- *       the same key again. For a list, this applies to the last element.
- *   <li>{@code future-read}: the reading transaction itself writes the value, after the read.
- * </ul>
+ * Checks that each value that a read returned comes from a write that the read may see. In a list,
+ * only the last element can be an intermediate write.
  */
 public final class WriterCheck {
   private WriterCheck() {}
@@ -28,18 +26,18 @@ public final class WriterCheck {
     for (int value : access.values()) {
       Write write = transactions.writeOf(access.key(), value);
       if (write == null) {
-        findings.add("never-written", new NeverWritten(read, value));
+        findings.add(NEVER_WRITTEN, new NeverWritten(read, value));
       } else if (write.writer().isAborted()) {
-        findings.add("G1a", new AbortedRead(read, value, write.writer().operation()));
+        findings.add(G1A, new AbortedRead(read, value, write.writer().operation()));
       } else if (write.writer().id() == reader.id() && comesAfter(write, index)) {
         // Elle looks for future reads only in lists.
         boolean missedByElle = reader.txn().datatype() == Datatype.REGISTER;
-        findings.add("future-read", missedByElle, new FutureRead(read, value));
+        findings.add(FUTURE_READ, missedByElle, new FutureRead(read, value));
       }
     }
     Write latest = transactions.writeOf(access.key(), access.value());
     if (latest != null && latest.isIntermediate() && latest.writer().id() != reader.id()) {
-      findings.add("G1b", new IntermediateRead(read, latest.value(), latest.writer().operation()));
+      findings.add(G1B, new IntermediateRead(read, latest.value(), latest.writer().operation()));
     }
   }
 

@@ -1,8 +1,9 @@
-package dev.glomers.workload;
+package dev.glomers.workload.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.workload.AnomalyKind;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ class ConsistencyModelsTest {
   })
   void eachModelForbidsTheSameAnomaliesAsInElle(String model, @Nullable String forbiddenKinds) {
     ConsistencyModels models = ConsistencyModels.of(List.of(model));
-    assertThat(KINDS.stream().filter(models::forbids))
+    assertThat(KINDS.stream().filter(name -> models.forbids(kind(name))))
         .isEqualTo(forbiddenKinds == null ? List.of() : List.of(forbiddenKinds.split(" ", -1)));
   }
 
@@ -47,19 +48,19 @@ class ConsistencyModelsTest {
       String model, boolean requiresSessionOrder, boolean requiresRealTimeOrder) {
     ConsistencyModels models = ConsistencyModels.of(List.of(model));
     assertThat(Stream.of("G0", "G1c", "G-single", "G2-item"))
-        .allMatch(kind -> models.forbids(kind + "-process") == requiresSessionOrder)
-        .allMatch(kind -> models.forbids(kind + "-realtime") == requiresRealTimeOrder);
+        .allMatch(name -> models.forbids(kind(name + "-process")) == requiresSessionOrder)
+        .allMatch(name -> models.forbids(kind(name + "-realtime")) == requiresRealTimeOrder);
   }
 
   @Test
   void combinedModelsForbidEveryAnomalyThatEitherModelForbids() {
     ConsistencyModels combined = ConsistencyModels.of(List.of("read-atomic", "repeatable-read"));
-    assertThat(List.of("internal", "G2-item")).allMatch(combined::forbids);
+    assertThat(List.of("internal", "G2-item")).allMatch(name -> combined.forbids(kind(name)));
   }
 
   @Test
   void defaultModelIsStrictSerializability() {
-    assertThat(ConsistencyModels.of(List.of()).forbids("G2-item-realtime")).isTrue();
+    assertThat(ConsistencyModels.of(List.of()).forbids(kind("G2-item-realtime"))).isTrue();
   }
 
   @Test
@@ -68,5 +69,9 @@ class ConsistencyModelsTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("glomers.part.consistency-models: unknown model serialisable; ")
         .hasMessageContaining(" serializable,");
+  }
+
+  private static AnomalyKind kind(String name) {
+    return TransactionAnomalies.ANOMALIES.find(name).orElseThrow();
   }
 }

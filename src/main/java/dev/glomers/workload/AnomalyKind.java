@@ -1,0 +1,165 @@
+package dev.glomers.workload;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Evidence;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+
+/**
+ * A kind of {@link Anomaly}, with everything that the tester knows about it. A checker declares
+ * each of its kinds in an {@link AnomalyCatalog}, and reports it to its {@link Findings}.
+ */
+public final class AnomalyKind {
+  private final String name;
+  private final Gravity gravity;
+  private final Certainty certainty;
+  private final String meaning;
+  private final boolean checkedByMaelstrom;
+  private final String maelstromNote;
+  private final String hint;
+  private final BiPredicate<Anomaly, OfficialTest> certaintyCondition;
+  private final boolean excusedBySeqKv;
+
+  private AnomalyKind(Builder builder) {
+    name = builder.name;
+    gravity = builder.gravity;
+    certainty = builder.certainty;
+    meaning = builder.meaning;
+    checkedByMaelstrom = builder.checkedByMaelstrom;
+    maelstromNote = builder.maelstromNote;
+    hint = builder.hint;
+    certaintyCondition = builder.certaintyCondition;
+    excusedBySeqKv = builder.excusedBySeqKv;
+  }
+
+  /** Returns the {@link Anomaly#kind}. Users have stored this name, so it must never change. */
+  public String name() {
+    return name;
+  }
+
+  public Gravity gravity() {
+    return gravity;
+  }
+
+  public Certainty certainty() {
+    return certainty;
+  }
+
+  /** Returns the definition for the manual, in Markdown. */
+  public String meaning() {
+    return meaning;
+  }
+
+  /** Returns whether Maelstrom looks for this kind. It may still miss a particular anomaly. */
+  public boolean isCheckedByMaelstrom() {
+    return checkedByMaelstrom;
+  }
+
+  /** Returns the manual's qualification of {@link #isCheckedByMaelstrom}, or an empty text. */
+  public String maelstromNote() {
+    return maelstromNote;
+  }
+
+  /** Returns the advice that often helps with this kind, if there is any. */
+  public Optional<String> hint() {
+    return hint.isEmpty() ? Optional.empty() : Optional.of(hint);
+  }
+
+  /** Returns whether an anomaly of this kind makes every continuation of its run invalid. */
+  public boolean isCertain(Anomaly anomaly, OfficialTest test) {
+    return certainty == Certainty.AT_ONCE && certaintyCondition.test(anomaly, test);
+  }
+
+  /** See {@link Builder#excusedBySeqKv}. */
+  public boolean isExcusedBySeqKv() {
+    return excusedBySeqKv;
+  }
+
+  /** Returns whether an anomaly has the name of this kind. */
+  public boolean matches(Anomaly anomaly) {
+    return name.equals(anomaly.kind());
+  }
+
+  /** Creates an anomaly of this kind, for code that has no {@link Findings} to report it to. */
+  public Anomaly toAnomaly(Evidence evidence) {
+    return new Anomaly(name, evidence, !checkedByMaelstrom);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+
+  /** The declaration of a kind, from {@link AnomalyCatalog#kind} to {@link #declare}. */
+  public static final class Builder {
+    private final String name;
+    private final Gravity gravity;
+    private final Certainty certainty;
+    private final Consumer<AnomalyKind> catalog;
+    private String meaning = "";
+    private boolean checkedByMaelstrom;
+    private String maelstromNote = "";
+    private String hint = "";
+    private BiPredicate<Anomaly, OfficialTest> certaintyCondition = (anomaly, test) -> true;
+    private boolean excusedBySeqKv;
+
+    Builder(String name, Gravity gravity, Certainty certainty, Consumer<AnomalyKind> catalog) {
+      this.name = name;
+      this.gravity = gravity;
+      this.certainty = certainty;
+      this.catalog = catalog;
+    }
+
+    /** Defines the kind for the manual, in one or two sentences. Every kind needs a meaning. */
+    public Builder meaning(String markdown) {
+      meaning = markdown;
+      return this;
+    }
+
+    /** States that Maelstrom looks for this kind too. By default it does not. */
+    public Builder checkedByMaelstrom() {
+      checkedByMaelstrom = true;
+      return this;
+    }
+
+    /**
+     * States that Maelstrom looks for this kind too, with a qualification.
+     *
+     * @param note continues the answer "yes" in the manual, as in "except in a first poll"
+     */
+    public Builder checkedByMaelstrom(String note) {
+      maelstromNote = note;
+      return checkedByMaelstrom();
+    }
+
+    /** Gives the advice with which an explanation ends if the run suggests no better hint. */
+    public Builder hint(String advice) {
+      hint = advice;
+      return this;
+    }
+
+    /** Restricts {@link Certainty#AT_ONCE} to the anomalies that meet a condition. */
+    public Builder certainOnlyIf(BiPredicate<Anomaly, OfficialTest> condition) {
+      certaintyCondition = condition;
+      return this;
+    }
+
+    /**
+     * Withholds the anomaly in a run in which {@code seq-kv} went back in time, through a bug of
+     * Maelstrom. A correct node may rely on that store, and pass on the values that it reads.
+     */
+    public Builder excusedBySeqKv() {
+      excusedBySeqKv = true;
+      return this;
+    }
+
+    /** Creates the kind, and adds it to its catalog. */
+    public AnomalyKind declare() {
+      AnomalyKind kind = new AnomalyKind(this);
+      catalog.accept(kind);
+      return kind;
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package dev.glomers.workload.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.Operation;
+import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.HandmadeHistory;
+import dev.glomers.workload.transaction.Cycle;
+import dev.glomers.workload.transaction.Datatype;
+import dev.glomers.workload.transaction.KeyAccess;
+import dev.glomers.workload.transaction.Read;
+import dev.glomers.workload.transaction.ReadEvidence.NeverWritten;
+import dev.glomers.workload.transaction.Txn;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests the declarations of the kinds of anomalies, and their lookup by name. */
+class AnomalyKindsTest {
+  @ParameterizedTest
+  @CsvSource({"0, true", "1, false", "16, false", "17, true"})
+  void unwrittenValueIsCertainOnlyIfNoClientCanWriteItLater(int value, boolean certain) {
+    KeyAccess access = KeyAccess.read(1);
+    Operation reader =
+        new HandmadeHistory(1).invoke(0, new Txn(Datatype.REGISTER, List.of(access)));
+    Anomaly anomaly =
+        new Anomaly("never-written", new NeverWritten(new Read(reader, access), value), false);
+    OfficialTest test = OfficialTest.of("txn-rw-register").maxWritesPerKey(16).build();
+
+    assertThat(isCertain(anomaly, test)).isEqualTo(certain);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "txn-list-append, read-uncommitted, false",
+    "txn-list-append, read-committed, true",
+    "txn-rw-register, read-uncommitted, true"
+  })
+  void cycleIsCertainUnlessLaterReadsMayReorderAList(
+      String workload, String model, boolean certain) {
+    Anomaly cycle = new Anomaly("G0", new Cycle(List.of()), false);
+    OfficialTest test = OfficialTest.of(workload).consistencyModels(List.of(model)).build();
+
+    assertThat(isCertain(cycle, test)).isEqualTo(certain);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"never-sent", "nonmonotonic-poll"})
+  void wrongPollIsCertainOnlyIfItIsInMaelstromsHistory(String kind) {
+    OfficialTest test = OfficialTest.of("kafka").build();
+
+    assertThat(isCertain(new Anomaly(kind, "committed", false), test)).isTrue();
+    assertThat(isCertain(new Anomaly(kind, "uncommitted", true), test)).isFalse();
+  }
+
+  private static boolean isCertain(Anomaly anomaly, OfficialTest test) {
+    AnomalyCatalog catalog = Workloads.named(test.workload()).anomalies();
+    return catalog.find(anomaly.kind()).orElseThrow().isCertain(anomaly, test);
+  }
+
+  static Stream<AnomalyKind> kinds() {
+    return AnomalyKinds.catalogs().stream().flatMap(catalog -> catalog.kinds().stream());
+  }
+
+  @ParameterizedTest
+  @MethodSource("kinds")
+  void kindHasAMeaningAndAgreesWithOtherKindsOfItsName(AnomalyKind kind) {
+    AnomalyKind first = AnomalyKinds.named(kind.name());
+
+    assertThat(kind.meaning()).isNotBlank();
+    assertThat(kind.gravity()).isEqualTo(first.gravity());
+    assertThat(kind.certainty()).isEqualTo(first.certainty());
+    assertThat(kind.hint()).isEqualTo(first.hint());
+    assertThat(kind.isExcusedBySeqKv()).isEqualTo(first.isExcusedBySeqKv());
+  }
+
+  @Test
+  void anomaliesAreRankedByGravityAndAnUnknownKindCountsAsWrongData() {
+    List<Anomaly> gravestFirst =
+        List.of(
+            new Anomaly("ended", ""),
+            // Evidence without operations counts as a timeout.
+            new Anomaly("availability", ""),
+            new Anomaly("never-ok", ""),
+            new Anomaly("a-kind-of-the-user", ""),
+            new Anomaly("lost", ""),
+            new Anomaly("phantom", "", /* beyondMaelstrom= */ true));
+    List<Anomaly> reversed = new ArrayList<>(gravestFirst);
+    Collections.reverse(reversed);
+
+    assertThat(reversed.stream().sorted(AnomalyKinds.GRAVEST_FIRST)).isEqualTo(gravestFirst);
+  }
+}
