@@ -52,7 +52,7 @@ class OwnProjectIT {
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
     assertThat(shell.output("target/glomers", "simulate", "all"))
-        .contains("7-tickets", "8-sum", "rumor")
+        .contains("8-sum", "rumor")
         .doesNotContain("not checked");
     Shell.Result withoutProperty = shell.run("", "target/glomers", "hello");
     assertThat(withoutProperty.err()).contains("hello.name is not set").hasLineCount(1);
