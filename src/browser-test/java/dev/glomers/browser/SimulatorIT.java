@@ -10,7 +10,8 @@ import dev.glomers.output.page.RunAddress;
 import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -53,7 +54,8 @@ class SimulatorIT {
   }
 
   static Stream<String> addresses() {
-    String faults = "&nemesis-interval=1&latency=30&nemesis=" + String.join(",", Faults.names());
+    String faults =
+        "&nemesis-interval=1&latency=30&nemesis=" + String.join(",", Fault.idsFor(NodeKind.JAVA));
     List<String> addresses = new ArrayList<>();
     for (String part : Parts.find().names()) {
       addresses.add(SHORT_RUN + part + "&nemesis=none");

@@ -5,7 +5,7 @@ import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Tuple;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.JepsenForm;
 import org.teavm.extension.introspect.IntrospectClass;
 import org.teavm.extension.introspect.IntrospectMethod;
@@ -75,7 +75,7 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
       return false;
     }
     return type.name().startsWith(Explanation.class.getPackageName())
-        || inPackage(Faults.class.getPackageName()).test(type)
+        || inPackage(Fault.class.getPackageName()).test(type)
         || type.interfaces().stream().anyMatch(BrowserReflectionPolicy::isProjectClass);
   }
 

@@ -1,5 +1,7 @@
 package dev.glomers.cli;
 
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -63,8 +65,9 @@ record OptionGroup(String heading, String note, List<String> names) {
               TEST,
               group("Node name options", "--node --nodes-file"),
               FAULTS.withNote(
-                  "Only the simulator can inject the faults clock, damaged-record, failing-sync,"
-                      + " full-disk, preemption and slow-disk."),
+                  "Only the simulator can inject the faults "
+                      + String.join(", ", Fault.idsWhere(fault -> !fault.worksOn(NodeKind.PROCESS)))
+                      + "."),
               group("Run options", "--seed --test-count --run-to-end --shrink"),
               group(
                       "Output options",

@@ -10,6 +10,7 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.DeterminismCheck;
@@ -79,7 +80,8 @@ record SimulatedTest(
    */
   Run runUntilFaultsHaveEffect(Trace trace) {
     Run first = run(1, trace);
-    boolean onlyPartitions = sweep.testCase().test().nemesis().equals(List.of("partition"));
+    boolean onlyPartitions =
+        sweep.testCase().test().nemesis().equals(List.of(Fault.PARTITION.id()));
     if (onlyPartitions && first.serverMessages() == 0) {
       return first; // The nodes never communicate, so no seed's partitions could drop a message.
     }

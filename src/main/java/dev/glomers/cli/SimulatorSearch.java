@@ -14,7 +14,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.TestCase;
@@ -132,7 +132,7 @@ final class SimulatorSearch {
       return List.of(test);
     }
     List<String> faults = new ArrayList<>(test.nemesis());
-    faults.add(Faults.PREEMPTION);
+    faults.add(Fault.PREEMPTION.id());
     int clients = Math.max(test.clients(), BUSY_CLIENTS_PER_NODE * test.nodeCount());
     OfficialTest preempted =
         test.but()
@@ -164,7 +164,7 @@ final class SimulatorSearch {
   }
 
   private static FailureReport markAsReproduced(FailureReport report, OfficialTest test) {
-    String how = test.nemesis().contains(Faults.PREEMPTION) ? " with preemption" : "";
+    String how = test.nemesis().contains(Fault.PREEMPTION.id()) ? " with preemption" : "";
     return new FailureReport(
         "Reproduced in the simulator" + how + ": " + report.title(),
         /* isOfAnotherRun= */ true,

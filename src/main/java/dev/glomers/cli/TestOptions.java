@@ -2,7 +2,7 @@ package dev.glomers.cli;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,8 +56,7 @@ final class TestOptions implements IModelTransformer {
       spec.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
     }
     if (option.equals(TestOption.NEMESIS)) {
-      spec.completionCandidates(
-          Stream.concat(Faults.namesWithPreemption().stream(), Stream.of("none")).toList());
+      spec.completionCandidates(Stream.concat(Fault.ids().stream(), Stream.of("none")).toList());
     }
     return spec.build();
   }

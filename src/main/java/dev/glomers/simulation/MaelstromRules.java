@@ -1,6 +1,7 @@
 package dev.glomers.simulation;
 
 import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 
 /**
@@ -15,9 +16,13 @@ final class MaelstromRules {
    * partitions, and it misreads a list of several consistency models as one unknown model.
    */
   static boolean supports(OfficialTest test) {
-    return test.nemesis().stream().allMatch("partition"::equals)
+    return test.nemesis().stream().allMatch(MaelstromRules::hasFault)
         && test.consistencyModels().size() <= 1
         && test.usesOnlyMaelstromOptions();
+  }
+
+  private static boolean hasFault(String id) {
+    return Fault.withId(id).orElseThrow().inMaelstrom() == Fault.InMaelstrom.YES;
   }
 
   /**

@@ -1,7 +1,8 @@
 package dev.glomers.simulation;
 
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.world.CannotSimulateException;
@@ -46,7 +47,7 @@ final class SimulatedPlatform implements Platform {
 
   @Override
   public List<String> faults() {
-    return Faults.names();
+    return Fault.idsFor(NodeKind.JAVA);
   }
 
   /**

@@ -4,7 +4,7 @@ import dev.glomers.part.CurrentPart;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.FaultOptions;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.CoverageTracker;
 import dev.glomers.simulation.world.Platform;
@@ -66,9 +66,7 @@ public final class Simulation {
   private @Nullable Predicate<String> endsRunEarly;
 
   private Simulation(OfficialTest test, Platform platform) {
-    Faults.requireSupported(test.nemesis(), platform.faults());
-    Faults.requireValidOccurrences(
-        test.find(TestOption.FAULTS).orElse(List.of()), platform.faults());
+    FaultOptions.validate(test, platform.faults());
     Workloads.named(test.workload()); // Throws if the workload does not exist.
     this.test = test;
     this.platform = platform;

@@ -3,7 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.guest.process.ProcessPlatform;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -83,9 +83,7 @@ class HelpTest {
         new ProcessPlatform(Path.of("unused"), List.of(), false, Duration.ZERO)) {
       assertThat(note.split(",\\s+|\\s+and\\s+"))
           .containsExactlyElementsOf(
-              Faults.namesWithPreemption().stream()
-                  .filter(name -> !processes.faults().contains(name))
-                  .toList());
+              Fault.ids().stream().filter(name -> !processes.faults().contains(name)).toList());
     }
   }
 

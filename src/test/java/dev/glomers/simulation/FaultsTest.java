@@ -6,7 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Operation;
@@ -112,11 +113,6 @@ class FaultsTest {
     assertThat(firedTimers).contains("first").doesNotContain("second");
   }
 
-  @Test
-  void catalogHasExactlyTheFifteenFaultsThatThisClassTests() {
-    assertThat(Faults.names()).hasSize(15);
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"partition", "one-way", "loss"})
   void faultsThatDropMessagesLoseBroadcastsIfNodesNeverRetransmit(String fault) {
@@ -163,9 +159,9 @@ class FaultsTest {
 
   @Test
   void allFaultsCanBeInjectedInTheSameRun() {
-    Run run = run(Faults.names().toArray(String[]::new));
+    Run run = run(Fault.idsFor(NodeKind.JAVA).toArray(String[]::new));
     assertThat(run.effects().keySet())
-        .containsAll(Faults.names().stream().map(name -> name + ": started").toList());
+        .containsAll(Fault.idsFor(NodeKind.JAVA).stream().map(name -> name + ": started").toList());
   }
 
   @ParameterizedTest

@@ -8,7 +8,7 @@ import dev.glomers.limits.SizeLimits;
 import dev.glomers.output.page.ModuleView;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.SavedModule;
 import java.io.IOException;
@@ -43,7 +43,7 @@ public final class UserModule implements AutoCloseable {
         test.nodeCount() <= MAX_NODES,
         "--node-count: a WebAssembly module can run as at most " + MAX_NODES + " nodes");
 
-    if (test.nemesis().contains(Faults.PREEMPTION) && module.preemptionObstacle().isPresent()) {
+    if (test.nemesis().contains(Fault.PREEMPTION.id()) && module.preemptionObstacle().isPresent()) {
       throw new UserError(
           "--nemesis: preemption is not available, because " + module.preemptionObstacle().get());
     }

@@ -1,7 +1,8 @@
 package dev.glomers.guest.process;
 
 import dev.glomers.guest.UserEnvironment;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.network.RealClock;
 import dev.glomers.simulation.world.Platform;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -23,9 +23,6 @@ import java.util.stream.Stream;
  * one run and must be closed afterwards.
  */
 public final class ProcessPlatform implements Platform, AutoCloseable {
-  /** These faults need control over a node's clock or disk, which we lack for a process. */
-  private static final Set<String> UNSUPPORTED_FAULTS =
-      Set.of("clock", "slow-disk", "failing-sync", "full-disk", "damaged-record");
 
   /** How long Maelstrom waits for the reply to {@code init}. */
   public static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
@@ -74,7 +71,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
 
   @Override
   public List<String> faults() {
-    return Faults.names().stream().filter(name -> !UNSUPPORTED_FAULTS.contains(name)).toList();
+    return Fault.idsFor(NodeKind.PROCESS);
   }
 
   /** Deletes the run's data directory with everything that the nodes wrote there. */

@@ -9,6 +9,7 @@ import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Certainty;
@@ -169,7 +170,9 @@ public final class ProcessShrinker {
         // The first fault starts immediately, but a kill can lose data only after a write. Kills
         // therefore have to repeat several times within the short test.
         double intervalSeconds =
-            faults.contains("kill") ? test.build().timeLimit() / 5.0 : original.nemesisInterval();
+            faults.contains(Fault.KILL.id())
+                ? test.build().timeLimit() / 5.0
+                : original.nemesisInterval();
         test.nemesis(faults).nemesisInterval(intervalSeconds);
         LongStream.range(firstSeed, firstSeed + seedCount(nodeCount, faults))
             .forEach(seed -> variants.add(new Candidate(test.build(), seed)));
@@ -179,7 +182,7 @@ public final class ProcessShrinker {
   }
 
   private static int seedCount(int nodeCount, List<String> faults) {
-    if (nodeCount == 1 && faults.contains("partition")) {
+    if (nodeCount == 1 && faults.contains(Fault.PARTITION.id())) {
       return 0; // A single node cannot be partitioned.
     }
     return faults.isEmpty() ? SEEDS_WITHOUT_FAULTS : SEEDS_WITH_FAULTS;

@@ -10,7 +10,7 @@ import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.guest.wasm.Step.Outcome;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
@@ -195,7 +195,7 @@ final class WasmNode extends ProgramNode {
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
-      world.faults().countEffect(Faults.PREEMPTION + ": preempted", result.preemptionCount());
+      world.faults().countEffect(Fault.PREEMPTION.id() + ": preempted", result.preemptionCount());
     }
     switch (result.outcome()) {
       case EXITED -> reportExit((int) result.value());

@@ -1,12 +1,12 @@
 package dev.glomers.guest.wasm;
 
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.World;
 import java.util.List;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -29,13 +29,6 @@ import java.util.function.Function;
  *     operations nor the faults of a seed. It is normally 0.
  */
 public record WasmPlatform(EnginePool engines, int variation) implements Platform {
-  /** The files of a guest never fail. */
-  private static final Set<String> DISK_FAULTS =
-      Set.of("slow-disk", "failing-sync", "full-disk", "damaged-record");
-
-  /** The faults of a Go module. Any other module has the same faults, except preemption. */
-  public static final List<String> GO_FAULTS =
-      Faults.namesWithPreemption().stream().filter(name -> !DISK_FAULTS.contains(name)).toList();
 
   public WasmPlatform(EnginePool engines) {
     this(engines, 0);
@@ -68,8 +61,6 @@ public record WasmPlatform(EnginePool engines, int variation) implements Platfor
   @Override
   public List<String> faults() {
     boolean canPreempt = engines.module().preemptionObstacle().isEmpty();
-    return GO_FAULTS.stream()
-        .filter(name -> canPreempt || !name.equals(Faults.PREEMPTION))
-        .toList();
+    return Fault.idsFor(canPreempt ? NodeKind.GO_MODULE : NodeKind.OTHER_MODULE);
   }
 }

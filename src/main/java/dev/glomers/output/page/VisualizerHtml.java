@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.Json;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import dev.glomers.support.installation.BuildVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -114,7 +115,7 @@ public final class VisualizerHtml {
     Map<String, Object> scriptData = new TreeMap<>(sourceData);
     scriptData.put("version", BuildVersion.text());
     scriptData.put("guides", Json.ofTrustedText(readResource("guides.json")));
-    scriptData.put("faults", Faults.names());
+    scriptData.put("faults", Fault.idsFor(NodeKind.JAVA));
     scriptData.put(
         "options",
         TestOption.ALL.stream()

@@ -37,7 +37,7 @@ public final class FaultEffects {
    * expected if the nodes never send messages to each other.
    */
   public boolean onlyHarmlessPartitions() {
-    return counts.keySet().equals(Set.of("partition" + STARTED_SUFFIX));
+    return counts.keySet().equals(Set.of(Fault.PARTITION.id() + STARTED_SUFFIX));
   }
 
   /**

@@ -2,8 +2,7 @@ package dev.glomers.simulation.fault;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.fault.Faults.Fault;
-import dev.glomers.simulation.fault.Faults.Target;
+import dev.glomers.simulation.fault.Injection.Target;
 import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
@@ -36,7 +35,7 @@ public final class Nemesis {
   private final Optional<List<String>> allowedOccurrences;
 
   private final double meanIntervalNanos;
-  private final Map<String, FaultSchedule> schedules = new LinkedHashMap<>();
+  private final Map<Fault, FaultSchedule> schedules = new LinkedHashMap<>();
   private final Set<String> occurrences = new LinkedHashSet<>();
   private boolean frozen;
 
@@ -60,8 +59,9 @@ public final class Nemesis {
     target = new Target(world, servers, killableNodes);
     allowedOccurrences = test.find(TestOption.FAULTS);
     meanIntervalNanos = test.nemesisInterval() * 1e9;
-    for (String name : test.nemesis()) {
-      schedules.put(name, new FaultSchedule(name));
+    for (String id : test.nemesis()) {
+      Fault fault = Fault.withId(id).orElseThrow();
+      schedules.put(fault, new FaultSchedule(fault));
     }
   }
 
@@ -117,10 +117,10 @@ public final class Nemesis {
    */
   private List<PermanentFailure> possibleFailures(String id) {
     List<PermanentFailure> failures = new ArrayList<>();
-    if (schedules.containsKey("kill") && target.killableNodes().contains(id)) {
+    if (schedules.containsKey(Fault.KILL) && target.killableNodes().contains(id)) {
       failures.add(PermanentFailure.KILLED);
     }
-    if (schedules.containsKey("pause")) {
+    if (schedules.containsKey(Fault.PAUSE)) {
       failures.add(PermanentFailure.PAUSED);
     }
     boolean hasOtherFaults = schedules.size() > failures.size();
@@ -133,7 +133,7 @@ public final class Nemesis {
   /** The timer that alternately starts and stops one fault. */
   private final class FaultSchedule {
     private final String name;
-    private final Fault fault;
+    private final Injection injection;
     private final RandomGenerator intervalRandom;
 
     /** How often the timer has fired. The fault starts at even counts and stops at odd ones. */
@@ -141,9 +141,9 @@ public final class Nemesis {
 
     private boolean active;
 
-    FaultSchedule(String name) {
-      this.name = name;
-      fault = Faults.named(name);
+    FaultSchedule(Fault fault) {
+      name = fault.id();
+      injection = fault.injection();
       intervalRandom = world.random().of("times of " + name);
     }
 
@@ -167,7 +167,7 @@ public final class Nemesis {
         active = true;
         occurrences.add(occurrence);
         world.faults().countEffect(name + FaultEffects.STARTED_SUFFIX);
-        String description = fault.start().apply(target, world.random().of(name, number));
+        String description = injection.start().apply(target, world.random().of(name, number));
         world.trace().faultStarted(world.nowNanos(), name, description);
       }
     }
@@ -175,7 +175,7 @@ public final class Nemesis {
     void stop() {
       if (active) {
         active = false;
-        fault.stop().accept(target);
+        injection.stop().accept(target);
         world.trace().faultEnded(world.nowNanos(), name);
       }
     }

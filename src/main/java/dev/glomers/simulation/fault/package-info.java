@@ -1,7 +1,12 @@
 /**
- * Fault injection. {@link dev.glomers.simulation.fault.Faults} lists every fault and defines what
- * it does, so begin there. {@link dev.glomers.simulation.fault.Nemesis} decides when the faults of
- * a run start and stop, and {@link dev.glomers.simulation.fault.FaultEffects} summarizes their
- * effects for reports.
+ * Fault injection. Begin with {@link dev.glomers.simulation.fault.Fault}, which declares every
+ * fault. {@code Injection} has the code that starts and stops a fault, and {@link
+ * dev.glomers.simulation.fault.Nemesis} decides when that happens in a run. {@link
+ * dev.glomers.simulation.fault.FaultEffects} summarizes for reports what the faults did.
+ *
+ * <p>To add a fault, declare it in {@code Fault}, and regenerate the manual with {@code
+ * FaultsReferenceTest}. A fault that strikes single messages or disk operations also needs a hazard
+ * or a delay in {@link dev.glomers.simulation.network.ActiveFaults}. The network or the disk then
+ * consults that setting, and counts an effect under a key such as {@code duplication: duplicated}.
  */
 package dev.glomers.simulation.fault;

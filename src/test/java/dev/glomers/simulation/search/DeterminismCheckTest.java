@@ -7,7 +7,8 @@ import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.StarBroadcast;
 import dev.glomers.simulation.Tests;
-import dev.glomers.simulation.fault.Faults;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.NodeKind;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -20,7 +21,7 @@ class DeterminismCheckTest {
   void sameSeedGivesTheSameTraceWithAllFaultsEnabled() {
     Simulation simulation =
         Simulation.of(
-            Tests.of("broadcast", Faults.names().toArray(String[]::new)),
+            Tests.of("broadcast", Fault.idsFor(NodeKind.JAVA).toArray(String[]::new)),
             StarBroadcast.nodes(0, 100));
     assertThat(DeterminismCheck.findDivergence(simulation, 1)).isEmpty();
   }

@@ -16,14 +16,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the text with which a fault describes itself in the trace. */
-class FaultDescriptionTest {
+class InjectionTest {
   @ParameterizedTest
-  @CsvSource({"loss, LOSS", "failing-sync, SYNC_FAILURE"})
-  void descriptionStatesTheProbabilityThatIsInForce(String fault, Hazard hazard) {
-    Faults.Target target = clusterWithoutNodes();
+  @CsvSource({"LOSS, LOSS", "FAILING_SYNC, SYNC_FAILURE"})
+  void descriptionStatesTheProbabilityThatIsInForce(Fault fault, Hazard hazard) {
+    Injection.Target target = clusterWithoutNodes();
     SplittableRandom random = new SplittableRandom(1);
     for (int i = 0; i < 20; i++) {
-      String description = Faults.named(fault).start().apply(target, random);
+      String description = fault.injection().start().apply(target, random);
 
       assertThat(description).matches("(0\\.\\d|\\d+) % of .*");
       double percentage = Double.parseDouble(description.substring(0, description.indexOf(' ')));
@@ -33,7 +33,7 @@ class FaultDescriptionTest {
     }
   }
 
-  private static Faults.Target clusterWithoutNodes() {
+  private static Injection.Target clusterWithoutNodes() {
     World world =
         new World(
             /* nodeIds= */ List.of(),
@@ -49,6 +49,6 @@ class FaultDescriptionTest {
               throw new AssertionError("unexpected node " + id);
             },
             /* seqKvWrapsAround= */ true);
-    return new Faults.Target(world, servers, List.of());
+    return new Injection.Target(world, servers, List.of());
   }
 }
