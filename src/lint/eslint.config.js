@@ -10,7 +10,7 @@ export default [
     languageOptions: { globals: globals.browser },
   },
   {
-    files: ["**/guest/wasm/*.mjs"],
+    files: ["**/guest/**/*.mjs"],
     languageOptions: { globals: globals.nodeBuiltin },
   },
 ];

@@ -3,8 +3,7 @@ package dev.glomers.cli;
 import dev.glomers.guest.module.ModuleSource;
 import dev.glomers.guest.module.UserModule;
 import dev.glomers.guest.trial.ShrinkableFailure;
-import dev.glomers.guest.wasm.NodeJs;
-import dev.glomers.guest.wasm.WasmException;
+import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
@@ -59,7 +58,7 @@ final class SimulatorSearch {
       throws IOException {
     try {
       NodeJs.find();
-    } catch (WasmException missing) {
+    } catch (UserError missing) {
       whyNot.accept(String.valueOf(missing.getMessage()));
       return Optional.empty();
     }

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * those lines and to {@code init}, and a subclass runs the program.
  */
 public abstract class ProgramNode extends ServerNode {
+  /** How long Maelstrom waits for the reply to {@code init}. */
+  public static final Duration MAELSTROM_INIT_TIMEOUT = Duration.ofSeconds(10);
+
   /** How long the frames of a stack trace may take to follow the error that they belong to. */
   private static final Duration STACK_TRACE_DELAY = Duration.ofMillis(100);
 
@@ -31,7 +34,7 @@ public abstract class ProgramNode extends ServerNode {
   /** Whether the node was paused since the timer for {@code init} last started. */
   private boolean pausedDuringInit;
 
-  public ProgramNode(String id, World world, Duration initTimeout) {
+  protected ProgramNode(String id, World world, Duration initTimeout) {
     super(id, world);
     this.initTimeout = initTimeout;
   }
@@ -130,7 +133,7 @@ public abstract class ProgramNode extends ServerNode {
     LineDefect defect = line.defect();
     if (defect != null) {
       ProtocolViolation invalid =
-          new ProtocolViolation.InvalidLine(id(), defect, StdoutLine.abbreviate(line.text()));
+          new ProtocolViolation.InvalidLine(id(), defect, Quotes.abbreviate(line.text()));
       if (defect.kind() == LineDefect.Kind.TOO_LONG) {
         // The limit is ours. The run ends here, because we cannot tell how Maelstrom would go on.
         abortRun(invalid);
@@ -140,7 +143,7 @@ public abstract class ProgramNode extends ServerNode {
     }
     if (!line.trailingText().isEmpty()) {
       ProtocolViolation ignored =
-          new ProtocolViolation.TextAfterMessage(id(), StdoutLine.abbreviate(line.trailingText()));
+          new ProtocolViolation.TextAfterMessage(id(), Quotes.abbreviate(line.trailingText()));
       world.protocolMonitor().report(ignored);
     }
     String message =

@@ -8,19 +8,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes exceptions and panics, with their stack traces, in the lines of a process's stderr.
+ * Recognizes exceptions and panics, with their stack traces, in the lines of one incarnation's
+ * stderr. In many languages an exception ends only its handler, so it may be the only sign of why a
+ * request got no reply.
  */
 public final class StderrErrors {
-  /** The first line of a crash in Go, Rust, Java, .NET or C++. */
-  static final Pattern PANIC =
-      Pattern.compile(
-          "panic: |fatal error: |thread .* panicked at |Exception in thread |Unhandled"
-              + " exception|terminate called");
-
-  /** An error in Node.js, Python or Ruby. A program may also log such a line and keep running. */
-  static final Pattern ERROR =
-      Pattern.compile("[\\w.]*(Error|Exception)( \\[\\w+])?(: |$)|\\S+:\\d+:in .*Error\\)$");
-
   /** Python only warns when a program calls a coroutine without running it. */
   private static final Pattern NEVER_AWAITED =
       Pattern.compile("RuntimeWarning: coroutine .* was never awaited");
@@ -66,10 +58,10 @@ public final class StderrErrors {
   public Optional<Report> accept(String line) {
     boolean isIndented = line.startsWith(" ") || line.startsWith("\t");
     if (isIndented) {
-      addFrame(StdoutLine.abbreviate(line.strip()));
+      addFrame(Quotes.abbreviate(line.strip()));
       return Optional.empty();
     }
-    current = recognize(StdoutLine.abbreviate(line));
+    current = recognize(Quotes.abbreviate(line));
     return Optional.ofNullable(current);
   }
 
@@ -88,7 +80,7 @@ public final class StderrErrors {
   private @Nullable Report recognize(String line) {
     List<String> frames = traceback;
     String location = panicLocation;
-    boolean isError = PANIC.matcher(line).lookingAt() || ERROR.matcher(line).lookingAt();
+    boolean isError = ErrorFormats.isPanic(line) || ErrorFormats.isException(line);
     Matcher warning = NEVER_AWAITED.matcher(line);
     if (line.startsWith(PYTHON_TRACEBACK)) {
       traceback = new ArrayList<>();
@@ -98,7 +90,7 @@ public final class StderrErrors {
     } else if (location != null) {
       panicLocation = null;
       return new Report(location + " " + line, List.of());
-    } else if (isError && line.endsWith(":")) {
+    } else if (isError && ErrorFormats.continuesOnNextLine(line)) {
       panicLocation = line;
     } else if (isError || (frames != null && line.matches("[\\w.]+(: .*)?"))) {
       traceback = null;

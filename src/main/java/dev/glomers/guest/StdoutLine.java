@@ -28,19 +28,16 @@ public record StdoutLine(
     String body,
     String trailingText,
     @Nullable LineDefect defect) {
-  /** The longest line that we read from a node, in bytes and without its line end. */
-  static final int MAX_BYTES = 64 << 20;
+  private static final LineDefect TOO_LONG =
+      new LineDefect(
+          Kind.TOO_LONG,
+          "longer than our limit of " + (LineSplitter.MAX_LINE_BYTES >> 20) + " MiB");
 
-  private static final int MAX_QUOTED_CHARS = 300;
-
-  private static final String TOO_LONG = "longer than our limit of " + (MAX_BYTES >> 20) + " MiB";
-
-  /** Stands for a line of more than {@link #MAX_BYTES}, of which only the beginning was kept. */
-  static StdoutLine tooLong(String beginning) {
-    return defective(beginning, new LineDefect(Kind.TOO_LONG, TOO_LONG));
+  public static StdoutLine of(LineSplitter.Line line) {
+    return line.isTruncated() ? defective(line.text(), TOO_LONG) : parse(line.text());
   }
 
-  static StdoutLine parse(String text) {
+  private static StdoutLine parse(String text) {
     // Maelstrom also parses decoded text, so it accepts invalid UTF-8 but no byte-order mark.
     try (JsonParser parser = DataBinding.MAPPER.createParser(text)) {
       return parser.nextToken() == JsonToken.START_OBJECT
@@ -117,10 +114,5 @@ public record StdoutLine(
   private static int endOfToken(JsonParser parser) throws IOException {
     parser.finishToken();
     return (int) parser.currentLocation().getCharOffset();
-  }
-
-  /** Shortens a text that is too long to quote in full. */
-  public static String abbreviate(String text) {
-    return text.length() > MAX_QUOTED_CHARS ? text.substring(0, MAX_QUOTED_CHARS) + "..." : text;
   }
 }

@@ -1,12 +1,20 @@
 /**
  * Runs other people's nodes: any program that speaks Maelstrom's protocol on stdin and stdout.
- * {@link dev.glomers.guest.process.ProcessPlatform} runs a program as real processes, and {@link
- * dev.glomers.guest.wasm.WasmPlatform} runs a WebAssembly module deterministically.
  *
- * <p>With real processes, time is real too, but the network, the clients, the faults and the
- * checkers are the simulation's, and run on its single thread. Each process has its own threads
- * that wait at its pipes. When the simulation falls behind, they stop reading stdout, so a node
- * that never stops writing blocks only itself.
+ * <ul>
+ *   <li>{@code process} runs a program as real processes, on the real clock.
+ *   <li>{@code wasm} runs a WebAssembly module deterministically, on the virtual clock.
+ *   <li>{@code go} and {@code rust} hold what these two platforms need to know about a language.
+ *       They implement extensions of {@link dev.glomers.guest.Language}, so the platforms do not
+ *       depend on them.
+ *   <li>{@code module} and {@code trial} put these parts together for the commands.
+ * </ul>
+ *
+ * <p>This package has what both platforms share. Begin with {@link dev.glomers.guest.ProgramNode},
+ * the base class of their nodes. {@link dev.glomers.guest.LineSplitter} turns a program's output
+ * into lines, and {@link dev.glomers.guest.StdoutLine} parses each line of stdout. Two classes read
+ * stderr: {@link dev.glomers.guest.StderrErrors} finds the exceptions of a program that keeps
+ * running, and {@link dev.glomers.guest.StderrBuffer} explains why a program has stopped.
  *
  * <p>Both platforms treat a node as Maelstrom does:
  *
@@ -20,8 +28,5 @@
  *       running, but none of its messages is delivered until it restarts. The run ends when all
  *       nodes are silenced.
  * </ul>
- *
- * <p>{@code src/docs/results.md} compares this tester's verdicts with Maelstrom's on public
- * solutions.
  */
 package dev.glomers.guest;

@@ -2,12 +2,12 @@ package dev.glomers.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.guest.process.ProcessLanguage;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.simulation.fault.Fault;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -80,7 +80,7 @@ class HelpTest {
     String help = String.join(" ", help("test"));
     String note = help.replaceFirst(".*Only the simulator can inject the faults (.*?)\\..*", "$1");
     try (ProcessPlatform processes =
-        new ProcessPlatform(Path.of("unused"), List.of(), false, Duration.ZERO)) {
+        new ProcessPlatform(Path.of("unused"), List.of(), false, ProcessLanguage.NONE)) {
       assertThat(note.split(",\\s+|\\s+and\\s+"))
           .containsExactlyElementsOf(
               Fault.ids().stream().filter(name -> !processes.faults().contains(name)).toList());

@@ -7,7 +7,7 @@ import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.cli.Shell.Result;
 import dev.glomers.guest.GoNodes;
-import dev.glomers.guest.wasm.TinyModules;
+import dev.glomers.guest.wasm.binary.TinyModules;
 import java.io.OutputStream;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
-import dev.glomers.guest.wasm.TinyModules;
+import dev.glomers.guest.wasm.binary.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
-import dev.glomers.guest.wasm.TinyModules;
+import dev.glomers.guest.wasm.binary.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
-import dev.glomers.guest.wasm.TinyModules;
+import dev.glomers.guest.wasm.binary.TinyModules;
 import io.quarkus.test.junit.main.LaunchResult;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -11,20 +11,24 @@ class LineSplitterTest {
   private final LineSplitter splitter = new LineSplitter();
   private final List<String> lines = new ArrayList<>();
 
+  private void keep(LineSplitter.Line line) {
+    lines.add(line.text());
+  }
+
   @Test
   void linesDoNotDependOnTheDivisionIntoWrites() {
     for (byte each : "caf\u00e9\n\nend\n".getBytes(UTF_8)) {
-      splitter.add(new byte[] {each, 'x'}, 1, lines::add);
+      splitter.add(new byte[] {each, 'x'}, 1, this::keep);
     }
-    splitter.finish(lines::add);
+    splitter.finish(this::keep);
     assertThat(lines).containsExactly("caf\u00e9", "", "end");
   }
 
   @Test
   void lineWithoutANewlineWaitsForTheEndOfTheOutput() {
-    splitter.add("a\nb\nrest".getBytes(UTF_8), 8, lines::add);
+    splitter.add("a\nb\nrest".getBytes(UTF_8), 8, this::keep);
     assertThat(splitter.unterminatedLine()).isEqualTo("rest");
-    splitter.finish(lines::add);
+    splitter.finish(this::keep);
     assertThat(lines).containsExactly("a", "b", "rest");
   }
 }

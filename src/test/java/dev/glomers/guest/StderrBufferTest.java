@@ -2,6 +2,7 @@ package dev.glomers.guest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import java.util.Collections;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StderrBufferTest {
   @Test
   void goPanicShowsOnlyTheNodesOwnFramesOfTheFailingGoroutine() {
-    StderrBuffer stderr = new StderrBuffer();
+    StderrBuffer stderr = new StderrBuffer(new GoExecutable());
     """
     panic: runtime error: invalid memory address or nil pointer dereference
 
@@ -50,7 +51,7 @@ class StderrBufferTest {
           """)
   void excerptLeadsWithTheLineThatNamesTheErrorInEachLanguage(
       String lines, int frames, String headlineEnd, String firstContextLine) {
-    StderrBuffer stderr = new StderrBuffer();
+    StderrBuffer stderr = new StderrBuffer(new GoExecutable());
     Collections.nCopies(100, "Received a message").forEach(stderr::add);
     Stream.of(lines.split(";")).forEach(stderr::add);
     Collections.nCopies(frames, "  at some frame").forEach(stderr::add);
@@ -61,7 +62,7 @@ class StderrBufferTest {
 
   @Test
   void fatalErrorOfGoNamesTheOwnLinesOfTheFirstGoroutine() {
-    StderrBuffer stderr = new StderrBuffer();
+    StderrBuffer stderr = new StderrBuffer(new GoExecutable());
     """
     fatal error: sync: unlock of unlocked mutex
 

@@ -1,7 +1,8 @@
 package dev.glomers.guest.go;
 
-import dev.glomers.guest.wasm.WasmException;
+import dev.glomers.guest.go.edit.GoEdits;
 import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;
@@ -27,11 +28,6 @@ public final class GoCompiler {
   private static final String UNKNOWN_TARGET = "unsupported GOOS/GOARCH pair";
 
   /**
-   * Disables inlining of the package {@code syscall}, so that {@link GoSystemCalls} finds Getpid.
-   */
-  static final String KEEP_SYSTEM_CALLS = "-gcflags=syscall=-l";
-
-  /**
    * The conventional build tag with which a library avoids system calls. Libraries that are older
    * than Go's support for WASI, such as logrus 1.9.3, compile for WASI only with this tag.
    */
@@ -52,7 +48,7 @@ public final class GoCompiler {
    *
    * @param source the package's directory, or its only file
    * @param messages receives the lines that the compiler prints
-   * @throws WasmException if Go is missing or the build fails
+   * @throws UserError if Go is missing or the build fails
    */
   public static byte[] build(Path source, Consumer<String> messages) throws IOException {
     Path output = Files.createTempFile("glomers-node", ".wasm");
@@ -60,7 +56,7 @@ public final class GoCompiler {
       ProcessBuilder command = moduleCommand(source.toAbsolutePath(), output);
       Result build = run(command);
       if (build.printed().contains(UNKNOWN_TARGET)) {
-        throw new WasmException(INSTALL_GO);
+        throw new UserError(INSTALL_GO);
       }
       if (!build.succeeded()) {
         Result portable = run(withPortableTag(command));
@@ -68,7 +64,7 @@ public final class GoCompiler {
       }
       build.printed().lines().forEach(messages);
       if (!build.succeeded()) {
-        throw new WasmException(
+        throw new UserError(
             "go build failed for %s; if the program builds only natively, use glomers test instead"
                 .formatted(source));
       }
@@ -88,16 +84,16 @@ public final class GoCompiler {
    *
    * @param source the package's directory, or its only file
    * @param messages receives the lines that the compiler prints
-   * @throws WasmException if Go is missing or the build fails
+   * @throws UserError if Go is missing or the build fails
    */
   public static void buildExecutable(Path source, Path output, Consumer<String> messages)
       throws IOException {
-    ProcessBuilder command = goBuild(source.toAbsolutePath(), output);
+    ProcessBuilder command = goBuild(source.toAbsolutePath(), output, List.of());
     command.environment().keySet().removeAll(List.of("GOOS", "GOARCH"));
     Result build = run(command);
     build.printed().lines().forEach(messages);
     if (!build.succeeded()) {
-      throw new WasmException("go build failed for " + source);
+      throw new UserError("go build failed for " + source);
     }
     try (InputStream built = Files.newInputStream(output)) {
       if (Arrays.equals(built.readNBytes(ARCHIVE_HEADER.length), ARCHIVE_HEADER)) {
@@ -106,17 +102,17 @@ public final class GoCompiler {
     }
   }
 
-  private static WasmException notMainPackage(Path source) {
-    return new WasmException(source + " is not a main package: name the directory of func main");
+  private static UserError notMainPackage(Path source) {
+    return new UserError(source + " is not a main package: name the directory of func main");
   }
 
   /**
    * Go finds the module of a package through its working directory, so it runs beside the source.
    */
-  private static ProcessBuilder goBuild(Path source, Path output, String... flags) {
+  private static ProcessBuilder goBuild(Path source, Path output, List<String> flags) {
     boolean isDirectory = Files.isDirectory(source);
     List<String> command = new ArrayList<>(List.of("go", "build", "-buildvcs=false"));
-    command.addAll(List.of(flags));
+    command.addAll(flags);
     command.addAll(
         List.of("-o", output.toString(), isDirectory ? "." : "./" + source.getFileName()));
     return new ProcessBuilder(command)
@@ -125,16 +121,9 @@ public final class GoCompiler {
   }
 
   private static ProcessBuilder moduleCommand(Path source, Path output) {
-    ProcessBuilder builder =
-        goBuild(
-            source,
-            output,
-            "-trimpath",
-            // GoStubs finds only the functions of these packages that have not been inlined.
-            "-gcflags=net=-l",
-            "-gcflags=os/exec=-l",
-            // The module records only its last -gcflags, and GoSystemCalls looks for this one.
-            KEEP_SYSTEM_CALLS);
+    List<String> flags = new ArrayList<>(List.of("-trimpath"));
+    flags.addAll(GoEdits.BUILD_FLAGS);
+    ProcessBuilder builder = goBuild(source, output, flags);
     builder.environment().putAll(Map.of("GOOS", "wasip1", "GOARCH", "wasm", "CGO_ENABLED", "0"));
     return builder;
   }
@@ -159,7 +148,7 @@ public final class GoCompiler {
     try {
       go = command.start();
     } catch (IOException notInstalled) {
-      throw new WasmException(INSTALL_GO);
+      throw new UserError(INSTALL_GO);
     }
     String printed = new String(go.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Result(go.onExit().join().exitValue() == 0, printed);

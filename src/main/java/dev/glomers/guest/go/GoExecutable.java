@@ -1,13 +1,16 @@
 package dev.glomers.guest.go;
 
+import dev.glomers.guest.process.ProcessLanguage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 
-/** Recognizes the executables that Go's linker has written. */
-public final class GoExecutable {
+/** Recognizes the executables that Go's linker has written, and reads their stacks. */
+public final class GoExecutable implements ProcessLanguage {
   /** On macOS, the code of an executable begins with the id of its build. */
   private static final String MACH_O_MARK = "\u00ff Go build ID: \"";
 
@@ -15,8 +18,6 @@ public final class GoExecutable {
   private static final String ELF_MARK = "\4\0\0\0Go\0\0";
 
   private static final int SEARCHED_BYTES = 64 << 10;
-
-  private GoExecutable() {}
 
   /** Returns whether a file is a Go executable. A file that cannot be read is not one. */
   public static boolean isGoExecutable(Path file) {
@@ -26,5 +27,15 @@ public final class GoExecutable {
     } catch (IOException unreadable) {
       return false;
     }
+  }
+
+  @Override
+  public Optional<ThreadDumpParser> threadDumpParser(Path executable) {
+    return isGoExecutable(executable) ? Optional.of(new GoroutineDump()) : Optional.empty();
+  }
+
+  @Override
+  public List<Frame> ownFramesOfPanic(String stderr) {
+    return GoPanic.ownFrames(stderr, GoSourceTree.UNKNOWN);
   }
 }

@@ -45,7 +45,7 @@ public record GoSourceTree(Map<String, Path> directoriesByPrefix) {
   }
 
   /** Returns the whole path of a file of the user's, and any other path unchanged. */
-  public String locate(String recordedPath) {
+  String locate(String recordedPath) {
     for (Map.Entry<String, Path> entry : directoriesByPrefix.entrySet()) {
       if (recordedPath.startsWith(entry.getKey())) {
         // A Go module may have the name of a standard package, such as "log".

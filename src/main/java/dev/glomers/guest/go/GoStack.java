@@ -13,12 +13,12 @@ import java.util.stream.Stream;
  * @param frames the calls, innermost first
  * @param goStatement the frames of the {@code go} statement that started the goroutine
  */
-public record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
+record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
   /** A helper function would hide its caller if only one line were cited. */
   private static final int MAX_CITED_LINES = 2;
 
   /** Returns the innermost lines of the node's own code, or none if that code is not running. */
-  public List<SourceLine> ownLines() {
+  List<SourceLine> ownLines() {
     return hasOwnCode() ? cite(0) : List.of();
   }
 
@@ -26,7 +26,7 @@ public record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
    * Returns the lines that best say why the goroutine sends a message. A node without Maelstrom's
    * library writes all messages in one function of its own, whose callers say more than it does.
    */
-  public List<SourceLine> sendingLines() {
+  List<SourceLine> sendingLines() {
     boolean hasCallers = frames.stream().filter(GoFrame::isOwnCode).count() > MAX_CITED_LINES;
     return hasCallers && !isIn(LIBRARY) ? cite(1) : ownLines();
   }
@@ -41,12 +41,12 @@ public record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
         .toList();
   }
 
-  public boolean hasOwnCode() {
+  boolean hasOwnCode() {
     return frames.stream().anyMatch(GoFrame::isOwnCode);
   }
 
   /** Returns whether Maelstrom's library has started the goroutine to handle a request. */
-  public boolean isHandlerOfLibrary() {
+  boolean isHandlerOfLibrary() {
     return frames.stream()
         .anyMatch(frame -> frame.function().equals(LIBRARY + "(*Node).handleMessage"));
   }
@@ -66,7 +66,7 @@ public record GoStack(List<GoFrame> frames, List<GoFrame> goStatement) {
    *
    * @param state the goroutine's state in the words of a traceback, such as "chan send"
    */
-  public Activity activity(String state) {
+  Activity activity(String state) {
     if (isIn(LIBRARY + "(*Node).SyncRPC")) {
       return Activity.WAITS_FOR_REPLY;
     } else if (isIn("sync.(*WaitGroup).Wait")) {

@@ -1,5 +1,6 @@
 package dev.glomers.guest.go;
 
+import dev.glomers.guest.process.ProcessLanguage.ThreadDumpParser;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.regex.Pattern;
  * created by main.main in goroutine 1
  * </pre>
  */
-public final class GoroutineDump {
+final class GoroutineDump implements ThreadDumpParser {
   private static final String FIRST_LINE = "SIGQUIT: quit";
 
   private static final Pattern HEADER = Pattern.compile("goroutine \\d+ .*?\\[(.*)]:");
@@ -40,7 +41,7 @@ public final class GoroutineDump {
 
   private String previousLine = "";
 
-  /** Takes the next line of stderr, and returns whether that line belongs to the dump. */
+  @Override
   public synchronized boolean accept(String line) {
     hasBegun |= line.endsWith(FIRST_LINE);
     if (!hasBegun || goroutines.size() > MAX_STACKS) {
@@ -66,6 +67,7 @@ public final class GoroutineDump {
    * Returns the dump, unless it is missing or would mislead. Nobody reads a node's messages after
    * the run, so a goroutine that sends many of them blocks, and others may then wait for it.
    */
+  @Override
   public synchronized Optional<ThreadDump> result() {
     if (goroutines.isEmpty()
         || goroutines.size() > MAX_STACKS

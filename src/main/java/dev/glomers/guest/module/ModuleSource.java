@@ -2,7 +2,9 @@ package dev.glomers.guest.module;
 
 import dev.glomers.guest.go.GoCompiler;
 import dev.glomers.guest.go.GoExecutable;
+import dev.glomers.guest.go.GoModule;
 import dev.glomers.guest.go.GoSourceTree;
+import dev.glomers.guest.rust.RustModule;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
@@ -37,9 +39,12 @@ public record ModuleSource(Path path, boolean isGoPackage, List<String> argument
   /** Reads or builds the module. */
   WasmModule load() throws IOException {
     UserError.throwUnless(Files.exists(path), option() + ": " + path + " does not exist");
-    return isGoPackage
-        ? WasmModule.of(path.toString(), build(), GoSourceTree.of(path))
-        : WasmModule.of(path.toString(), read());
+    byte[] bytes = isGoPackage ? build() : read();
+    GoSourceTree sources = isGoPackage ? GoSourceTree.of(path) : GoSourceTree.UNKNOWN;
+    return WasmModule.of(
+        path.toString(),
+        bytes,
+        binary -> GoModule.isGo(binary) ? GoModule.prepare(binary, sources) : new RustModule());
   }
 
   private byte[] build() throws IOException {

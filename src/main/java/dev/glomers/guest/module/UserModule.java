@@ -1,9 +1,9 @@
 package dev.glomers.guest.module;
 
 import dev.glomers.guest.wasm.EnginePool;
-import dev.glomers.guest.wasm.NodeJs;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.guest.wasm.WasmPlatform;
+import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.output.page.ModuleView;
 import dev.glomers.part.OfficialTest;

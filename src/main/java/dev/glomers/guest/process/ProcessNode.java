@@ -1,136 +1,224 @@
 package dev.glomers.guest.process;
 
 import dev.glomers.guest.ProgramNode;
-import dev.glomers.guest.StderrErrors;
-import dev.glomers.guest.StderrTail;
+import dev.glomers.guest.StderrBuffer;
 import dev.glomers.guest.StdoutLine;
+import dev.glomers.guest.process.ProcessLanguage.ThreadDumpParser;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
+import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.world.World;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs as an operating-system process. Each incarnation is a new process. */
-final class ProcessNode extends ProgramNode implements ChildProcess.Listener {
+final class ProcessNode extends ProgramNode {
+  /** How long a process's last lines may take to arrive after it has exited. */
+  private static final Duration GRACE_AFTER_EXIT = Duration.ofMillis(100);
+
+  /** How long a process may take to exit once it has closed its stdout. */
+  private static final Duration GRACE_AFTER_STDOUT_CLOSED = Duration.ofSeconds(1);
+
+  private record Incarnation(
+      ProcessTree process, StdinWriter stdin, StdoutReader stdout, StderrReader stderr) {}
+
   /** If more bytes than this wait for stdin, the process counts as not reading it. */
   private final long maxUnreadBytes = Runtime.getRuntime().maxMemory() / 8;
 
-  private final ProcessBuilder command;
-  private final boolean echoStderr;
-  private final StderrFilter stderrFilter;
+  private final NodeProgram program;
   private final StderrTail stderrTail;
 
-  /** The latest incarnation; null before the first start. */
-  private @Nullable ChildProcess child;
+  /** Null before the first start. */
+  private @Nullable Incarnation latest;
 
-  ProcessNode(
-      String id,
-      World world,
-      ProcessBuilder command,
-      boolean echoStderr,
-      StderrFilter stderrFilter,
-      Duration initTimeout) {
-    super(id, world, initTimeout);
-    this.command = command;
-    this.echoStderr = echoStderr;
-    this.stderrFilter = stderrFilter;
+  /** The answer to {@link #requestThreadDump}, which a background thread stores. */
+  private volatile Optional<ThreadDump> threadDump = Optional.empty();
+
+  ProcessNode(String id, World world, NodeProgram program) {
+    super(id, world, program.initTimeout());
+    this.program = program;
     stderrTail = new StderrTail(id, world);
+  }
+
+  private Incarnation latest() {
+    return Objects.requireNonNull(latest);
   }
 
   @Override
   protected void startProgram() {
-    child =
-        new ChildProcess(
-            id(), command, echoStderr, stderrFilter, stderrTail, child, world.clock::post, this);
+    Incarnation previous = latest;
+    Incarnation next =
+        new Incarnation(
+            new ProcessTree(task -> startThread("signal", task)),
+            new StdinWriter(),
+            new StdoutReader(),
+            new StderrReader(program.language()));
+    latest = next;
+    startThread("start", () -> startAfter(previous, next));
   }
 
-  @Override
-  public void onPossibleExit(ChildProcess incarnation, Duration gracePeriod) {
-    world.clock.after(
-        gracePeriod.toNanos(),
-        () -> {
-          if (isCurrent(incarnation)) {
-            incarnation
-                .exitStatus()
-                .ifPresentOrElse(
-                    status ->
-                        abortRun(
-                            new ProtocolViolation.Exited(
-                                id(),
-                                status,
-                                incarnation.stderr().explainExit(),
-                                incarnation.stderr().linesOfPanic())),
-                    () -> silence(new ProtocolViolation.ClosedStdout(id(), lastStderrLines())));
-          }
-        });
+  private void startThread(String job, Runnable body) {
+    Thread thread = new Thread(body, id() + " " + job);
+    thread.setDaemon(true);
+    thread.start();
   }
 
-  @Override
-  public void onError(StderrErrors.Report error) {
-    traceError(error);
+  /** Starts a process once its predecessor has exited. A failure is thrown from the run. */
+  private void startAfter(@Nullable Incarnation previous, Incarnation next) {
+    if (previous != null) {
+      previous.process().awaitExit();
+    }
+    try {
+      next.process().start(program.command(), started -> connect(next, started));
+    } catch (IOException e) {
+      world.clock.post(
+          () -> {
+            throw new UncheckedIOException(e);
+          });
+    }
   }
 
-  @Override
-  public void onLine(ChildProcess incarnation, StdoutLine line) {
-    if (isCurrent(incarnation)) {
+  @SuppressWarnings("FutureReturnValueIgnored") // The callback cannot fail.
+  private void connect(Incarnation incarnation, Process process) {
+    InputStream stderr = program.stderrFilter().wrap(id(), process.getErrorStream());
+    startThread("stdin", () -> incarnation.stdin().writeTo(process.getOutputStream()));
+    startThread("stdout", () -> readStdout(incarnation, process.getInputStream()));
+    startThread("stderr", () -> readStderr(incarnation, stderr));
+    process
+        .onExit()
+        .thenRun(
+            () -> {
+              incarnation.stdin().close();
+              checkForExitAfter(GRACE_AFTER_EXIT, incarnation);
+            });
+  }
+
+  private void readStdout(Incarnation incarnation, InputStream pipe) {
+    incarnation.stdout().readFrom(pipe, world.clock::post, line -> onStdoutLine(incarnation, line));
+    checkForExitAfter(GRACE_AFTER_STDOUT_CLOSED, incarnation);
+  }
+
+  private void onStdoutLine(Incarnation incarnation, StdoutLine line) {
+    if (isRunning(incarnation)) {
       handleStdoutLine(line);
     }
   }
 
-  private boolean isCurrent(ChildProcess incarnation) {
-    return incarnation.equals(child) && isAlive();
+  private void readStderr(Incarnation incarnation, InputStream pipe) {
+    incarnation
+        .stderr()
+        .readFrom(pipe, this::log, error -> world.clock.post(() -> traceError(error)));
+  }
+
+  private void log(String line) {
+    if (program.echoStderr()) {
+      System.err.println(id() + ": " + line);
+    }
+    stderrTail.add(line);
+  }
+
+  private void checkForExitAfter(Duration gracePeriod, Incarnation incarnation) {
+    world.clock.post(
+        () -> world.clock.after(gracePeriod.toNanos(), () -> checkForExit(incarnation)));
+  }
+
+  /** Reports a process that has exited or has closed its stdout, unless we have killed it. */
+  private void checkForExit(Incarnation incarnation) {
+    if (!isRunning(incarnation)) {
+      return;
+    }
+    StderrBuffer stderr = incarnation.stderr().buffer();
+    Optional<Integer> status = incarnation.process().exitStatus();
+    if (status.isPresent()) {
+      abortRun(
+          new ProtocolViolation.Exited(
+              id(), status.get(), stderr.explainExit(), stderr.linesOfPanic()));
+    } else {
+      silence(new ProtocolViolation.ClosedStdout(id(), stderr.lastLines()));
+    }
+  }
+
+  private boolean isRunning(Incarnation incarnation) {
+    return incarnation.equals(latest) && isAlive();
   }
 
   @Override
   protected void writeToStdin(Packet packet, byte[] line) {
-    if (Objects.requireNonNull(child).write(line) > maxUnreadBytes) {
+    if (latest().stdin().add(line) > maxUnreadBytes) {
       abortRun(new ProtocolViolation.NotReadingStdin(id(), maxUnreadBytes, lastStderrLines()));
     }
   }
 
   @Override
   protected String unterminatedLine() {
-    return Objects.requireNonNull(child).unterminatedLine();
+    return latest().stdout().unterminatedLine();
   }
 
   @Override
   protected List<String> lastStderrLines() {
-    return child == null ? List.of() : child.stderr().lastLines();
+    return latest == null ? List.of() : latest.stderr().buffer().lastLines();
   }
 
   @Override
   protected void suspendProgram() {
-    Objects.requireNonNull(child).signal("STOP");
+    latest().process().signal("STOP");
   }
 
   @Override
   protected void proceed() {
-    Objects.requireNonNull(child).signal("CONT");
+    latest().process().signal("CONT");
   }
 
   @Override
   protected void end() {
-    if (child != null) {
-      child.kill();
+    if (latest != null) {
+      latest.process().kill();
     }
   }
 
   @Override
   protected void requestThreadDump() {
-    if (child != null && isAlive() && !isPaused()) {
-      child.requestThreadDump();
+    if (isAlive() && !isPaused()) {
+      StderrReader stderr = latest().stderr();
+      latest().process().afterEarlierSignals(tree -> threadDump = dumpThreads(tree, stderr));
     }
+  }
+
+  /** Sends SIGQUIT to the node's real program, if it is certain which process that is. */
+  private Optional<ThreadDump> dumpThreads(List<ProcessHandle> tree, StderrReader stderr) {
+    Map<ProcessHandle, ThreadDumpParser> candidates = new HashMap<>();
+    for (ProcessHandle process : tree) {
+      // A process with children is only a script or a build tool that has started the node.
+      if (process.children().findAny().isEmpty()) {
+        process
+            .info()
+            .command()
+            .flatMap(executable -> program.language().threadDumpParser(Path.of(executable)))
+            .ifPresent(parser -> candidates.put(process, parser));
+      }
+    }
+    if (candidates.size() != 1) {
+      return Optional.empty();
+    }
+    Map.Entry<ProcessHandle, ThreadDumpParser> only = candidates.entrySet().iterator().next();
+    return stderr.readThreadDump(
+        only.getValue(), () -> ProcessTree.send("QUIT", List.of(only.getKey())));
   }
 
   @Override
   protected void awaitEnd() {
-    if (child != null) {
-      child.awaitExit();
-      child
-          .threadDump()
-          .ifPresent(dump -> world.trace().dumpedThreads(world.nowNanos(), id(), dump));
+    if (latest != null) {
+      latest.process().awaitExit();
+      threadDump.ifPresent(dump -> world.trace().dumpedThreads(world.nowNanos(), id(), dump));
       stderrTail.report();
     }
   }

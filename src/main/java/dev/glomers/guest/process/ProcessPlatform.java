@@ -1,5 +1,6 @@
 package dev.glomers.guest.process;
 
+import dev.glomers.guest.ProgramNode;
 import dev.glomers.guest.UserEnvironment;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.NodeKind;
@@ -24,10 +25,8 @@ import java.util.stream.Stream;
  */
 public final class ProcessPlatform implements Platform, AutoCloseable {
 
-  /** How long Maelstrom waits for the reply to {@code init}. */
-  public static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
-
   private final List<String> command;
+  private final ProcessLanguage language;
   private final boolean echoStderr;
   private final Duration initTimeout;
   private final Path dataDirectory;
@@ -37,13 +36,23 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
    * Creates a platform for a program and its arguments.
    *
    * @param echoStderr whether to copy the nodes' stderr to our own
-   * @param initTimeout how long a process may take to reply to {@code init}
    */
   public ProcessPlatform(
-      Path program, List<String> arguments, boolean echoStderr, Duration initTimeout)
+      Path program, List<String> arguments, boolean echoStderr, ProcessLanguage language)
+      throws IOException {
+    this(program, arguments, echoStderr, language, ProgramNode.MAELSTROM_INIT_TIMEOUT);
+  }
+
+  ProcessPlatform(
+      Path program,
+      List<String> arguments,
+      boolean echoStderr,
+      ProcessLanguage language,
+      Duration initTimeout)
       throws IOException {
     this.command =
         Stream.concat(Stream.of(program.toAbsolutePath().toString()), arguments.stream()).toList();
+    this.language = language;
     this.echoStderr = echoStderr;
     this.initTimeout = initTimeout;
     this.dataDirectory = Files.createTempDirectory("glomers-test");
@@ -66,7 +75,8 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
     UserEnvironment.restore(builder);
     // If the program is one of our own nodes, it keeps its journal in this run's directory.
     builder.environment().putIfAbsent("GLOMERS_DATA_DIR", dataDirectory.toString());
-    return new ProcessNode(id, world, builder, echoStderr, stderrFilter, initTimeout);
+    return new ProcessNode(
+        id, world, new NodeProgram(builder, language, echoStderr, stderrFilter, initTimeout));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.glomers.guest.trial;
 
+import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
@@ -103,7 +104,7 @@ public record Program(Path file, List<String> arguments) implements TestRunner {
    * @param logStderr whether to copy the nodes' stderr to our own stderr
    */
   public ProcessPlatform newPlatform(boolean logStderr) throws IOException {
-    return new ProcessPlatform(executable(), arguments, logStderr, ProcessPlatform.INIT_TIMEOUT);
+    return new ProcessPlatform(executable(), arguments, logStderr, new GoExecutable());
   }
 
   @Override

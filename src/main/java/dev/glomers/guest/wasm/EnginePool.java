@@ -1,5 +1,8 @@
 package dev.glomers.guest.wasm;
 
+import dev.glomers.guest.wasm.engine.Engine;
+import dev.glomers.guest.wasm.engine.NodeJs;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -26,23 +29,23 @@ public final class EnginePool implements AutoCloseable {
     this.arguments = List.copyOf(arguments);
   }
 
-  public WasmModule module() {
+  WasmModule module() {
     return module;
   }
 
   /** Returns an engine for a new run. The caller must {@link #release} it after that run. */
-  public synchronized Engine acquire() {
+  synchronized Engine acquire() throws IOException {
     if (closed) {
-      throw new WasmException("the simulation has been stopped");
+      throw new IOException("the simulation has been stopped");
     }
-    Engine engine = idle.isEmpty() ? new Engine(nodeJs, module, arguments) : idle.pop();
+    Engine engine = idle.isEmpty() ? module.startEngine(nodeJs, arguments) : idle.pop();
     all.add(engine);
     engine.beginRun();
     return engine;
   }
 
   /** Keeps an engine for a later run, unless it has ended or every core has an idle engine. */
-  public synchronized void release(Engine engine) {
+  synchronized void release(Engine engine) {
     if (engine.isAlive() && idle.size() < Runtime.getRuntime().availableProcessors()) {
       idle.push(engine);
     } else {

@@ -26,7 +26,7 @@ final class LoopThrottle {
   /** Most requests never see this many messages in a second, so their messages are not parsed. */
   private static final int UNEXAMINED_MESSAGES = 500;
 
-  /** The most copies of a message that a timer sends in a second, because Go sleeps for 1 ms. */
+  /** The most copies of a message that a timer sends in a second, because a sleep lasts 1 ms. */
   private static final int MAX_COPIES_OF_TIMER = 1000;
 
   /** The repetitions within a second, for each waiting client, at which the throttle engages. */

@@ -1,139 +1,37 @@
 package dev.glomers.guest.wasm;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.guest.StdoutLine;
-import dev.glomers.guest.go.GoFrame;
-import dev.glomers.guest.go.GoSourceTree;
-import dev.glomers.guest.go.GoStack;
-import dev.glomers.protocol.DataBinding;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;
-import java.io.UncheckedIOException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 
 /**
- * Reads what {@code go-observer.mjs} reports about one incarnation of a simulated Go node. A report
- * is a JSON object with three lists:
- *
- * <ul>
- *   <li>{@code newStacks}: the stacks that no earlier report had. They are numbered from 0.
- *   <li>{@code writers}: a goroutine for each line that the step has written to stdout.
- *   <li>{@code goroutines}: the goroutine that has exited, or all goroutines after a dump. A dump
- *       also has the handlers that sent nothing, in the state {@code returned}.
- * </ul>
- *
- * <p>A goroutine has the number of its {@code stack}, its {@code state}, and as its {@code cause}
- * the number of a line of stdin, or -1. A module that cannot be observed reports nothing.
+ * Turns the reports of a language's adapter about one incarnation into source lines. The adapter
+ * reports only in a run that records origins. The default methods know no lines.
  */
-final class Observations {
-  /**
-   * A reported stack.
-   *
-   * @param sendingLines the lines to cite for a message that is sent from this stack
-   */
-  private record KnownStack(GoStack stack, List<SourceLine> sendingLines) {}
+public interface Observations {
+  Observations NONE = new Observations() {};
 
-  private final GoSourceTree sources;
-  private final List<KnownStack> stacks = new ArrayList<>();
-
-  /** The ID of the packet in each line of stdin. */
-  private final List<Long> inputIds = new ArrayList<>();
-
-  /** The writers of the lines that have not been handled yet. */
-  private final Queue<JsonNode> writers = new ArrayDeque<>();
-
-  private final List<JsonNode> goroutines = new ArrayList<>();
-
-  Observations(GoSourceTree sources) {
-    this.sources = sources;
-  }
-
-  void addInput(long packetId) {
-    inputIds.add(packetId);
-  }
+  /** Notes the ID of the packet in the next line of stdin. */
+  default void addInput(long packetId) {}
 
   /** Takes the report of a step, which may be empty. */
-  void addReport(String json) {
-    if (json.isEmpty()) {
-      return;
-    }
-    try {
-      JsonNode report = DataBinding.MAPPER.readTree(json);
-      report.path("newStacks").forEach(this::addStack);
-      report.path("writers").forEach(writers::add);
-      report.path("goroutines").forEach(goroutines::add);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void addStack(JsonNode json) {
-    GoStack stack = new GoStack(frames(json.path("frames")), frames(json.path("goStatement")));
-    // If a handler returns an error, the library replies after the handler has left the stack.
-    GoStack sender =
-        stack.hasOwnCode() ? stack : new GoStack(frames(json.path("handler")), List.of());
-    stacks.add(new KnownStack(stack, sender.sendingLines()));
-  }
-
-  private List<GoFrame> frames(JsonNode array) {
-    List<GoFrame> frames = new ArrayList<>();
-    for (JsonNode frame : array) {
-      SourceLine line = new SourceLine(frame.path("file").asText(), frame.path("line").asInt());
-      frames.add(new GoFrame(frame.path("name").asText(), line).locatedIn(sources));
-    }
-    return frames;
-  }
+  default void addReport(String report) {}
 
   /** Returns the origin of the next line of stdout. Each line needs exactly one call. */
-  Optional<Origin> takeOriginOf(StdoutLine line) {
-    JsonNode writer = writers.poll();
-    if (writer == null) {
-      return Optional.empty();
-    }
-    KnownStack known = stackOf(writer);
-    // Text that is no message usually comes from a stray print statement.
-    boolean isStrayText = line.defect() != null && known.stack().hasOwnCode();
-    return Optional.of(
-        new Origin(causeOf(writer), isStrayText ? known.stack().ownLines() : known.sendingLines()));
+  default Optional<Origin> takeOriginOf(StdoutLine line) {
+    return Optional.empty();
   }
 
-  /** Returns the lines of the call that has ended the program, such as {@code log.Fatal}. */
-  List<SourceLine> linesOfExit() {
-    return goroutines.isEmpty() ? List.of() : stackOf(goroutines.get(0)).stack().ownLines();
+  /** Returns the lines of the call that has ended the program. */
+  default List<SourceLine> linesOfExit() {
+    return List.of();
   }
 
-  /** Returns the dump that the latest report holds, unless the module cannot be observed. */
-  Optional<ThreadDump> threadDump() {
-    List<ThreadDump.Stack> dumped = new ArrayList<>();
-    for (JsonNode goroutine : goroutines) {
-      GoStack stack = stackOf(goroutine).stack();
-      if (goroutine.path("state").asText().equals("returned")) {
-        Origin handler = new Origin(causeOf(goroutine), stackOf(goroutine).sendingLines());
-        dumped.add(
-            new ThreadDump.Stack(/* isHandler= */ true, ThreadDump.Activity.HAS_RETURNED, handler));
-      } else if (stack.hasOwnCode()) {
-        dumped.add(
-            new ThreadDump.Stack(
-                goroutine.path("isHandler").asBoolean() || stack.isHandlerOfLibrary(),
-                stack.activity(goroutine.path("state").asText()),
-                new Origin(causeOf(goroutine), stack.ownLines())));
-      }
-    }
-    return goroutines.isEmpty() ? Optional.empty() : Optional.of(new ThreadDump(dumped));
-  }
-
-  private KnownStack stackOf(JsonNode goroutine) {
-    return stacks.get(goroutine.path("stack").asInt());
-  }
-
-  private long causeOf(JsonNode goroutine) {
-    int inputLine = goroutine.path("cause").asInt();
-    return inputLine < 0 ? Origin.NO_CAUSE : inputIds.get(inputLine);
+  /** Returns the thread dump in the latest report, unless the module cannot be observed. */
+  default Optional<ThreadDump> threadDump() {
+    return Optional.empty();
   }
 }

@@ -1,7 +1,10 @@
 package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.StdoutLine;
+import dev.glomers.guest.wasm.engine.Engine;
+import dev.glomers.guest.wasm.engine.Step;
 import dev.glomers.simulation.network.Packet;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +55,7 @@ final class WasmCluster {
       Step.Result result = engine.step(request);
       recordMemory(request.node(), result.memoryMib());
       return result;
-    } catch (WasmException e) {
+    } catch (IOException e) {
       throw WasmLimits.engineFailed(e);
     }
   }

@@ -1,14 +1,16 @@
 package dev.glomers.guest.wasm;
 
+import dev.glomers.guest.Quotes;
 import dev.glomers.guest.StdoutLine;
+import dev.glomers.guest.wasm.engine.Step;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.workload.Gravity;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.uniqueids.UniqueIdsChecker;
+import java.io.IOException;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * Recognizes the behavior that may work natively, but that a WebAssembly guest cannot show. Such a
@@ -21,41 +23,28 @@ final class WasmLimits {
   /** The memory of all nodes of a run together. Several runs may be in progress at once. */
   static final int MAX_CLUSTER_MEMORY_MIB = 2048;
 
-  /** The errors that Go and Rust print when they cannot get more memory. */
-  private static final Pattern OUT_OF_MEMORY =
-      Pattern.compile("out of memory|memory allocation of \\d+ bytes failed");
-
-  /**
-   * The errors with which the standard libraries of Go and Rust refuse a request themselves. The
-   * engine cannot notice such a request if the library's function is inlined or has no name.
-   */
-  private static final Pattern MISSING_FEATURE =
-      Pattern.compile(
-          "[Nn]ot implemented (on|for) wasip1|Connection refused|unknown time zone"
-              + "|executable file not found|failed to spawn thread|not supported on this platform");
-
   private WasmLimits() {}
 
   /**
    * Throws if a step has ended because of a limit, rather than by waiting, exiting or panicking.
    */
-  static void checkStep(String node, Step.Result step, WasmModule module) {
-    String place = step.detail().isEmpty() ? "" : " in " + FunctionNames.readable(step.detail());
+  static void checkStep(String node, Step.Result step, LanguageLimits language) {
+    String place = step.detail().isEmpty() ? "" : " in " + Quotes.abbreviate(step.detail());
     switch (step.outcome()) {
       case SLEEPS, POLLS_STDIN, EXITED, TRAPPED -> {}
       case BLOCKS_ON_STDIN -> {
-        if (module.hasGoroutines()) {
+        if (language.blockingReadProblem().isPresent()) {
           throw limit(
               node
-                  + " reads stdin in blocking mode, which stops all its goroutines in WebAssembly."
-                  + " Build it with Go 1.21 or later, and not with TinyGo");
+                  + " reads stdin in blocking mode, which "
+                  + language.blockingReadProblem().get());
         }
       }
       case SPINS ->
           throw limit(
-              ("%s keeps running%s without ever waiting, as a select with a default case does in a"
-                      + " loop. WebAssembly has one thread, so the node reads no input meanwhile")
-                  .formatted(node, place));
+              ("%s keeps running%s without ever waiting, as %s does. WebAssembly has one thread, so"
+                      + " the node reads no input meanwhile")
+                  .formatted(node, place, language.typicalBusyLoop()));
       case STACK_OVERFLOW ->
           throw limit(
               "%s overflowed its stack%s. The recursion is endless, or too deep for WebAssembly"
@@ -68,20 +57,21 @@ final class WasmLimits {
   }
 
   /** Throws if a guest has exited or trapped only because it runs in WebAssembly. */
-  static void checkExit(String node, Step.Result step, StderrExcerpt excerpt) {
-    if (OUT_OF_MEMORY.matcher(excerpt.headline()).find()) {
+  static void checkExit(
+      String node, Step.Result step, StderrExcerpt excerpt, LanguageLimits language) {
+    if (language.outOfMemory().matcher(excerpt.headline()).find()) {
       String place = excerpt.context().stream().findFirst().map(frame -> " " + frame).orElse("");
       throw limit(
           "%s ran out of memory%s. A simulated node may use %d MiB"
               .formatted(node, place.startsWith(" in ") ? place : "", WasmModule.MAX_MEMORY_MIB));
     }
-    if (MISSING_FEATURE.matcher(excerpt.headline()).find()) {
+    if (language.missingFeature().matcher(excerpt.headline()).find()) {
       throw limit(
           ("%s exited with \"%s\". A simulated node has no threads, no network, and none of this"
                   + " machine's files and programs")
               .formatted(node, excerpt.headline()));
     }
-    // Rust traps after it has printed a panic, which would end a native process too.
+    // A trap that follows a panic is an abort, which would end a native process too.
     if (step.outcome() == Step.Outcome.TRAPPED && !excerpt.isError()) {
       throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
     }
@@ -99,25 +89,24 @@ final class WasmLimits {
           "%s tried to %s, which a simulated node cannot do. That may be why the run failed (%s: %s)"
               .formatted(
                   node,
-                  StdoutLine.abbreviate(refusal),
+                  Quotes.abbreviate(refusal),
                   anomaly.kind(),
-                  StdoutLine.abbreviate(anomaly.words().lines().findFirst().orElse(""))));
+                  Quotes.abbreviate(anomaly.words().lines().findFirst().orElse(""))));
     }
   }
 
   /**
    * Throws if IDs may have collided only because all nodes have the same process ID. The engine
-   * cannot report that as a refusal, because a plain build replaces the call with a constant.
+   * cannot report that as a refusal, because the module never asks the host for its ID.
    */
-  static void checkProcessIds(String workload, List<Anomaly> anomalies, WasmModule module) {
+  static void checkProcessIds(String workload, List<Anomaly> anomalies, LanguageLimits language) {
     boolean hasDuplicateId =
         workload.equals("unique-ids")
             && anomalies.stream().anyMatch(UniqueIdsChecker.DUPLICATE::matches);
-    if (hasDuplicateId && module.mayHaveFixedProcessId()) {
+    if (hasDuplicateId && language.processIdProblem().isPresent()) {
       throw new CannotSimulateException(
-          "the nodes issued an ID twice, but that may be because os.Getpid returns 3 on every node"
-              + " after a plain go build. To get a verdict, use --go instead of --bin, or build"
-              + " with -gcflags=syscall=-l and without -ldflags=-s.");
+          "the nodes issued an ID twice, but that may be because "
+              + language.processIdProblem().get());
     }
   }
 
@@ -132,7 +121,7 @@ final class WasmLimits {
           ("the nodes were in a message storm: %s repeated this message to %s over and over"
                   + " while a client waited: %s. The simulator delayed the repetitions, and that"
                   + " may be why an operation failed. Sleep before each retry")
-              .formatted(example.src(), example.dest(), StdoutLine.abbreviate(example.body())));
+              .formatted(example.src(), example.dest(), Quotes.abbreviate(example.body())));
     }
   }
 
@@ -145,7 +134,7 @@ final class WasmLimits {
                 MAX_MESSAGES_PER_SECOND,
                 example.src(),
                 example.dest(),
-                StdoutLine.abbreviate(example.body())));
+                Quotes.abbreviate(example.body())));
   }
 
   static CannotSimulateException clusterOutOfMemory() {
@@ -153,7 +142,7 @@ final class WasmLimits {
         "the nodes ran out of memory. Together they may use " + MAX_CLUSTER_MEMORY_MIB + " MiB");
   }
 
-  static CannotSimulateException engineFailed(WasmException failure) {
+  static CannotSimulateException engineFailed(IOException failure) {
     return limit(String.valueOf(failure.getMessage()));
   }
 

@@ -2,28 +2,19 @@ package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.LineSplitter;
 import dev.glomers.guest.ProgramNode;
-import dev.glomers.guest.StderrBuffer;
-import dev.glomers.guest.StderrErrors;
 import dev.glomers.guest.StdoutLine;
-import dev.glomers.guest.go.GoSourceTree;
-import dev.glomers.guest.process.ProcessPlatform;
-import dev.glomers.guest.wasm.Step.Outcome;
+import dev.glomers.guest.wasm.engine.Step;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.fault.Fault;
-import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.World;
-import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node that runs as a WebAssembly guest on the virtual clock. Each incarnation is a new guest.
@@ -33,92 +24,41 @@ import org.jspecify.annotations.Nullable;
  * message is therefore never received before a time that its sender has read from the clock.
  */
 final class WasmNode extends ProgramNode {
-  private static final long NEVER = Long.MAX_VALUE;
-
-  /** The monotonic clock of a new guest. Go refuses to start if that clock shows 0. */
+  /** The monotonic clock of a new guest. Some runtimes refuse to start if that clock shows 0. */
   private static final long INITIAL_MONOTONIC_NANOS = 1_000_000_000;
 
-  /** The status with which a native process ends when it aborts, as Rust does after a panic. */
+  /** The status with which a native process ends when it aborts. */
   private static final int ABORT_STATUS = 134;
 
   private final WasmCluster cluster;
+  private final WasmLanguage language;
   private final int index;
   private final SplittableRandom random;
   private final WasmTiming timing;
-  private final Stalls stalls;
+  private final StepScheduler scheduler;
   private long wallClockOffsetNanos;
 
   /** The {@linkplain Step.Result#refusal refusal} that the latest step has reported. */
   private String refusal = "";
 
   /** The latest incarnation. Before the first start, this is a placeholder that never runs. */
-  private Guest guest = new Guest(0, GoSourceTree.UNKNOWN);
+  private Incarnation guest;
 
   WasmNode(String id, World world, WasmCluster cluster, int variation) {
-    super(id, world, ProcessPlatform.INIT_TIMEOUT);
+    super(id, world, MAELSTROM_INIT_TIMEOUT);
     this.cluster = cluster;
+    language = cluster.module().language();
     index = world.nodeIds().indexOf(id);
     random = world.random().of(id, variation);
     timing = new WasmTiming(random.split());
-    stalls = new Stalls(random.split());
-  }
-
-  /** The state of one incarnation. */
-  private static final class Guest {
-    final long startNanos;
-    final Queue<byte[]> newInput = new ArrayDeque<>();
-    final LineSplitter stdout = new LineSplitter();
-    final LineSplitter stderr = new LineSplitter();
-    final StderrBuffer stderrBuffer;
-    final Observations observations;
-    final StderrErrors errors = new StderrErrors();
-
-    /** Whether the guest has been given its first line, which is {@code init}. */
-    boolean hasReceivedInit;
-
-    /** Whether the engine has an instance for this guest, and that instance has not ended. */
-    boolean isInstantiated;
-
-    /** Whether input wakes the guest. This is false during a step. */
-    boolean waitsForInput;
-
-    /** The time at which the next step is due. */
-    long wakeNanos = NEVER;
-
-    /** The beginning of the next step, or the end of the current one. */
-    @Nullable ScheduledEvent nextEvent;
-
-    Guest(long startNanos, GoSourceTree sources) {
-      this.startNanos = startNanos;
-      stderrBuffer = new StderrBuffer(sources);
-      observations = new Observations(sources);
-    }
-
-    /**
-     * Removes and returns the input for a step. The line with {@code init} comes alone. Otherwise
-     * Go might run the handler of a peer's message before the node knows its own ID.
-     */
-    byte[] takeInput() {
-      ByteArrayOutputStream input = new ByteArrayOutputStream();
-      int maxLines = hasReceivedInit ? Integer.MAX_VALUE : 1;
-      for (int count = 0; count < maxLines && !newInput.isEmpty(); count++) {
-        input.writeBytes(newInput.remove());
-        hasReceivedInit = true;
-      }
-      return input.toByteArray();
-    }
-
-    void cancelNextEvent() {
-      if (nextEvent != null) {
-        nextEvent.cancel();
-      }
-    }
+    scheduler = new StepScheduler(world, timing, new Stalls(random.split()), this::beginStep);
+    guest = new Incarnation(0, language);
   }
 
   @Override
   protected void startProgram() {
-    guest = new Guest(nowNanos(), cluster.module().sources());
-    wakeNoLaterThan(nowNanos() + timing.drawStartDelayNanos());
+    guest = new Incarnation(nowNanos(), language);
+    scheduler.onStart();
   }
 
   @Override
@@ -127,25 +67,8 @@ final class WasmNode extends ProgramNode {
     if (world.recordsOrigins()) {
       guest.observations.addInput(packet.id());
     }
-    guest.newInput.add(line);
-    wakeForInput();
-  }
-
-  private void wakeForInput() {
-    if (guest.waitsForInput && !guest.newInput.isEmpty()) {
-      guest.waitsForInput = false;
-      long stalledNanos = stalls.advanceTo(nowNanos());
-      long delayNanos = timing.drawInputDelayNanos(world.faults().isPreempting());
-      wakeNoLaterThan(nowNanos() + stalledNanos + delayNanos);
-    }
-  }
-
-  private void wakeNoLaterThan(long timeNanos) {
-    if (timeNanos < guest.wakeNanos) {
-      guest.wakeNanos = timeNanos;
-      guest.cancelNextEvent();
-      guest.nextEvent = world.clock.at(timeNanos, this::beginStep);
-    }
+    guest.addInput(line);
+    scheduler.onInput();
   }
 
   @Override
@@ -155,18 +78,13 @@ final class WasmNode extends ProgramNode {
 
   @Override
   protected void proceed() {
-    if (guest.wakeNanos <= nowNanos()) {
-      guest.wakeNanos = NEVER;
-      wakeNoLaterThan(nowNanos() + timing.drawInputDelayNanos(/* preempts= */ false));
-    }
+    scheduler.onResume();
   }
 
   private void beginStep() {
     if (isPaused()) {
       return;
     }
-    guest.waitsForInput = false;
-    guest.wakeNanos = NEVER;
     Step.Request request =
         new Step.Request(
             index,
@@ -179,19 +97,18 @@ final class WasmNode extends ProgramNode {
             guest.takeInput());
     Step.Result result = cluster.step(request);
     // The watchdog may have ended the engine, so no other node may take a step before this check.
-    WasmLimits.checkStep(id(), result, cluster.module());
+    WasmLimits.checkStep(id(), result, language.limits());
     refusal = result.refusal();
     guest.isInstantiated = !result.hasEnded();
     guest.observations.addReport(result.observations());
-    guest.nextEvent =
-        world.clock.after(WasmTiming.stepNanos(result.elapsedNanos()), () -> endStep(result));
+    scheduler.scheduleEndOfStep(result, () -> endStep(result));
   }
 
   private void endStep(Step.Result result) {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
-      WasmLimits.checkExit(id(), result, guest.stderrBuffer.explainExit());
+      WasmLimits.checkExit(id(), result, guest.stderrBuffer.explainExit(), language.limits());
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
@@ -200,20 +117,12 @@ final class WasmNode extends ProgramNode {
     switch (result.outcome()) {
       case EXITED -> reportExit((int) result.value());
       case TRAPPED -> reportExit(ABORT_STATUS);
-      default -> scheduleNextStep(result);
+      default -> scheduler.scheduleNextStep(result, guest.hasInput());
     }
   }
 
-  private void scheduleNextStep(Step.Result previous) {
-    guest.waitsForInput = previous.outcome() != Outcome.SLEEPS;
-    wakeForInput();
-    if (previous.value() != Step.NO_TIMEOUT) {
-      wakeNoLaterThan(nowNanos() + timing.drawSleepNanos(previous.value()));
-    }
-  }
-
-  private void onStdoutLine(String text) {
-    StdoutLine line = guest.stdout.parse(text);
+  private void onStdoutLine(LineSplitter.Line written) {
+    StdoutLine line = StdoutLine.of(written);
     cluster.countMessage(line, nowNanos());
     Optional<Origin> origin = guest.observations.takeOriginOf(line);
     long delayNanos = cluster.throttle().delayNanos(line, nowNanos());
@@ -239,10 +148,10 @@ final class WasmNode extends ProgramNode {
     handleStdoutLine(line);
   }
 
-  private void onStderrLine(String line) {
-    guest.stderrBuffer.add(line);
-    guest.errors.accept(line).ifPresent(this::traceError);
-    world.trace().logged(nowNanos(), id(), id() + ": " + line);
+  private void onStderrLine(LineSplitter.Line line) {
+    guest.stderrBuffer.add(line.text());
+    guest.errors.accept(line.text()).ifPresent(this::traceError);
+    world.trace().logged(nowNanos(), id(), id() + ": " + line.text());
   }
 
   private void reportExit(int status) {
@@ -254,7 +163,7 @@ final class WasmNode extends ProgramNode {
   @Override
   protected void requestThreadDump() {
     if (world.recordsOrigins() && isAlive() && !isPaused() && guest.isInstantiated) {
-      Step.Result result = cluster.step(Step.Request.dumpGoroutines(index, startCount()));
+      Step.Result result = cluster.step(Step.Request.dumpThreads(index, startCount()));
       guest.observations.addReport(result.observations());
       guest
           .observations
@@ -266,7 +175,7 @@ final class WasmNode extends ProgramNode {
   @Override
   public void requireFairRun(String workload, List<Anomaly> anomalies) {
     WasmLimits.checkRefusal(id(), refusal, anomalies.get(0));
-    WasmLimits.checkProcessIds(workload, anomalies, cluster.module());
+    WasmLimits.checkProcessIds(workload, anomalies, language.limits());
     cluster
         .throttle()
         .messageOfFinishedLoop(nowNanos())
@@ -291,7 +200,7 @@ final class WasmNode extends ProgramNode {
   /** The engine discards the guest when the node's next incarnation or run takes its first step. */
   @Override
   protected void end() {
-    guest.cancelNextEvent();
+    scheduler.cancel();
   }
 
   @Override

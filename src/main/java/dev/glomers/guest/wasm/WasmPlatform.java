@@ -15,14 +15,13 @@ import java.util.function.Function;
  * same module, test and seed always give the same run, and several threads can run seeds at once.
  *
  * <pre>{@code
- * WasmModule module = WasmModule.of("node.wasm", Files.readAllBytes(Path.of("node.wasm")));
  * try (EnginePool engines = new EnginePool(NodeJs.find(), module, List.of())) {
  *   Run run = Simulation.of(test, new WasmPlatform(engines)).run(1);
  * }
  * }</pre>
  *
  * <p>A run throws a {@link dev.glomers.simulation.world.CannotSimulateException} if a node does
- * something that works natively but not in an {@link Engine}; {@link WasmLimits} lists the cases.
+ * something that works natively but not in WebAssembly; {@link WasmLimits} lists the cases.
  *
  * @param engines the engines of a {@link WasmModule}, which the caller must close
  * @param variation changes the timing and the random numbers of the nodes, but neither the

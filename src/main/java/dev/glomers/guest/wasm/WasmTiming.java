@@ -21,7 +21,7 @@ final class WasmTiming {
   /** A step takes a multiple of this time, so even a node that never sleeps lets time pass. */
   private static final long STEP_UNIT_NANOS = 25_000;
 
-  /** Go sleeps for at least a millisecond on Linux. */
+  /** The timers of most runtimes sleep for at least a millisecond on Linux. */
   private static final long MIN_SLEEP_NANOS = 1_000_000;
 
   /** A longer timeout is never reached, and could overflow. */
@@ -29,7 +29,7 @@ final class WasmTiming {
 
   private static final long TIMER_RESOLUTION_NANOS = 100_000;
 
-  /** Rare preemptions keep a goroutine off the processor for long, and frequent ones mix finely. */
+  /** Rare preemptions keep a thread off the processor for long, and frequent ones mix finely. */
   private static final double MIN_PREEMPTION_PROBABILITY = 0.02;
 
   private static final double MAX_PREEMPTION_PROBABILITY = 0.5;

@@ -1,20 +1,21 @@
 /**
- * Prepares a user's WebAssembly module, and executes it step by step. This package knows nothing
- * about Maelstrom; {@link dev.glomers.guest.wasm.WasmPlatform} turns the steps into a node.
+ * Runs each node as an instance of the user's WebAssembly module, on the virtual clock, so that a
+ * seed determines the whole run. Begin with {@link dev.glomers.guest.wasm.WasmPlatform}.
  *
  * <ol>
- *   <li>{@link dev.glomers.guest.go.GoCompiler} builds a module from Go source.
- *   <li>{@link dev.glomers.guest.wasm.WasmModule} checks a module and edits a copy of it.
- *   <li>{@link dev.glomers.guest.wasm.Engine} starts a Node.js process that runs the copy. The
- *       JavaScript of that process is in this package's resources; begin with {@code engine.mjs}.
- *   <li>A {@link dev.glomers.guest.wasm.Step} runs one instance of the module, a <i>guest</i>,
- *       until the guest waits for input or for a timeout.
+ *   <li>{@link dev.glomers.guest.wasm.WasmModule} checks the user's file and edits a copy of it,
+ *       with the help of the subpackage {@code binary}.
+ *   <li>{@link dev.glomers.guest.wasm.EnginePool} starts the Node.js processes that execute the
+ *       copy step by step; see the subpackage {@code engine}.
+ *   <li>{@code WasmNode} turns the steps of one instance into a node of the simulation. Its {@code
+ *       StepScheduler} decides when each step happens, with times from {@code WasmTiming} and
+ *       {@code Stalls}. The nodes of a run share a {@code WasmCluster}, whose {@code LoopThrottle}
+ *       slows down endless retries.
+ *   <li>{@code WasmLimits} ends a run without a verdict if a node may have failed only because it
+ *       is simulated.
  * </ol>
  *
- * <p>A WebAssembly module has one thread, and reaches the world only through the system calls of
- * WASI, which the engine implements. The engine answers them with virtual time, seeded random
- * numbers and files in memory, so a guest is deterministic without any change to its source. The
- * engine also reports the requests that it cannot grant; see {@code refusals.mjs}. On request, it
- * reads the stacks of a Go guest's goroutines; see {@code go-observer.mjs}.
+ * <p>The package knows no language. A {@link dev.glomers.guest.wasm.WasmLanguage} supplies
+ * everything that depends on the module's compiler.
  */
 package dev.glomers.guest.wasm;

@@ -12,9 +12,9 @@ import dev.glomers.explanation.Explanation.Wait;
 import dev.glomers.explanation.SourceFiles;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.guest.wasm.EnginePool;
-import dev.glomers.guest.wasm.NodeJs;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.guest.wasm.WasmPlatform;
+import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Intervention;
@@ -228,7 +228,7 @@ class GoOriginsTest {
   void libraryIsSkippedAndItsErrorReplyCitesTheHandler() throws IOException {
     Path source = GoNodes.SOURCE.resolve("library");
     byte[] code = GoCompiler.build(source, System.err::println);
-    runModule(WasmModule.of("library", code, GoSourceTree.of(source)));
+    runModule(GoNodes.prepare(code, source));
 
     assertThat(comments(recorder.originsOf("init_ok").get(0).stack())).containsExactly("reply");
     assertThat(comments(recorder.originsOf("error").get(0).stack())).containsExactly("handler");
@@ -239,7 +239,7 @@ class GoOriginsTest {
   void handlerThatReturnsWithoutSendingIsCited() throws IOException {
     Path source = GoNodes.SOURCE.resolve("library");
     byte[] code = GoCompiler.build(source, System.err::println);
-    WasmModule module = WasmModule.of("library", code, GoSourceTree.of(source));
+    WasmModule module = GoNodes.prepare(code, source);
     try (EnginePool pool = new EnginePool(NodeJs.find(), module, List.of("ignore"))) {
       Simulation simulation = Simulation.of(ECHO, new WasmPlatform(pool));
 
@@ -257,7 +257,7 @@ class GoOriginsTest {
   void unknownVersionOfGoGivesNoLines() throws IOException {
     String code = Files.readString(GoNodes.moduleFile(), StandardCharsets.ISO_8859_1);
     byte[] future = code.replace("go1.2", "go1.9").getBytes(StandardCharsets.ISO_8859_1);
-    runModule(WasmModule.of("future", future), "origins");
+    runModule(GoNodes.prepare(future, GoNodes.SOURCE), "origins");
 
     assertThat(recorder.packets).anyMatch(packet -> packet.body().contains("echo_ok"));
     assertThat(recorder.origins).isEmpty();

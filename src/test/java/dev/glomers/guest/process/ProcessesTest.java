@@ -1,12 +1,13 @@
 package dev.glomers.guest.process;
 
-import static dev.glomers.guest.process.ProcessPlatform.INIT_TIMEOUT;
+import static dev.glomers.guest.ProgramNode.MAELSTROM_INIT_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.glomers.guest.EchoProgram;
 import dev.glomers.guest.EchoProgram.Behavior;
+import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.output.page.Recording;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
@@ -44,10 +45,11 @@ class ProcessesTest {
             EchoProgram.program(),
             EchoProgram.arguments(behavior),
             false,
+            new GoExecutable(),
             switch (behavior) {
               case IGNORES_INIT -> Duration.ofSeconds(1);
               case WRITES_65_MIB_LINE -> Duration.ofMinutes(1);
-              default -> INIT_TIMEOUT;
+              default -> MAELSTROM_INIT_TIMEOUT;
             })) {
       return Simulation.of(test, platform).run(1, trace);
     } finally {
@@ -231,7 +233,8 @@ class ProcessesTest {
   @Test
   void fileThatIsNotExecutableFailsWithItsPath() throws IOException {
     Path program = Files.createFile(directory.resolve("program"));
-    try (ProcessPlatform platform = new ProcessPlatform(program, List.of(), false, INIT_TIMEOUT)) {
+    try (ProcessPlatform platform =
+        new ProcessPlatform(program, List.of(), false, ProcessLanguage.NONE)) {
       Simulation simulation = Simulation.of(ECHO, platform);
       assertThatThrownBy(() -> simulation.run(1))
           .hasRootCauseInstanceOf(IOException.class)
@@ -244,7 +247,7 @@ class ProcessesTest {
   void clockAndDiskFaultsAreRejectedForRealProcesses(String fault) throws IOException {
     OfficialTest test = ECHO.but().nemesis(List.of(fault)).build();
     try (ProcessPlatform platform =
-        new ProcessPlatform(EchoProgram.program(), List.of(), false, INIT_TIMEOUT)) {
+        new ProcessPlatform(EchoProgram.program(), List.of(), false, ProcessLanguage.NONE)) {
       assertThatThrownBy(() -> Simulation.of(test, platform))
           .hasMessageContaining(fault + " is none of");
     }

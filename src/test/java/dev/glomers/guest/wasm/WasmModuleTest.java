@@ -1,9 +1,16 @@
 package dev.glomers.guest.wasm;
 
-import static dev.glomers.guest.wasm.TinyModules.WASI;
+import static dev.glomers.guest.wasm.binary.TinyModules.WASI;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.guest.go.GoModule;
+import dev.glomers.guest.go.GoSourceTree;
+import dev.glomers.guest.rust.RustModule;
+import dev.glomers.guest.wasm.binary.ByteOutput;
+import dev.glomers.guest.wasm.binary.TinyModules;
+import dev.glomers.guest.wasm.binary.WasmBinary;
+import dev.glomers.support.error.UserError;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -20,14 +27,18 @@ class WasmModuleTest {
     return new ByteOutput().bytes(1).unsigned(initial).unsigned(maximum);
   }
 
+  private static WasmModule prepare(byte[] bytes) {
+    return WasmModule.of("node.wasm", bytes, binary -> new RustModule());
+  }
+
   private static void assertRejected(byte[] bytes, String reason) {
-    assertThatThrownBy(() -> WasmModule.of("node.wasm", bytes))
-        .isInstanceOf(WasmException.class)
+    assertThatThrownBy(() -> prepare(bytes))
+        .isInstanceOf(UserError.class)
         .hasMessageContainingAll("node.wasm", reason);
   }
 
   private static void assertPreparedMemory(ByteOutput declared, ByteOutput expected) {
-    assertThat(WasmModule.of("node.wasm", TinyModules.module(WASI, "_start", declared)).code())
+    assertThat(prepare(TinyModules.module(WASI, "_start", declared)).code())
         .isEqualTo(TinyModules.module(WASI, "_start", expected));
   }
 
@@ -73,7 +84,11 @@ class WasmModuleTest {
   @Test
   void missingNamesRuleOutPreemption() {
     byte[] stripped = TinyModules.builtByGo("go1.24.1", TinyModules.program());
-    assertThat(WasmModule.of("node.wasm", stripped).preemptionObstacle().orElseThrow())
+    assertThat(
+            WasmModule.of(
+                    "node.wasm", stripped, binary -> GoModule.prepare(binary, GoSourceTree.UNKNOWN))
+                .preemptionObstacle()
+                .orElseThrow())
         .contains("-ldflags=-s");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
+import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;

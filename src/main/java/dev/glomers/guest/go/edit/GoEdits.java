@@ -1,0 +1,57 @@
+package dev.glomers.guest.go.edit;
+
+import dev.glomers.guest.wasm.binary.WasmBinary;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Applies the edits to a module, and says what the module still lacks. A module is deterministic
+ * without any edit, but each edit that cannot be applied has a price:
+ *
+ * <ul>
+ *   <li>Without {@link GoSystemCalls}, a node that uses {@code signal.Notify}, or IDs from {@code
+ *       os.Getpid}, gets no verdict. {@code runtime.NumCPU} returns 1, which can fail a node that
+ *       is correct on a larger machine.
+ *   <li>Without {@link GoRefusals}, a refused program, connection, time zone or variable is noticed
+ *       only if the node exits with Go's error. Otherwise its failure counts as the node's own.
+ *   <li>Without {@link GoPreemption}, the fault {@code preemption} is refused.
+ *   <li>Without {@link GoObservation}, an explanation has only the source lines of a panic.
+ *   <li>Without {@link GoJumps}, the same runs take longer.
+ * </ul>
+ *
+ * @param preemptionObstacle why the goroutines cannot be preempted, or empty if they can
+ * @param mayHaveFixedProcessId whether {@code os.Getpid} may be used, and returns a constant
+ */
+public record GoEdits(Optional<String> preemptionObstacle, boolean mayHaveFixedProcessId) {
+  /**
+   * The flags of {@code go build} that keep the edited functions from being inlined. A module
+   * records only its last {@code -gcflags}, so the one that {@link GoSystemCalls} looks for is
+   * last.
+   */
+  public static final List<String> BUILD_FLAGS =
+      List.of("-gcflags=net=-l", "-gcflags=os/exec=-l", GoSystemCalls.KEEP_SYSTEM_CALLS);
+
+  public static GoEdits applyTo(WasmBinary module) {
+    if (module.producerVersion("Go").isEmpty()) {
+      return new GoEdits(Optional.of("the Go compiler did not build this module"), false);
+    }
+    boolean hasKnownAbi = GoAbi.isKnown(module);
+    Optional<String> preemptionObstacle = GoPreemption.findObstacle(module);
+
+    // These two edits read the prologues, in front of which the last two edits put their code.
+    GoJumps.shorten(module);
+    if (preemptionObstacle.isEmpty()) {
+      GoPreemption.addTo(module);
+    }
+    boolean hasReplacedGetpid = false;
+    if (hasKnownAbi) {
+      GoSystemCalls.endSignalLoops(module);
+      GoSystemCalls.raiseProcessorCount(module);
+      hasReplacedGetpid = GoSystemCalls.replaceGetpid(module);
+      GoRefusals.addTo(module);
+      GoObservation.addIfVersionIsKnown(module);
+    }
+    return new GoEdits(
+        preemptionObstacle, !hasReplacedGetpid && GoSystemCalls.mayCallGetpid(module));
+  }
+}

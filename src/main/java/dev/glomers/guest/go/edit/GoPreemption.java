@@ -1,0 +1,202 @@
+package dev.glomers.guest.go.edit;
+
+import static dev.glomers.guest.go.edit.GoAbi.ALIGN_4;
+import static dev.glomers.guest.go.edit.GoAbi.ALIGN_8;
+import static dev.glomers.guest.go.edit.GoAbi.CACHED_STACK_POINTER;
+import static dev.glomers.guest.go.edit.GoAbi.G;
+import static dev.glomers.guest.wasm.binary.Opcodes.BR_IF;
+import static dev.glomers.guest.wasm.binary.Opcodes.CALL;
+import static dev.glomers.guest.wasm.binary.Opcodes.END;
+import static dev.glomers.guest.wasm.binary.Opcodes.FUNCTION_TYPE;
+import static dev.glomers.guest.wasm.binary.Opcodes.GLOBAL_GET;
+import static dev.glomers.guest.wasm.binary.Opcodes.GLOBAL_SET;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_ADD;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_CONST;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_EQ;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_GE_U;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_LE_U;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_LOAD;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_MUL;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_SHR_U;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_WRAP_I64;
+import static dev.glomers.guest.wasm.binary.Opcodes.I64_CONST;
+import static dev.glomers.guest.wasm.binary.Opcodes.I64_LOAD;
+import static dev.glomers.guest.wasm.binary.Opcodes.I64_STORE;
+import static dev.glomers.guest.wasm.binary.Opcodes.IF;
+import static dev.glomers.guest.wasm.binary.Opcodes.LOCAL_GET;
+import static dev.glomers.guest.wasm.binary.Opcodes.LOCAL_TEE;
+import static dev.glomers.guest.wasm.binary.Opcodes.NO_RESULT;
+
+import dev.glomers.guest.wasm.binary.ByteInput;
+import dev.glomers.guest.wasm.binary.ByteOutput;
+import dev.glomers.guest.wasm.binary.WasmBinary;
+import dev.glomers.guest.wasm.binary.WasmFunction;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
+
+/**
+ * Adds seeded preemption of goroutines to a Go module. In WebAssembly, Go switches goroutines only
+ * when one of them blocks, which hides data races.
+ *
+ * <p>Most Go functions begin by comparing the stack pointer with the field {@code stackguard0} of
+ * the running goroutine. Natively, Go's scheduler preempts a goroutine by writing a special value
+ * to that field. This class inserts code before the comparison that does the same at random:
+ *
+ * <pre>{@code
+ * if threshold != 0 {
+ *     random = random*MULTIPLIER + INCREMENT
+ *     if random < threshold>>rarity && g != g.m.g0 {
+ *         g.stackguard0 = stackPreempt
+ *         count++
+ *     }
+ * }
+ * }</pre>
+ *
+ * <p>Go's runtime still decides whether a switch is safe, so every resulting schedule is one that a
+ * native program could have. The adapter sets {@code threshold} and {@code random} before each
+ * step. The threshold is 0 without the fault, and the inserted code then touches nothing of Go's.
+ *
+ * <p>The inserted code depends on the layout of the runtime's structures. {@link #findObstacle}
+ * therefore confirms that the runtime's own code uses the same layout, whatever its version is.
+ */
+final class GoPreemption {
+  private static final int STACKGUARD_OFFSET_IN_G = 16;
+  private static final int M_OFFSET_IN_G = 48;
+  private static final int G0_OFFSET_IN_M = 0;
+  private static final long STACK_PREEMPT = -1314;
+
+  /** A larger frame would make the comparison with {@link #STACK_PREEMPT} overflow. */
+  private static final int MAX_FRAME_BYTES = 1024;
+
+  /** The constants of a linear congruential generator, from Numerical Recipes. */
+  private static final int MULTIPLIER = 1_664_525;
+
+  private static final int INCREMENT = 1_013_904_223;
+
+  /** The functions that Go calls in the middle of changing a map or a slice. */
+  private static final Pattern INSIDE_UPDATE =
+      Pattern.compile("internal_runtime_maps\\.|runtime\\.(hashGrow|growWork|evacuate|growslice)");
+
+  /** Packages that make most calls but share no state, so that preemption in them finds nothing. */
+  private static final Pattern UNINTERESTING =
+      Pattern.compile(
+          "(bytes|encoding|fmt|internal|math|reflect|runtime|slices|sort|strconv|strings|syscall"
+              + "|time|type|unicode)(_\\w*)?\\.");
+
+  /** Other functions are preempted 2 to the power of this number times less often than updates. */
+  private static final int RARITY_OUTSIDE_UPDATES = 2;
+
+  private GoPreemption() {}
+
+  /** Returns why preemption cannot be added to a module, or empty if it can. */
+  static Optional<String> findObstacle(WasmBinary module) {
+    if (!module.hasFunctionNames()) {
+      return Optional.of("this module has no function names; build it without -ldflags=-s");
+    }
+    if (!hasKnownLayout(module)) {
+      return Optional.of(
+          "the runtime of %s differs from the ones that Glomers knows; build with Go 1.21 to 1.26"
+              .formatted(module.producerVersion("Go").orElse("this Go")));
+    }
+    return Optional.empty();
+  }
+
+  /** Looks for each offset and constant of the inserted code in a function that must use it. */
+  private static boolean hasKnownLayout(WasmBinary module) {
+    return module.function("runtime.morestack").filter(GoPreemption::beginsByLoadingG0).isPresent()
+        && module.function("runtime.newstack").filter(GoPreemption::usesStackPreempt).isPresent()
+        && module
+            .function("runtime.main")
+            .filter(main -> findStackCheck(main).isPresent())
+            .isPresent();
+  }
+
+  /** Returns whether a function's first instructions load {@code g.m}, and then {@code m.g0}. */
+  private static boolean beginsByLoadingG0(WasmFunction function) {
+    ByteInput in = firstInstructionOf(function);
+    return in.skipIfNext(GLOBAL_GET, G, I32_WRAP_I64, I64_LOAD, ALIGN_8, M_OFFSET_IN_G)
+        && in.skipIfNext(LOCAL_TEE, 2, I32_WRAP_I64, I64_LOAD, ALIGN_8, G0_OFFSET_IN_M);
+  }
+
+  private static boolean usesStackPreempt(WasmFunction function) {
+    return function.contains(new ByteOutput().bytes(I64_CONST).signed(STACK_PREEMPT));
+  }
+
+  /** Returns the code of a function, positioned behind its prologue. */
+  private static ByteInput firstInstructionOf(WasmFunction function) {
+    ByteInput in = new ByteInput(function.instructions());
+    if (GoPrologue.read(in).hasTable()) {
+      in.skipIfNext(END);
+    }
+    return in;
+  }
+
+  /** Adds preemption to a module for which {@link #findObstacle} has found no obstacle. */
+  static void addTo(WasmBinary module) {
+    int threshold = module.addExportedGlobal("glomers.preemption_threshold");
+    int random = module.addExportedGlobal("glomers.preemption_random");
+    int count = module.addExportedGlobal("glomers.preemption_count");
+    ByteOutput takesOneI32 = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 0);
+    int maybePreempt = module.addFunction(takesOneI32, maybePreempt(threshold, random, count));
+
+    for (WasmFunction function : module.functions()) {
+      boolean isInsideUpdate = INSIDE_UPDATE.matcher(function.name()).lookingAt();
+      if (isInsideUpdate || !UNINTERESTING.matcher(function.name()).lookingAt()) {
+        ByteOutput call =
+            new ByteOutput()
+                .bytes(GLOBAL_GET, threshold, IF, NO_RESULT)
+                .bytes(I32_CONST, isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES, CALL)
+                .unsigned(maybePreempt)
+                .bytes(END);
+        findStackCheck(function).ifPresent(offset -> function.insert(offset, call));
+      }
+    }
+  }
+
+  /**
+   * Returns the code of the function that draws a number and requests a preemption. Its parameter
+   * is the rarity. Go has so few global variables that each index fits into one byte.
+   */
+  private static ByteOutput maybePreempt(int threshold, int random, int count) {
+    return new ByteOutput()
+        .unsigned(0) // No local variables
+        // random = random*MULTIPLIER + INCREMENT
+        .bytes(GLOBAL_GET, random, I32_CONST)
+        .signed(MULTIPLIER)
+        .bytes(I32_MUL, I32_CONST)
+        .signed(INCREMENT)
+        .bytes(I32_ADD, GLOBAL_SET, random)
+        // if random >= threshold>>rarity { return }
+        .bytes(GLOBAL_GET, random, GLOBAL_GET, threshold, LOCAL_GET, 0, I32_SHR_U)
+        .bytes(I32_GE_U, BR_IF, 0)
+        // if g == g.m.g0 { return }, because the scheduler's own stack must not be preempted
+        .bytes(GLOBAL_GET, G, I32_WRAP_I64, GLOBAL_GET, G, I32_WRAP_I64)
+        .bytes(I32_LOAD, ALIGN_4, M_OFFSET_IN_G, I32_LOAD, ALIGN_4, G0_OFFSET_IN_M)
+        .bytes(I32_EQ, BR_IF, 0)
+        // g.stackguard0 = stackPreempt
+        .bytes(GLOBAL_GET, G, I32_WRAP_I64, I64_CONST)
+        .signed(STACK_PREEMPT)
+        .bytes(I64_STORE, ALIGN_8, STACKGUARD_OFFSET_IN_G)
+        // count++
+        .bytes(GLOBAL_GET, count, I32_CONST, 1, I32_ADD, GLOBAL_SET, count)
+        .bytes(END);
+  }
+
+  /** Returns the position of a function's stack check, or empty if it has none that can preempt. */
+  private static OptionalInt findStackCheck(WasmFunction function) {
+    ByteInput in = firstInstructionOf(function);
+    int position = in.position();
+    boolean loadsStackGuard =
+        in.skipIfNext(LOCAL_GET, CACHED_STACK_POINTER, GLOBAL_GET, G, I32_WRAP_I64)
+            && in.skipIfNext(I32_LOAD, ALIGN_4, STACKGUARD_OFFSET_IN_G);
+    if (!loadsStackGuard) {
+      return OptionalInt.empty();
+    }
+    boolean hasSmallFrame =
+        in.skipIfNext(I32_LE_U)
+            || (in.skipIfNext(I32_CONST) && in.readUnsigned() <= MAX_FRAME_BYTES);
+    return hasSmallFrame ? OptionalInt.of(position) : OptionalInt.empty();
+  }
+}

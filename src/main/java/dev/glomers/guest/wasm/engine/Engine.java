@@ -1,0 +1,169 @@
+package dev.glomers.guest.wasm.engine;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * A Node.js process that runs the guests of one module. It serves one run at a time, and is reused
+ * for later runs because V8 optimizes the module's code while it runs.
+ *
+ * <p>The process ends by itself if this JVM is killed, even in the middle of a step. One thread at
+ * a time may take steps, but any thread may close the engine.
+ */
+public final class Engine implements AutoCloseable {
+  private static final String MAIN_SCRIPT = "engine.mjs";
+
+  /** The resources that make up the engine's program. A native image cannot list a directory. */
+  private static final List<String> SCRIPTS =
+      List.of(
+          MAIN_SCRIPT,
+          "byte-queue.mjs",
+          "descriptors.mjs",
+          "environment.mjs",
+          "errno.mjs",
+          "files.mjs",
+          "guest.mjs",
+          "language.mjs",
+          "memory.mjs",
+          "refusals.mjs",
+          "stack-trace.mjs",
+          "suspension.mjs",
+          "wasi.mjs",
+          "wasi-files.mjs",
+          "wasi-paths.mjs",
+          "wasi-process.mjs",
+          "watchdog.mjs",
+          "wire.mjs");
+
+  /** The file from which {@code engine.mjs} reads the module. */
+  private static final String MODULE_FILE = "module.wasm";
+
+  /** The beginning of the line that {@code watchdog.mjs} writes before it ends the process. */
+  private static final String WATCHDOG_REPORT = "spinning:";
+
+  /** The temporary directory of the scripts and the module, followed by each file in it. */
+  private final List<Path> temporaryFiles = new ArrayList<>();
+
+  private final Process process;
+  private final DataOutputStream requests;
+  private final DataInputStream results;
+
+  private int runNumber;
+
+  /**
+   * Starts an engine.
+   *
+   * @param module the code that each guest runs
+   * @param adapterScripts the absolute names of the resources that adapt the engine to the module's
+   *     language; see {@code language.mjs}
+   * @param arguments the command-line arguments of each guest
+   */
+  public Engine(NodeJs nodeJs, byte[] module, List<String> adapterScripts, List<String> arguments) {
+    try {
+      Path directory = Files.createTempDirectory("glomers-engine");
+      temporaryFiles.add(directory);
+      temporaryFiles.add(Files.write(directory.resolve(MODULE_FILE), module));
+      copyResources(SCRIPTS, directory);
+      copyResources(adapterScripts, directory);
+      process = nodeJs.command(directory.resolve(MAIN_SCRIPT), arguments).start();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    requests = new DataOutputStream(process.getOutputStream());
+    results = new DataInputStream(process.getInputStream());
+  }
+
+  private void copyResources(List<String> names, Path directory) throws IOException {
+    for (String name : names) {
+      Path file = directory.resolve(name.substring(name.lastIndexOf('/') + 1));
+      try (InputStream script = Engine.class.getResourceAsStream(name)) {
+        Files.copy(Objects.requireNonNull(script, name), file);
+      }
+      temporaryFiles.add(file);
+    }
+  }
+
+  /** Makes every node start with a new guest and without files in its next step. */
+  public void beginRun() {
+    runNumber++;
+  }
+
+  /**
+   * Runs one step of a guest.
+   *
+   * @throws IOException if the engine has crashed, with a message for the user
+   */
+  public Step.Result step(Step.Request request) throws IOException {
+    try {
+      beginStep(request);
+      return Step.Result.readFrom(results);
+    } catch (IOException processEnded) {
+      return explainEnd();
+    }
+  }
+
+  /** Sends the request for a step, without waiting for its result. */
+  void beginStep(Step.Request request) throws IOException {
+    request.writeTo(requests, runNumber);
+    requests.flush();
+  }
+
+  /** Returns the watchdog's result if the watchdog has ended the process, and otherwise throws. */
+  private Step.Result explainEnd() throws IOException {
+    int status = process.onExit().join().exitValue();
+    List<String> stderr = readStderr().lines().map(String::strip).toList();
+    for (String line : stderr) {
+      if (line.startsWith(WATCHDOG_REPORT)) {
+        return Step.Result.spinningIn(line.substring(WATCHDOG_REPORT.length()).strip());
+      }
+    }
+    String error =
+        stderr.stream()
+            .filter(line -> line.matches("(?i)(# )?(\\w*Error|fatal)\\b.*"))
+            .findFirst()
+            .map(line -> " (" + line + ")")
+            .orElse("");
+    if (error.contains("CompileError")) {
+      throw new IOException("the module is damaged, or needs a later version of Node.js" + error);
+    }
+    throw new IOException("Node.js ended unexpectedly with exit status " + status + error);
+  }
+
+  private String readStderr() {
+    try {
+      return new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException closed) {
+      return "";
+    }
+  }
+
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** Deletes the temporary files, kills the process, and waits until it is gone. */
+  @Override
+  public void close() {
+    // The files go first: if this JVM halts meanwhile, only a live engine can finish the cleanup.
+    try {
+      for (int i = temporaryFiles.size() - 1; i >= 0; i--) {
+        Files.deleteIfExists(temporaryFiles.get(i));
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      // A version manager's "node" may be a wrapper, whose child is the real process.
+      process.descendants().forEach(ProcessHandle::destroyForcibly);
+      process.destroyForcibly().onExit().join();
+    }
+  }
+}

@@ -1,0 +1,79 @@
+package dev.glomers.guest.wasm.engine;
+
+import dev.glomers.support.error.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * An installation of Node.js, whose V8 executes the modules.
+ *
+ * @param program the executable, or its name on the PATH
+ */
+public record NodeJs(String program, int majorVersion) {
+  /**
+   * If this system property is true, V8 does not optimize a module. The tests set it, because their
+   * engines end long before the optimized code has repaid its compilation.
+   */
+  public static final String SKIP_OPTIMIZATION = "dev.glomers.skip-wasm-optimization";
+
+  private static final String PROGRAM = "node";
+  private static final int OLDEST_VERSION = 18;
+
+  /** The only version in which stack switching exists but has to be enabled. */
+  private static final int VERSION_WITH_OPTIONAL_JSPI = 24;
+
+  private static final Pattern VERSION = Pattern.compile("v(\\d{1,4})\\.");
+
+  /**
+   * Finds Node.js on the PATH.
+   *
+   * @throws UserError if it is missing or too old
+   */
+  public static NodeJs find() {
+    Matcher version = VERSION.matcher(askForVersion());
+    int majorVersion = version.lookingAt() ? Integer.parseInt(version.group(1)) : 0;
+    if (majorVersion < OLDEST_VERSION) {
+      throw new UserError(
+          "simulating a WebAssembly module needs Node.js %d or later on the PATH: install it from"
+                  .formatted(OLDEST_VERSION)
+              + " https://nodejs.org, or with brew install node");
+    }
+    return new NodeJs(PROGRAM, majorVersion);
+  }
+
+  /** Returns the output of {@code node --version}, or an empty string if it cannot run. */
+  private static String askForVersion() {
+    try {
+      Process process = withoutUserOptions(List.of(PROGRAM, "--version")).start();
+      return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException notInstalled) {
+      return "";
+    }
+  }
+
+  /** Returns the command that runs a script. */
+  ProcessBuilder command(Path script, List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of(program, "--no-warnings"));
+    if (majorVersion == VERSION_WITH_OPTIONAL_JSPI) {
+      command.add("--experimental-wasm-jspi");
+    }
+    if (Boolean.getBoolean(SKIP_OPTIMIZATION)) {
+      command.add("--liftoff-only");
+    }
+    command.add(script.toString());
+    command.addAll(arguments);
+    return withoutUserOptions(command);
+  }
+
+  /** The user's options could preload scripts that write to the engine's stdout. */
+  private static ProcessBuilder withoutUserOptions(List<String> command) {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().remove("NODE_OPTIONS");
+    return builder;
+  }
+}

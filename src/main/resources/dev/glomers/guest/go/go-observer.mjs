@@ -1,0 +1,268 @@
+// Observes the goroutines of a Go guest: which one writes each line of stdout, which one exits, and
+// where all of them wait. The observer only reads the guest's memory, so it cannot change a run.
+// GoObservation.java prepares the module, and ObserverReports.java explains a report's fields.
+
+import { Causes, NO_CAUSE } from "./go-causes.mjs";
+import { GoImage, findWaitReasons, readGoroutineFields } from "./go-image.mjs";
+import { GoStacks, WORD_BYTES } from "./go-stacks.mjs";
+import { GoSymbols } from "./go-symbols.mjs";
+
+/** @import { Guest } from "../wasm/engine/guest.mjs" */
+
+/**
+ * @typedef {object} Goroutine
+ * @property {number} stack
+ * @property {number} cause
+ * @property {boolean} isHandler
+ * @property {string} state
+ *
+ * @typedef {object} RuntimeTables The constant data of Go's runtime.
+ * @property {GoSymbols} symbols
+ * @property {Record<string, number>} fields the offset of each field in the structure `g`
+ * @property {(reason: number) => string} waitReason
+ */
+
+/** The global variables that GoObservation.java exports. */
+const IS_OBSERVED = "glomers.is_observed";
+const STACK_POINTER = "glomers.stack_pointer";
+const RUNNING_GOROUTINE = "glomers.running_goroutine";
+
+/** The descriptors with which the functions in GoObservation.Hook report their calls. */
+const Hook = { READY: -101, DECODE: -102, SELECT: -103, RANGE_OVER_CHANNEL: -104, HANDLE: -105 };
+
+/** The values of a goroutine's `atomicstatus` in which its registers are saved in `sched`. */
+const Status = { RUNNABLE: 1, WAITING: 4 };
+
+const NEWLINE = 10;
+
+/**
+ * The tables of the engine's only module: undefined before the search, and null if it has failed.
+ *
+ * @type {RuntimeTables | null | undefined}
+ */
+let tables;
+
+/**
+ * Starts to observe a guest that has not run yet. Returns undefined if its module is unsuitable.
+ *
+ * @param {Guest} guest
+ */
+export function observeGoroutines(guest) {
+  const isObserved = guest.exports[IS_OBSERVED];
+  if (!(isObserved instanceof WebAssembly.Global)) {
+    return undefined;
+  }
+  if (tables === undefined) {
+    tables = findTables(new GoImage(guest.memory.buffer));
+  }
+  if (tables === null) {
+    return undefined;
+  }
+  isObserved.value = 1;
+  return new GoObserver(guest, tables);
+}
+
+/**
+ * @param {GoImage} image
+ * @returns {RuntimeTables | null}
+ */
+function findTables(image) {
+  try {
+    return {
+      symbols: new GoSymbols(image),
+      fields: readGoroutineFields(image),
+      waitReason: findWaitReasons(image),
+    };
+  } catch (error) {
+    if (error instanceof RangeError) {
+      return null; // An obfuscator has changed the tables, for example.
+    }
+    throw error;
+  }
+}
+
+/** In this class, `g` is the address of the runtime's structure for a goroutine. */
+class GoObserver {
+  #exports;
+  #memory;
+  #fields;
+  #waitReason;
+  #stacks;
+  #causes = new Causes();
+
+  /**
+   * Go reuses the structure of a finished goroutine, and never frees it.
+   *
+   * @type {Set<number>}
+   */
+  #allGoroutines = new Set();
+
+  /**
+   * The writer of the text that no newline has ended yet.
+   *
+   * @type {Goroutine | undefined}
+   */
+  #writerOfOpenLine;
+
+  /**
+   * The handlers of Maelstrom's library that have sent nothing so far, by their causes.
+   *
+   * @type {Map<number, Goroutine>}
+   */
+  #silentHandlers = new Map();
+
+  /** @type {Goroutine[]} */
+  #unreportedWriters = [];
+
+  /** @type {Goroutine[]} */
+  #unreportedGoroutines = [];
+
+  /**
+   * @param {Guest} guest
+   * @param {RuntimeTables} runtime
+   */
+  constructor(guest, runtime) {
+    this.#exports = guest.exports;
+    this.#memory = guest.memory;
+    this.#fields = runtime.fields;
+    this.#waitReason = runtime.waitReason;
+    this.#stacks = new GoStacks(runtime.symbols, guest.memory);
+  }
+
+  /** Returns what has been observed since the previous call, as JSON. */
+  takeReport() {
+    const report = {
+      newStacks: this.#stacks.takeNewStacks(),
+      writers: this.#unreportedWriters.splice(0),
+      goroutines: this.#unreportedGoroutines.splice(0),
+    };
+    return Object.values(report).every((list) => list.length === 0) ? "" : JSON.stringify(report);
+  }
+
+  /** @param {Uint8Array} input */
+  onInput(input) {
+    this.#causes.addInput(input);
+  }
+
+  /**
+   * Handles the call of a function that reports its calls, and ignores those of GoRefusals.java.
+   *
+   * @param {number} descriptor
+   * @param {number} stackPointer points to the return address, which the arguments follow
+   */
+  onCall(descriptor, stackPointer) {
+    if (descriptor === Hook.READY) {
+      const g = this.#word(stackPointer + 2 * WORD_BYTES);
+      this.#allGoroutines.add(g);
+      this.#causes.onReady(this.#idOf(g), this.#word(g + this.#fields.parentGoid));
+    } else if (descriptor === Hook.DECODE) {
+      // The decoder's first field is the slice with its input.
+      const decoder = this.#word(stackPointer + WORD_BYTES);
+      const json = this.#memory.bytes(this.#word(decoder), this.#word(decoder + WORD_BYTES));
+      this.#causes.onDecode(this.#runningId(), json);
+    } else if (descriptor === Hook.SELECT) {
+      this.#causes.onSelect(this.#runningId());
+    } else if (descriptor === Hook.RANGE_OVER_CHANNEL) {
+      this.#causes.onRangeOverChannel(this.#runningId());
+    } else if (descriptor === Hook.HANDLE) {
+      const { cause } = this.#causes.taskOf(this.#runningId());
+      const stack = this.#stacks.ofHandler(stackPointer);
+      this.#silentHandlers.set(cause, { stack, cause, isHandler: true, state: "returned" });
+    }
+  }
+
+  /** A goroutine that reads more input is done with its previous line. */
+  onReadOfStdin() {
+    this.#causes.release(this.#runningId());
+  }
+
+  /**
+   * Reports a writer for each line that these bytes end: the goroutine that began the line.
+   *
+   * @param {Uint8Array} bytes
+   */
+  onWriteToStdout(bytes) {
+    const lineCount = bytes.reduce((count, byte) => count + Number(byte === NEWLINE), 0);
+    const writer = this.#describeRunning();
+    this.#silentHandlers.delete(writer.cause);
+    if (lineCount > 1) {
+      writer.cause = NO_CAUSE; // Other goroutines may have filled the buffer that is flushed here.
+    }
+    for (let line = 0; line < lineCount; line++) {
+      this.#unreportedWriters.push(this.#writerOfOpenLine ?? writer);
+      this.#writerOfOpenLine = undefined;
+    }
+    if (bytes.length > 0 && bytes.at(-1) !== NEWLINE) {
+      this.#writerOfOpenLine ??= writer;
+    }
+  }
+
+  /** Reports the goroutine that ends the program. */
+  onExit() {
+    this.#unreportedGoroutines.push(this.#describeRunning());
+  }
+
+  /**
+   * Reports all goroutines of a guest that is between two steps, the oldest first, and then the
+   * handlers that have returned without sending anything.
+   */
+  dumpGoroutines() {
+    const { atomicstatus, waitreason, sched } = this.#fields;
+    for (const g of [...this.#allGoroutines].sort((a, b) => this.#idOf(a) - this.#idOf(b))) {
+      const status = this.#word(g + atomicstatus);
+      if (status === Status.WAITING || status === Status.RUNNABLE) {
+        const reason = this.#memory.view.getUint8(g + waitreason);
+        const state = status === Status.WAITING ? this.#waitReason(reason) : "runnable";
+        const [stackPointer, pc] = [this.#word(g + sched), this.#word(g + sched + WORD_BYTES)];
+        const goroutine = this.#describe(g, state, pc, stackPointer);
+        this.#unreportedGoroutines.push(goroutine);
+        this.#silentHandlers.delete(goroutine.cause);
+      }
+    }
+    this.#silentHandlers.forEach((handler) => this.#unreportedGoroutines.push(handler));
+  }
+
+  /** Describes the goroutine that is calling the host, with its return address on its stack. */
+  #describeRunning() {
+    const stackPointer = this.#global(STACK_POINTER);
+    const g = this.#global(RUNNING_GOROUTINE);
+    return this.#describe(g, "running", this.#word(stackPointer), stackPointer + WORD_BYTES);
+  }
+
+  /**
+   * @param {number} g
+   * @param {string} state
+   * @param {number} pc a return address into the innermost function
+   * @param {number} stackPointer the start of that function's frame
+   * @returns {Goroutine}
+   */
+  #describe(g, state, pc, stackPointer) {
+    const { cause, isHandler } = this.#causes.taskOf(this.#idOf(g));
+    const stackEnd = this.#word(g + this.#fields.stack + WORD_BYTES);
+    const stack = this.#stacks.walk(pc, stackPointer, stackEnd, this.#word(g + this.#fields.gopc));
+    return { stack, cause, isHandler, state };
+  }
+
+  #runningId() {
+    return this.#idOf(this.#global(RUNNING_GOROUTINE));
+  }
+
+  /** @param {number} g */
+  #idOf(g) {
+    return this.#word(g + this.#fields.goid);
+  }
+
+  /** @param {string} name */
+  #global(name) {
+    return Number(/** @type {WebAssembly.Global} */ (this.#exports[name]).value);
+  }
+
+  /**
+   * Reads the lower half of a word, which holds all of a pointer or a program counter.
+   *
+   * @param {number} address
+   */
+  #word(address) {
+    return this.#memory.getU32(address);
+  }
+}

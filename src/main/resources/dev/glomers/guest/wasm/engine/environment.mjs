@@ -1,0 +1,28 @@
+// The variables and files that a new guest finds around it.
+
+import { language } from "./language.mjs";
+
+/** A guest's working directory, which is also its home directory. */
+export const GUEST_DIRECTORY = "/tmp";
+
+/**
+ * A guest sees none of the user's variables, because they would make its runs unrepeatable. It gets
+ * fixed values for the variables that nearly every process has.
+ */
+export const GUEST_ENVIRONMENT = new Map([
+  ["HOME", GUEST_DIRECTORY],
+  ["PWD", GUEST_DIRECTORY],
+  ["TMPDIR", GUEST_DIRECTORY],
+  ["PATH", "/usr/bin:/bin"],
+  ["USER", "node"],
+  ["LANG", "C.UTF-8"],
+  ["TERM", "dumb"],
+  ...Object.entries(language.environment),
+]);
+
+/** The files that a resolver reads when a node listens on "localhost", as a profiler does. */
+export const GUEST_FILES = new Map([
+  ["/etc/hosts", "127.0.0.1 localhost\n"],
+  ["/etc/nsswitch.conf", "hosts: files\n"],
+  ["/etc/resolv.conf", ""],
+]);

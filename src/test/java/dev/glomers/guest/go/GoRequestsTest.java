@@ -1,0 +1,144 @@
+package dev.glomers.guest.go;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.Requires;
+import dev.glomers.Tool;
+import dev.glomers.guest.GoNodes;
+import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.guest.wasm.engine.Engine;
+import dev.glomers.guest.wasm.engine.NodeJs;
+import dev.glomers.guest.wasm.engine.Step;
+import dev.glomers.guest.wasm.engine.Step.Outcome;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Tests how the engine answers the requests of a Go program. Each test runs one of the actions in
+ * {@code src/test/go/main.go} as the first step of a new guest.
+ */
+@Requires({Tool.GO, Tool.NODE})
+class GoRequestsTest {
+  private static final long SECOND = 1_000_000_000;
+
+  private static Engine engine;
+
+  @BeforeAll
+  static void startEngine() throws IOException {
+    engine = GoNodes.module().startEngine(NodeJs.find(), List.of("action"));
+  }
+
+  @AfterAll
+  static void closeEngine() {
+    engine.close();
+  }
+
+  private static Step.Result perform(Engine performer, String action) throws IOException {
+    performer.beginRun();
+    byte[] line = (action + "\n").getBytes(UTF_8);
+    return performer.step(
+        new Step.Request(0, 1, 0, 1, SECOND, 1_000_000 * SECOND, Step.Mode.RUN, line));
+  }
+
+  /** Asserts that an action runs to its end, and returns the request that it was refused. */
+  private static String refusalOf(Engine performer, String action) throws IOException {
+    Step.Result result = perform(performer, action);
+    assertThat(result.outcome()).as(result.detail()).isEqualTo(Outcome.EXITED);
+    assertThat(result.value()).as(new String(result.stderr(), UTF_8)).isZero();
+    return result.refusal();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "random-device",
+        "worker-pool",
+        "usual-variables",
+        "modification-time",
+        "temporary-files",
+        "signals"
+      })
+  void ordinaryFeatureWorks(String action) throws IOException {
+    assertThat(refusalOf(engine, action)).isEmpty();
+  }
+
+  @Test
+  void guestThatOpensStdinAsAFileWaitsForInput() throws IOException {
+    assertThat(perform(engine, "stdin-device").outcome()).isEqualTo(Outcome.POLLS_STDIN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "program, start a program",
+    "time-zone, load a time zone",
+    "link, make the system call path_symlink"
+  })
+  void impossibleRequestIsReported(String action, String refusal) throws IOException {
+    assertThat(refusalOf(engine, action)).isEqualTo(refusal);
+  }
+
+  @Test
+  void missingVariableIsARefusalOnlyIfTheHostHasIt() throws IOException {
+    Set<String> provided =
+        Set.of("HOME", "PWD", "TMPDIR", "PATH", "USER", "LANG", "TERM", "GOMAXPROCS");
+    String variableOfHost =
+        System.getenv().keySet().stream()
+            .filter(name -> !provided.contains(name) && name.matches("(?!NODE_)[A-Z]\\w*"))
+            .findAny()
+            .orElseThrow();
+    assertThat(refusalOf(engine, "variable " + variableOfHost)).endsWith(variableOfHost);
+    assertThat(refusalOf(engine, "variable NEVER_SET_ANYWHERE")).isEmpty();
+  }
+
+  @Test
+  void missingFileIsARefusalOnlyIfTheHostHasItAndTheNodeDoesNotCreateIt(@TempDir Path directory)
+      throws IOException {
+    Path file = Files.writeString(directory.resolve("host.txt"), "outside the simulation");
+    assertThat(refusalOf(engine, "file " + file)).endsWith(file.toString());
+    assertThat(refusalOf(engine, "file " + directory.resolve("missing.txt"))).isEmpty();
+    assertThat(refusalOf(engine, "create-file " + file)).isEmpty();
+    assertThat(file).hasContent("outside the simulation");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "spin-gosched, SPINS, main.spinOnGosched",
+    "recursion, STACK_OVERFLOW, main.recurse",
+    "huge-file, TOO_MUCH_DATA, main.growFile",
+    "unlinked-files, TOO_MUCH_DATA, main.createUnlinkedFile"
+  })
+  void limitEndsTheGuestAndNamesTheFunction(String action, Outcome outcome, String function)
+      throws IOException {
+    Step.Result result = perform(engine, action);
+    assertThat(result.outcome()).isEqualTo(outcome);
+    assertThat(result.detail()).isEqualTo(function);
+  }
+
+  @Test
+  @Tag("long")
+  void programWithAnHttpServerRunsButReachesNoNetwork() throws IOException {
+    Path source = GoNodes.SOURCE.resolve("network");
+    WasmModule module = GoNodes.prepare(GoCompiler.build(source, System.err::println), source);
+    try (Engine large = module.startEngine(NodeJs.find(), List.of());
+        ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      assertThat(refusalOf(large, "listen")).isEmpty();
+      assertThat(refusalOf(large, "connect 127.0.0.1:" + server.getLocalPort()))
+          .isEqualTo("use the network");
+      assertThat(refusalOf(large, "interfaces")).isEqualTo("list the network interfaces");
+    }
+  }
+}
