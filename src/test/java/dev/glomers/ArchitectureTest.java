@@ -20,6 +20,9 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.glomers.runtime.Challenge;
+import io.smallrye.config.ConfigMapping;
+import jakarta.enterprise.context.NormalScope;
+import jakarta.inject.Scope;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -38,7 +41,7 @@ import java.util.random.RandomGeneratorFactory;
  * solutions are deterministic code that uses no thread, clock, randomness or I/O of its own.
  */
 @AnalyzeClasses(locations = ArchitectureTest.Application.class)
-class ArchitectureTest {
+public class ArchitectureTest {
   /** Names the application's classes directly, which is faster than a search of the class path. */
   static final class Application implements LocationProvider {
     @Override
@@ -75,7 +78,7 @@ class ArchitectureTest {
           "java.util.random.RandomGenerator.of");
 
   /** The packages of the tester. */
-  static final List<String> TESTER =
+  public static final List<String> TESTER =
       List.of(
           "cli",
           "maelstrom",
@@ -121,6 +124,19 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(withSubpackages(TESTER));
+
+  /** A node loads every bean and mapping of the application, whether or not it uses them. */
+  @ArchTest
+  static final ArchRule theTesterDeclaresNoBeanOrMapping =
+      noClasses()
+          .that()
+          .resideInAnyPackage(withSubpackages(TESTER))
+          .should()
+          .beMetaAnnotatedWith(Scope.class)
+          .orShould()
+          .beMetaAnnotatedWith(NormalScope.class)
+          .orShould()
+          .beAnnotatedWith(ConfigMapping.class);
 
   @ArchTest
   static final ArchRule theTesterUsesNoSolution =

@@ -9,7 +9,7 @@ import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.index.ClassIndex;
 import io.quarkus.runtime.QuarkusApplication;
-import jakarta.enterprise.context.Dependent;
+import jakarta.enterprise.inject.Vetoed;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -23,13 +23,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ScopeType;
 
-/** Runs the commands that picocli dispatches, which are all commands except a valid node. */
-@Dependent
+/**
+ * Runs the commands that picocli dispatches, which are all commands except a node. This class is
+ * vetoed as a bean, because the container of a node would load it.
+ */
+@Vetoed
 public class CommandApplication implements QuarkusApplication {
   /** The name that picocli gives to a command whose annotation has none. */
   private static final String UNNAMED = "<main class>";
 
   private final CommandLine commands;
+
+  /** Quarkus calls this constructor once it has started. */
+  public CommandApplication() {
+    this(new CommandLine(Glomers.class, new BeanFactory()));
+  }
 
   CommandApplication(CommandLine commands) {
     this.commands = commands;

@@ -1,14 +1,12 @@
 package dev.glomers.cli;
 
 import dev.glomers.support.installation.BuildVersion;
-import io.quarkus.picocli.runtime.annotations.TopCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The root picocli command, which lists the subcommands. A node bypasses it. */
-@TopCommand
 @Command(
     name = "glomers",
     customSynopsis = "glomers <command> [options]",

@@ -11,8 +11,8 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
 import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.startup.NodeLauncher;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.ResultRow;
 import dev.glomers.sweep.TestCase;
@@ -115,12 +115,11 @@ final class MaelstromCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Parts parts = Parts.find();
     List<Part> selected = PartArgument.resolve(part.name);
     Maelstrom installed = maelstrom.find();
     List<Outcome> outcomes = new ArrayList<>();
     for (Part selectedPart : selected) {
-      Path launcher = parts.findOrCreateLauncher(selectedPart.name());
+      Path launcher = NodeLauncher.findOrCreate(selectedPart);
       for (TestCase testCase : TestCase.allOf(selectedPart, UnaryOperator.identity())) {
         Outcome outcome = runTest(installed, testCase, launcher);
         outcomes.add(outcome);

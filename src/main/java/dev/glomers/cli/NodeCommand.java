@@ -39,7 +39,7 @@ final class NodeCommand implements Runnable {
 
   @Override
   public void run() {
-    String message = PartArgument.unknownPartMessage(part, Parts.find().names());
+    String message = Parts.find().describeUnknown(part);
     throw new ParameterException(spec.commandLine(), message);
   }
 }

@@ -4,7 +4,7 @@ import dev.glomers.guest.module.ModuleSource;
 import dev.glomers.guest.trial.Program;
 import dev.glomers.output.report.TestText;
 import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
+import dev.glomers.startup.NodeLauncher;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -117,8 +117,7 @@ final class TargetOptions {
       }
       return Program.find(goExecutable, programArguments());
     }
-    return Program.find(
-        bin == null ? Parts.find().findOrCreateLauncher(part.name()) : bin, programArguments());
+    return Program.find(bin == null ? NodeLauncher.findOrCreate(part) : bin, programArguments());
   }
 
   /**

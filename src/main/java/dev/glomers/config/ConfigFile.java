@@ -14,57 +14,31 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
- * Reads one configuration file, in any encoding that {@link TextFiles} detects. The {@code ordinal}
- * of a source is its priority: the source with the highest ordinal supplies a property's value.
+ * One configuration file, read in any encoding that {@link TextFiles} detects.
+ *
+ * @param name the name by which messages refer to the file
+ * @param text the content, in the syntax of a properties file
  */
-public final class ConfigFile {
-  /** The property that selects the solution that a node runs. */
-  public static final String CHALLENGE = "glomers.challenge";
-
-  /** The value of {@link #CHALLENGE} that selects no solution. */
-  public static final String NO_CHALLENGE = "none";
-
-  private ConfigFile() {}
-
-  /** Reads a properties file from the file system. */
-  public static ConfigSource read(Path file, int ordinal) {
-    return propertiesSource(readText(file), file.toString(), ordinal);
-  }
-
-  /** Reads a properties file from the class path, where it has the given name. */
-  public static ConfigSource read(URL resource, String name, int ordinal) {
-    try (Reader text = TextFiles.open(resource.openStream())) {
-      return propertiesSource(readAll(text), name + " on the class path", ordinal);
+public record ConfigFile(String name, String text) {
+  /** Reads a properties file or a {@code .env} file from the file system. */
+  public static ConfigFile read(Path file) {
+    try (Reader reader = TextFiles.open(file)) {
+      String text = readAll(reader);
+      return new ConfigFile(
+          file.toString(), file.endsWith(FileNames.ENV) ? removeShellSyntax(text) : text);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Reads a {@code .env} file, whose keys are the names of environment variables. */
-  static ConfigSource readEnv(Path file, int ordinal) {
-    String text = ShellAssignments.toProperties(readText(file));
-    IgnoredLines.inEnvFile(text, file.toString()).forEach(Notices::printOnce);
-    return new EnvConfigSource(parse(text, file.toString()), ordinal) {
-      @Override
-      public String getName() {
-        return file.toString();
-      }
-    };
-  }
-
-  private static ConfigSource propertiesSource(String text, String fileName, int ordinal) {
-    IgnoredLines.inPropertiesFile(text, fileName).forEach(Notices::printOnce);
-    return new MapBackedConfigSource(fileName, parse(text, fileName), ordinal) {};
-  }
-
-  private static String readText(Path file) {
-    try (Reader text = TextFiles.open(file)) {
-      return readAll(text);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** Reads a properties file from the class path, where it has the given name. */
+  static ConfigFile read(URL resource, String name) throws IOException {
+    try (Reader reader = TextFiles.open(resource.openStream())) {
+      return new ConfigFile(name + " on the class path", readAll(reader));
     }
   }
 
@@ -74,7 +48,45 @@ public final class ConfigFile {
     return text.toString();
   }
 
-  private static Map<String, String> parse(String text, String fileName) {
+  /**
+   * Removes {@code export}, the quotes around a value, and a comment after a value.
+   *
+   * <p>Quarkus reads {@code .env} as a properties file, in which quotes and {@code #} are part of a
+   * value, and the user's own properties may rely on that. So this method changes only the lines
+   * that begin with {@code export}, and the variables of Glomers and Quarkus.
+   */
+  private static String removeShellSyntax(String envFile) {
+    // The groups capture the name, and the value in one of three forms.
+    Pattern assignment =
+        Pattern.compile(
+            """
+            ^ \\h* (?: export \\h+ | (?= GLOMERS_ | QUARKUS_ ) )
+            (\\w+) \\h* = \\h*
+            (?: "([^"\\v]*)" | '([^'\\v]*)' | (.*?) )
+            (?: \\h+ \\# .* | \\h* ) $
+            """,
+            Pattern.COMMENTS | Pattern.MULTILINE);
+    return assignment.matcher(envFile).replaceAll("$1=$2$3$4");
+  }
+
+  boolean isEnvFile() {
+    return name.endsWith(FileNames.ENV);
+  }
+
+  /** Parses the file into a source with one of the {@link Ordinals}. */
+  public ConfigSource toSource(int ordinal) {
+    if (!isEnvFile()) {
+      return new MapBackedConfigSource(name, parse(), ordinal) {};
+    }
+    return new EnvConfigSource(parse(), ordinal) {
+      @Override
+      public String getName() {
+        return name();
+      }
+    };
+  }
+
+  private Map<String, String> parse() {
     Properties properties = new Properties();
     try {
       properties.load(new StringReader(text));
@@ -82,17 +94,14 @@ public final class ConfigFile {
       throw new UncheckedIOException(e);
     } catch (IllegalArgumentException e) {
       throw new ConfigurationException(
-          fileName
-              + ": a backslash followed by u starts a Unicode escape; write two backslashes"
-              + " instead");
+          name
+              + ": a backslash followed by u starts a Unicode escape; write two backslashes instead");
     }
     Map<String, String> values = new HashMap<>();
-    for (String name : properties.stringPropertyNames()) {
-      values.put(name, properties.getProperty(name).strip());
+    for (String key : properties.stringPropertyNames()) {
+      values.put(key, properties.getProperty(key).strip());
     }
-    // Shared files from earlier releases contain this line as a placeholder. It must not hide a
-    // part's challenge that is set in a source with a lower priority.
-    values.remove(CHALLENGE, NO_CHALLENGE);
+    LegacyProperties.removePlaceholder(values);
     return values;
   }
 }

@@ -22,14 +22,8 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * <p>SmallRye Config's relocation of properties is not enough here: it maps one name to one other
  * name, whereas a translation depends on the value and on the challenge.
  */
-public final class LegacyProperties implements ConfigSourceFactory {
+final class LegacyProperties implements ConfigSourceFactory {
   private static final String PREFIX = "glomers.";
-
-  /**
-   * The priority of the defaults in this project's {@code application.properties}, which that file
-   * declares as its {@code config_ordinal}.
-   */
-  public static final int DEFAULTS_ORDINAL = 90;
 
   private static final String ANY_VALUE = ".+";
   private static final String ZERO_DURATION = "[^1-9]+";
@@ -117,11 +111,19 @@ public final class LegacyProperties implements ConfigSourceFactory {
           new Rule("txn.retry-interval", ANY_VALUE, "gossip.retry-interval=$0"));
 
   /** Makes a configuration translate the deprecated properties instead of rejecting them. */
-  public static SmallRyeConfigBuilder addTo(SmallRyeConfigBuilder builder) {
+  static SmallRyeConfigBuilder addTo(SmallRyeConfigBuilder builder) {
     for (String name : names()) {
       builder.withMappingIgnore(name);
     }
     return builder.withSources(new LegacyProperties());
+  }
+
+  /**
+   * Removes {@code glomers.challenge=none}, which the shared files of earlier releases contain as a
+   * placeholder. It must not hide a part's challenge that is set in a source with a lower priority.
+   */
+  static void removePlaceholder(Map<String, String> fileContent) {
+    fileContent.remove(PREFIX + "challenge", "none");
   }
 
   /** Returns the full names of all deprecated properties, in the order of the rules. */
@@ -140,16 +142,14 @@ public final class LegacyProperties implements ConfigSourceFactory {
     for (String setting : legacyDefaults(challenge, config)) {
       if (explicitValue(config, setting.substring(0, setting.indexOf('='))).isEmpty()) {
         addSources(
-            sourceByProperty, List.of(setting), DEFAULTS_ORDINAL + 1, "default of " + challenge);
+            sourceByProperty, List.of(setting), Ordinals.DEFAULTS + 1, "default of " + challenge);
       }
     }
     for (String name : names()) {
       String value = isRelevant(name, challenge, config) ? explicitValue(config, name) : "";
       if (!value.isEmpty()) {
         List<String> replacements = translate(name, value);
-        // A translation ranks just below the source of the deprecated property. So if one file has
-        // both the deprecated and the current name, the current name wins.
-        int ordinal = config.getValue(name).getConfigSourceOrdinal() - 1;
+        int ordinal = Ordinals.ofTranslation(config.getValue(name).getConfigSourceOrdinal());
         addSources(sourceByProperty, replacements, ordinal, "translation of " + name);
         warnOnce(name + "=" + value, replacements);
       }
@@ -249,7 +249,7 @@ public final class LegacyProperties implements ConfigSourceFactory {
       return "";
     }
     boolean isDefault =
-        value.getProfile() == null && value.getConfigSourceOrdinal() <= DEFAULTS_ORDINAL;
+        value.getProfile() == null && value.getConfigSourceOrdinal() <= Ordinals.DEFAULTS;
     return isDefault ? "" : value.getValue().strip();
   }
 }

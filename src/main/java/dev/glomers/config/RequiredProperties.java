@@ -1,6 +1,5 @@
 package dev.glomers.config;
 
-import dev.glomers.part.Part;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
@@ -10,17 +9,16 @@ import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.inject.ConfigProducerUtil;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
-import org.eclipse.microprofile.config.spi.ConfigSource;
 
 /**
  * Makes a property that has no default value required only in the parts that use it.
@@ -31,46 +29,36 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * RequiredPropertyExtension} does the same for a {@code @ConfigProperty}.
  */
 public final class RequiredProperties {
-  /** The property whose value is the file that holds the selected part's own settings. */
-  public static final String PART_FILE = "dev.glomers.part-file";
-
-  /** The built-in mappings whose properties are optional, or are checked by {@link Part}. */
-  private static final Set<String> NEVER_DEFERRED =
-      Set.of("dev.glomers.node.NodeConfig", "dev.glomers.part.PartConfig");
+  /** The property that names the file to which the user should add a missing property. */
+  public static final String FILE_TO_EDIT = "dev.glomers.part-file";
 
   /** The problem of each mapping that was left out of the configuration of this process. */
   private static volatile Map<ConfigClass, ConfigurationException> deferred = Map.of();
 
   private RequiredProperties() {}
 
-  /** Removes each mapping that cannot be built from the configuration of the starting process. */
-  public static void deferIncompleteMappings(SmallRyeConfigBuilder builder, List<ConfigSource> sources) {
-    Set<ConfigClass> mappings = builder.getMappingsBuilder().getMappings();
-    deferred = findIncompleteMappings(mappings, sources);
-    for (ConfigClass incomplete : deferred.keySet()) {
-      mappings.remove(incomplete);
-      ignorePropertiesOf(incomplete, builder);
-    }
-  }
-
-  /** Keeps the properties of an omitted mapping from being rejected as unknown. */
-  public static void ignorePropertiesOf(ConfigClass mapping, SmallRyeConfigBuilder builder) {
-    mapping.getProperties().keySet().forEach(builder::withMappingIgnore);
-  }
-
-  /** Returns the mappings that cannot be built from these sources, each with its problem. */
-  public static Map<ConfigClass, ConfigurationException> findIncompleteMappings(
-      Collection<ConfigClass> mappings, List<ConfigSource> sources) {
+  /**
+   * Removes each mapping that a builder could not build, and returns the problems of these
+   * mappings.
+   *
+   * @param withoutMappings builds a configuration with the builder's values, to try a mapping on
+   */
+  static Map<ConfigClass, ConfigurationException> omitIncompleteMappings(
+      SmallRyeConfigBuilder builder, Supplier<SmallRyeConfig> withoutMappings) {
     Map<ConfigClass, ConfigurationException> problems = new HashMap<>();
+    Set<ConfigClass> mappings = builder.getMappingsBuilder().getMappings();
     // A node that has only the built-in mappings never pays for this second configuration.
     SmallRyeConfig trial = null;
-    for (ConfigClass mapping : mappings) {
+    for (ConfigClass mapping : List.copyOf(mappings)) {
       if (mayRequireProperty(mapping)) {
-        trial = trial == null ? QuarkusConfigBuilder.buildUnvalidated(sources) : trial;
+        trial = trial == null ? withoutMappings.get() : trial;
         try {
           ConfigMappings.registerConfigProperties(trial, Set.of(mapping));
         } catch (ConfigValidationException invalid) {
           problems.put(mapping, describe(invalid, trial));
+          mappings.remove(mapping);
+          // Without their mapping, these properties would be rejected as unknown.
+          mapping.getProperties().keySet().forEach(builder::withMappingIgnore);
         }
       }
     }
@@ -79,8 +67,13 @@ public final class RequiredProperties {
 
   private static boolean mayRequireProperty(ConfigClass mapping) {
     return !mapping.getPrefix().startsWith("quarkus")
-        && !NEVER_DEFERRED.contains(mapping.getType().getName())
+        && !NeverDeferred.class.isAssignableFrom(mapping.getType())
         && mapping.getProperties().containsValue(null);
+  }
+
+  /** Remembers the problems of the mappings that this process lacks, for {@link #explain}. */
+  public static void deferProblems(Map<ConfigClass, ConfigurationException> omittedMappings) {
+    deferred = omittedMappings;
   }
 
   /**
@@ -127,7 +120,7 @@ public final class RequiredProperties {
     if (!missing.find()) {
       return problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
     }
-    String file = config.getOptionalValue(PART_FILE, String.class).orElse(ConfigFiles.SHARED_FILE);
+    String file = config.getOptionalValue(FILE_TO_EDIT, String.class).orElse(FileNames.SHARED);
     return "the required property %s is not set; add it to %s".formatted(missing.group(1), file);
   }
 }

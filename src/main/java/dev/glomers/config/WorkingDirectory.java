@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Decides which configuration files in the working directory apply, and tells the user about them,
  * so that a forgotten file never changes a run silently.
  */
-public final class WorkingDirectory {
+final class WorkingDirectory {
   private WorkingDirectory() {}
 
   /**
@@ -21,10 +21,10 @@ public final class WorkingDirectory {
    * parts. The files in the system's temporary directory never apply: Maelstrom starts its nodes
    * there, and any program or user can write there.
    */
-  public static List<Path> configFiles(
+  static List<Path> configFiles(
       Path directory, Installation installation, @Nullable Path userDirectory) {
     Path config = directory.resolve("config");
-    Path envFile = directory.resolve(ConfigFiles.ENV_FILE);
+    Path envFile = directory.resolve(FileNames.ENV);
     // Most processes stop at this test, which lists no directory.
     if ((!Files.exists(config) && !Files.exists(envFile))
         || isSame(directory, installation.project())) {
@@ -32,9 +32,9 @@ public final class WorkingDirectory {
     }
     List<Path> files = new ArrayList<>(List.of(envFile));
     if (userDirectory == null || !isSame(config, userDirectory)) {
-      files.add(config.resolve(ConfigFiles.SHARED_FILE));
-      for (String profile : ConfigFiles.profilesWithFileIn(config)) {
-        files.add(config.resolve(ConfigFiles.fileName(profile)));
+      files.add(config.resolve(FileNames.SHARED));
+      for (String profile : FileNames.profilesIn(config)) {
+        files.add(config.resolve(FileNames.of(profile)));
       }
     }
     files.removeIf(file -> !Files.isRegularFile(file));
@@ -56,9 +56,7 @@ public final class WorkingDirectory {
   /** Names the files, with one entry for a directory that has several. */
   private static String describe(List<Path> files) {
     return files.stream()
-        .map(
-            file ->
-                files.size() > 2 && !file.endsWith(ConfigFiles.ENV_FILE) ? file.getParent() : file)
+        .map(file -> files.size() > 2 && !file.endsWith(FileNames.ENV) ? file.getParent() : file)
         .map(String::valueOf)
         .distinct()
         .collect(Collectors.joining(" and "));

@@ -2,7 +2,7 @@ package dev.glomers.nativeimage;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
-import dev.glomers.config.PropertyNames;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.index.ClassIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,8 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
 import java.util.List;
-import java.util.Objects;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,11 +23,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.graalvm.nativeimage.hosted.Feature;
 import org.graalvm.nativeimage.hosted.RuntimeClassInitialization;
 import org.graalvm.nativeimage.hosted.RuntimeProxyCreation;
 import org.graalvm.nativeimage.hosted.RuntimeReflection;
 import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
+import org.jboss.jandex.AnnotationInstance;
+import org.jboss.jandex.AnnotationTarget;
+import org.jboss.jandex.Type;
 
 /**
  * Configures GraalVM's build of the native executable with the facts that its static analysis
@@ -35,10 +39,7 @@ import org.graalvm.nativeimage.hosted.RuntimeResourceAccess;
  * annotations.
  */
 public final class NativeFeature implements Feature {
-  /** The name of the interface {@code Trace}, whose package this package must not depend on. */
-  private static final String TRACE = "dev.glomers.simulation.network.Trace";
-
-  /** Name the implementation of a {@code @ConfigMapping}, and the client proxy of a bean. */
+  /** The endings of the classes that Quarkus generates for a mapping and for a bean's proxy. */
   private static final List<String> GENERATED_CLASS_SUFFIXES = List.of("$$CMImpl", "_ClientProxy");
 
   /** The collections that Jackson may instantiate by reflection for a component of a message. */
@@ -76,7 +77,6 @@ public final class NativeFeature implements Feature {
    */
   @Override
   public void beforeAnalysis(BeforeAnalysisAccess access) {
-    Class<?> trace = Objects.requireNonNull(access.findClassByName(TRACE), TRACE);
     for (String name : ClassIndex.classNames()) {
       Class<?> type = access.findClassByName(name);
       if (type != null && type != NativeFeature.class) {
@@ -87,7 +87,7 @@ public final class NativeFeature implements Feature {
           // The simulator reads these class files, to find code that it cannot simulate.
           RuntimeResourceAccess.addResource(type.getModule(), name.replace('.', '/') + ".class");
         }
-        if (type.isInterface() && trace.isAssignableFrom(type)) {
+        if (type.isInterface() && Trace.class.isAssignableFrom(type)) {
           RuntimeProxyCreation.register(type);
         }
       }
@@ -99,7 +99,7 @@ public final class NativeFeature implements Feature {
       }
     }
     // SmallRye Config converts a property by reflection, with a method such as LocalDate.parse.
-    for (String name : PropertyNames.injectedTypeNames()) {
+    for (String name : injectedPropertyTypes()) {
       Class<?> type = access.findClassByName(name);
       if (type != null) {
         RuntimeReflection.register(type);
@@ -108,6 +108,32 @@ public final class NativeFeature implements Feature {
       }
     }
     registerJacksonDependencies();
+  }
+
+  /** Returns the classes as which properties are injected, including their type arguments. */
+  private static Set<String> injectedPropertyTypes() {
+    Set<String> names = new TreeSet<>();
+    for (AnnotationInstance usage : ClassIndex.index().getAnnotations(ConfigProperty.class)) {
+      AnnotationTarget target = usage.target();
+      if (target.kind() == AnnotationTarget.Kind.FIELD) {
+        addClassNames(target.asField().type(), names);
+      } else if (target.kind() == AnnotationTarget.Kind.METHOD_PARAMETER) {
+        addClassNames(target.asMethodParameter().type(), names);
+      }
+    }
+    return names;
+  }
+
+  private static void addClassNames(Type type, Set<String> names) {
+    switch (type.kind()) {
+      case CLASS -> names.add(type.name().toString());
+      case ARRAY -> addClassNames(type.asArrayType().elementType(), names);
+      case PARAMETERIZED_TYPE ->
+          type.asParameterizedType().arguments().forEach(each -> addClassNames(each, names));
+      default -> {
+        // A primitive type needs no reflection.
+      }
+    }
   }
 
   /** Registers the classes outside of the project that Jackson instantiates by reflection. */

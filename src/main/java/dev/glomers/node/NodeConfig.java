@@ -1,5 +1,6 @@
 package dev.glomers.node;
 
+import dev.glomers.config.NeverDeferred;
 import dev.glomers.runtime.Durability;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
@@ -8,7 +9,7 @@ import java.util.Optional;
 
 /** The configuration properties that apply to every node, whichever challenge it runs. */
 @ConfigMapping(prefix = "glomers")
-public interface NodeConfig {
+public interface NodeConfig extends NeverDeferred {
   /**
    * The solution that a node runs, such as {@code broadcast}: the value of the {@code @Named}
    * annotation on its class. The default is a placeholder for commands that run no node.

@@ -1,32 +1,29 @@
 package dev.glomers.part;
 
-import dev.glomers.config.CommandLineProperties;
-import dev.glomers.config.ConfigFile;
-import dev.glomers.config.ConfigFiles;
-import dev.glomers.config.LegacyProperties;
-import dev.glomers.config.PropertyNames;
-import dev.glomers.config.QuarkusConfigBuilder;
+import dev.glomers.config.Configuration;
+import dev.glomers.config.DeclaredProperties;
+import dev.glomers.config.Ordinals;
 import dev.glomers.config.RequiredProperties;
+import dev.glomers.config.ValueOrigins;
 import dev.glomers.part.Figures.Figure;
-import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
-import io.smallrye.config.ConfigMappings.ConfigClass;
 import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.ConfigValidationException.Problem;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
-import io.smallrye.config.SmallRyeConfigBuilder;
-import io.smallrye.config.SysPropConfigSource;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.lang.reflect.Type;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -39,28 +36,60 @@ import org.jspecify.annotations.Nullable;
  * it is first needed, and several threads may use it.
  */
 public final class Part {
-  /** The priority of the properties given to {@link #with}, above that of every other source. */
-  private static final int OVERRIDE_ORDINAL = 1000;
+  /** The prefix of the properties that set the options of a part's test. */
+  private static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
+
+  /** The prefix of the properties in which a part's second test differs from its first. */
+  private static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
 
   private final String name;
-  private final List<ConfigSource> sources;
-  private @Nullable Validated validated;
-  private @Nullable SmallRyeConfig unvalidated;
-
-  /** A configuration, with the problem of each mapping that the configuration had to omit. */
-  private record Validated(
-      SmallRyeConfig config, Map<ConfigClass, ConfigurationException> incompleteMappings) {}
+  private final List<ConfigSource> files;
+  private final Map<String, String> givenProperties;
+  private @Nullable Configuration configuration;
 
   /**
    * Creates a part. {@link Parts#get} is the usual way to obtain one.
    *
    * @param name the full name of the part, such as {@code 3d-broadcast}
-   * @param sources the configuration files and any overrides; environment variables and system
-   *     properties apply without being listed here
+   * @param files the configuration files; environment variables and system properties apply without
+   *     being listed here
    */
-  public Part(String name, List<ConfigSource> sources) {
+  public Part(String name, List<ConfigSource> files) {
+    this(name, files, Map.of());
+  }
+
+  private Part(String name, List<ConfigSource> files, Map<String, String> givenProperties) {
     this.name = name;
-    this.sources = sources;
+    this.files = files;
+    this.givenProperties = givenProperties;
+  }
+
+  /** Returns the names of all properties that a part can set, except the deprecated ones. */
+  public static Set<String> declaredProperties() {
+    Set<String> names = new LinkedHashSet<>();
+    for (TestOption<?> option : TestOption.ALL) {
+      // A list may also be written with indexes, such as nemesis[0]=kill.
+      for (String suffix : List.of(option.name(), option.name() + "[*]")) {
+        names.add(FIRST_TEST_PREFIX + suffix);
+        names.add(SECOND_TEST_PREFIX + suffix);
+      }
+    }
+    names.addAll(DeclaredProperties.all());
+    return names;
+  }
+
+  /** Returns the configuration that a real or a simulated node gets from a part's sources. */
+  public static Configuration configurationOf(List<ConfigSource> sources) {
+    return new Configuration(sources, new SolutionInterceptor(), Part::declaredProperties);
+  }
+
+  private synchronized Configuration load() {
+    if (configuration == null) {
+      List<ConfigSource> sources = new ArrayList<>(files);
+      sources.add(new MapBackedConfigSource("the test", givenProperties, Ordinals.OVERRIDES) {});
+      configuration = configurationOf(sources);
+    }
+    return configuration;
   }
 
   /** Returns the full name of the part, such as {@code 3d-broadcast}. */
@@ -68,40 +97,24 @@ public final class Part {
     return name;
   }
 
-  /** Returns the configuration files, and any overrides that {@link #with} has added. */
-  public List<ConfigSource> sources() {
-    return sources;
-  }
-
   /** Returns the name of the challenge that the part's nodes run, such as {@code broadcast}. */
   public String challenge() {
-    return readUnvalidated(ConfigFile.CHALLENGE).orElse(ConfigFile.NO_CHALLENGE);
+    return load().readUnvalidated(Solution.CHALLENGE_PROPERTY).orElse(Solution.NO_CHALLENGE);
   }
 
   /** Returns the user's choice of a solution, which determines the {@link #challenge}. */
   public Solution solution() {
-    return readUnvalidated(Solution.PROPERTY).map(Solution::new).orElse(Solution.TUNED);
+    return load().readUnvalidated(Solution.PROPERTY).map(Solution::new).orElse(Solution.TUNED);
   }
 
   /** Returns the name of the challenge that is the part's textbook solution, if it has one. */
   public Optional<String> textbookChallenge() {
-    return readUnvalidated(Solution.TEXTBOOK_PROPERTY);
+    return load().readUnvalidated(Solution.TEXTBOOK_PROPERTY);
   }
 
   /** Returns whether the textbook solution is selected, although this part has none. */
   public boolean lacksSelectedSolution() {
     return solution().equals(Solution.TEXTBOOK) && textbookChallenge().isEmpty();
-  }
-
-  /**
-   * Reads one property without validating the others, so that a part with an invalid property can
-   * still be listed.
-   */
-  private synchronized Optional<String> readUnvalidated(String property) {
-    if (unvalidated == null) {
-      unvalidated = QuarkusConfigBuilder.buildUnvalidated(sources);
-    }
-    return unvalidated.getOptionalValue(property, String.class);
   }
 
   /**
@@ -114,9 +127,8 @@ public final class Part {
     SmallRyeConfig config = configuration();
     String workload = config(PartConfig.class).workload();
     try {
-      OfficialTest first =
-          readOptions(OfficialTest.of(workload), PropertyNames.FIRST_TEST_PREFIX, config);
-      OfficialTest second = readOptions(first.but(), PropertyNames.SECOND_TEST_PREFIX, config);
+      OfficialTest first = readOptions(OfficialTest.of(workload), FIRST_TEST_PREFIX, config);
+      OfficialTest second = readOptions(first.but(), SECOND_TEST_PREFIX, config);
       return second.equals(first) ? List.of(first) : List.of(first, second);
     } catch (IllegalArgumentException e) {
       throw new ConfigValidationException(new Problem[] {new Problem(e.getMessage())});
@@ -186,15 +198,7 @@ public final class Part {
    * @throws ConfigurationException if the part does not set a property that the mapping requires
    */
   public <C> C config(Class<C> mapping) {
-    ConfigClass requested = ConfigClass.configClass(mapping);
-    // A mapping that is declared in a test is not in the index of the application's classes.
-    Validated result =
-        PropertyNames.mappings().contains(requested) ? validated() : validate(List.of(requested));
-    ConfigurationException problem = result.incompleteMappings().get(requested);
-    if (problem != null) {
-      throw new ConfigurationException(String.valueOf(problem.getMessage()));
-    }
-    return result.config().getConfigMapping(mapping);
+    return load().mapping(mapping);
   }
 
   /**
@@ -203,7 +207,7 @@ public final class Part {
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
    */
   public SmallRyeConfig configuration() {
-    return validated().config();
+    return load().values();
   }
 
   /**
@@ -217,16 +221,24 @@ public final class Part {
     return RequiredProperties.valueOf(name, type, defaultValue, configuration());
   }
 
-  /** Returns whether a {@code @ConfigMapping} or a {@code @ConfigProperty} has this property. */
+  /** Returns whether a property is one of the {@link #declaredProperties}. */
   public boolean declares(String property) {
-    return PropertyNames.all().contains(property);
+    return declaredProperties().contains(property);
   }
 
-  /** Returns a copy of this part in which the given properties override all other sources. */
+  /**
+   * Returns a copy of this part in which the given properties override all other sources, and those
+   * of earlier calls. A property has the same effect here as in a {@code -D} option.
+   */
   public Part with(Map<String, String> properties) {
-    List<ConfigSource> extended = new ArrayList<>(sources);
-    extended.add(new MapBackedConfigSource("the address", properties, OVERRIDE_ORDINAL) {});
-    return new Part(name, extended);
+    Map<String, String> merged = new TreeMap<>(givenProperties);
+    merged.putAll(properties);
+    return new Part(name, files, Collections.unmodifiableMap(merged));
+  }
+
+  /** Returns the properties that were given to {@link #with}. */
+  public Map<String, String> givenProperties() {
+    return givenProperties;
   }
 
   /**
@@ -235,9 +247,9 @@ public final class Part {
    * only a {@code @ConfigProperty} declares it; then the property is left out.
    */
   public Map<String, String> rawProperties() {
-    List<String> injectedByName = PropertyNames.ofInjectionPoints();
+    List<String> injectedByName = DeclaredProperties.ofInjectionPoints();
     Map<String, String> rawValues = new TreeMap<>();
-    for (String property : PropertyNames.all()) {
+    for (String property : declaredProperties()) {
       String rawValue = configuration().getConfigValue(property).getRawValue();
       if (rawValue != null || !injectedByName.contains(property)) {
         rawValues.put(property, Objects.requireNonNullElse(rawValue, ""));
@@ -251,37 +263,7 @@ public final class Part {
    * for this application, with the source of its value.
    */
   public List<ConfigValue> settings() {
-    Map<String, ConfigValue> settings = new TreeMap<>();
-    declaredSettings().forEach(value -> settings.put(value.getName(), value));
-    for (String property : configuration().getPropertyNames()) {
-      // A key for an inactive profile still has its prefix here.
-      if (!property.startsWith("%") && isSetByUser(property)) {
-        settings.putIfAbsent(property, configuration().getConfigValue(property));
-      }
-    }
-    return List.copyOf(settings.values());
-  }
-
-  private boolean isSetByUser(String property) {
-    ConfigValue value = configuration().getConfigValue(property);
-    int ordinal = value.getConfigSourceOrdinal();
-    // Higher ordinals belong to the list of profiles, and to values fixed by the build.
-    if (ordinal <= LegacyProperties.DEFAULTS_ORDINAL || ordinal > SysPropConfigSource.ORDINAL) {
-      return false;
-    }
-    // The environment and the JVM's properties are full of entries for other purposes.
-    boolean isSharedWithOtherPrograms =
-        value.getConfigSourceName().matches("SysPropConfigSource|EnvConfigSource.*|.*\\.env");
-    return !isSharedWithOtherPrograms
-        || property.startsWith("quarkus.")
-        || CommandLineProperties.get().containsKey(property);
-  }
-
-  private List<ConfigValue> declaredSettings() {
-    return PropertyNames.all().stream()
-        .map(configuration()::getConfigValue)
-        .filter(value -> value.getValue() != null)
-        .toList();
+    return new ValueOrigins(configuration(), declaredProperties()).settings();
   }
 
   /**
@@ -290,57 +272,7 @@ public final class Part {
    * {@link #with}, and are needed to reproduce a run elsewhere.
    */
   public Map<String, String> overridden() {
-    // The translation of a deprecated property ranks one below the property's own source.
-    int minOrdinal = ConfigFiles.WORKING_DIRECTORY_ORDINAL - 1;
-    List<String> additionalProfiles = new ArrayList<>(configuration().getProfiles());
-    additionalProfiles.removeAll(List.of(name, LaunchMode.PROD_PROFILE));
-    Map<String, String> overrides = new TreeMap<>();
-    for (ConfigValue value : declaredSettings()) {
-      if (value.getConfigSourceOrdinal() >= minOrdinal
-          || additionalProfiles.stream().anyMatch(profile -> comesFrom(profile, value))) {
-        overrides.put(value.getName(), value.getValue());
-      }
-    }
-    return overrides;
-  }
-
-  private static boolean comesFrom(String profile, ConfigValue value) {
-    return profile.equals(value.getProfile())
-        || value.getConfigSourceName().contains(ConfigFiles.fileName(profile));
-  }
-
-  private synchronized Validated validated() {
-    if (validated == null) {
-      validated = validate(List.of());
-    }
-    return validated;
-  }
-
-  /**
-   * Builds the configuration with every {@link ConfigMapping} of the application, so that a
-   * misspelled property is rejected here just as it is when a node process starts.
-   */
-  private Validated validate(List<ConfigClass> additionalMappings) {
-    List<ConfigClass> mappings = new ArrayList<>(PropertyNames.mappings());
-    mappings.addAll(additionalMappings);
-    var incomplete = RequiredProperties.findIncompleteMappings(mappings, sources);
-    mappings.removeAll(incomplete.keySet());
-
-    SmallRyeConfigBuilder builder = new QuarkusConfigBuilder(sources, mappings);
-    incomplete.keySet().forEach(mapping -> RequiredProperties.ignorePropertiesOf(mapping, builder));
-    PropertyNames.ofTestOptions().forEach(builder::withMappingIgnore);
-    PropertyNames.ofInjectionPoints().forEach(builder::withMappingIgnore);
-    return new Validated(builder.build(), incomplete);
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof Part part && name.equals(part.name) && sources.equals(part.sources);
-  }
-
-  @Override
-  public int hashCode() {
-    return name.hashCode();
+    return new ValueOrigins(configuration(), declaredProperties()).overridesOf(name);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.glomers.part;
 
+import dev.glomers.config.NeverDeferred;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
@@ -15,8 +16,11 @@ import java.util.OptionalDouble;
  * in which that test differs from the first have the prefix {@code glomers.part.again}.
  */
 @ConfigMapping(prefix = PartConfig.PREFIX)
-public interface PartConfig {
+public interface PartConfig extends NeverDeferred {
   String PREFIX = "glomers.part";
+
+  /** The full name of the property {@link #workload}. */
+  String WORKLOAD = PREFIX + ".workload";
 
   /** The name of the Maelstrom workload that tests the part, such as {@code broadcast}. */
   String workload();

@@ -1,12 +1,11 @@
 package dev.glomers.part;
 
-import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.ConfigFiles;
-import dev.glomers.config.EnvironmentVariables;
+import dev.glomers.config.FileNames;
+import dev.glomers.config.Misspellings;
+import dev.glomers.config.Ordinals;
 import dev.glomers.config.Profiles;
-import dev.glomers.config.PropertyNames;
 import dev.glomers.config.RequiredProperties;
-import dev.glomers.config.WorkingDirectory;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.LaunchMode;
@@ -17,8 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -43,40 +40,28 @@ public final class Parts {
    */
   public static final String DIRECTORY_VARIABLE = "GLOMERS_PARTS";
 
-  private static final String LOCATIONS = "quarkus.config.locations";
-
-  /** The priority of the list of active profiles, above even that of a {@code @TestProfile}. */
-  private static final int PROFILES_ORDINAL = Integer.MAX_VALUE - 1;
-
   /**
    * The directory with the user's parts for this process, or null if there is none. The field is
-   * static because the directory is needed before Quarkus creates any command object.
+   * static because the directory is needed before Quarkus creates any object.
    */
   private static volatile @Nullable Path processUserDirectory;
 
-  /** The sources that the main method has selected, until Quarkus has read them. */
-  private static final AtomicReference<@Nullable List<ConfigSource>> NEXT_START =
-      new AtomicReference<>();
-
   private final Installation installation;
-  private final @Nullable Path userDirectory;
-
-  private final boolean readsWorkingDirectory;
   private final ConfigFiles files;
   private final Profiles profiles;
+  private final PartProfiles partProfiles;
 
+  /** Creates a catalog with the files in the given places. Most callers want {@link #find}. */
   public Parts(
       Installation installation,
       @Nullable Path userDirectory,
       Path workingDirectory,
       ClassLoader classPath) {
     this.installation = installation;
-    this.userDirectory = userDirectory;
-    List<Path> workingFiles =
-        WorkingDirectory.configFiles(workingDirectory, installation, userDirectory);
-    readsWorkingDirectory = !workingFiles.isEmpty();
-    files = new ConfigFiles(installation, userDirectory, workingFiles, classPath);
+    Misspellings misspellings = new Misspellings(Part::declaredProperties);
+    files = new ConfigFiles(installation, userDirectory, workingDirectory, classPath, misspellings);
     profiles = new Profiles(files);
+    partProfiles = new PartProfiles(files, profiles);
   }
 
   /**
@@ -90,13 +75,13 @@ public final class Parts {
     String value =
         optionValue == null ? System.getenv().getOrDefault(DIRECTORY_VARIABLE, "") : optionValue;
     Path directory = value.isEmpty() ? null : Path.of(value).toAbsolutePath();
-    if (directory != null && ConfigFiles.profilesWithFileIn(directory).isEmpty()) {
+    if (directory != null && FileNames.profilesIn(directory).isEmpty()) {
       throw new IllegalArgumentException(
           "%s: %s must be a directory that contains a file named %s"
               .formatted(
                   optionValue == null ? DIRECTORY_VARIABLE : DIRECTORY_OPTION,
                   directory,
-                  ConfigFiles.fileName("<part>")));
+                  FileNames.of("<part>")));
     }
     processUserDirectory = directory;
   }
@@ -110,9 +95,14 @@ public final class Parts {
         ApplicationClasses.loader());
   }
 
+  /** Returns the files that define and configure the parts. */
+  public ConfigFiles files() {
+    return files;
+  }
+
   /** Returns the full names of all parts, in alphabetical order. */
   public List<String> names() {
-    return files.profileNames().stream().filter(profiles::isPart).toList();
+    return profiles.names().stream().filter(partProfiles::isPart).toList();
   }
 
   /**
@@ -125,23 +115,21 @@ public final class Parts {
     if (Files.isRegularFile(files.projectFileOf(nameOrNumber))) {
       return Optional.of(nameOrNumber);
     }
-    return files.profileNames().stream()
+    return profiles.names().stream()
         .filter(
             name ->
                 name.equals(nameOrNumber)
                     || (name.matches("\\d.*") && name.startsWith(nameOrNumber + "-")))
-        .filter(profiles::isPart)
+        .filter(partProfiles::isPart)
         .findFirst();
   }
 
-  /** Returns the first part in the list {@code quarkus.profile}, or empty if the list has none. */
-  public Optional<String> requestedByProfile() {
-    return profiles.activatedBy(requestedProfiles()).stream().filter(profiles::isPart).findFirst();
-  }
-
-  /** Returns whether {@code glomers.challenge} selects a challenge even if no part is active. */
-  public boolean hasChallengeWithoutPart() {
-    return profiles.hasChallengeWithoutProfile();
+  /** Returns the message for a name that is no part. The message lists the parts. */
+  public String describeUnknown(String name) {
+    List<String> names = names();
+    return names.isEmpty()
+        ? "unknown part: %s; there are no parts in %s".formatted(name, installation.config())
+        : "unknown part: %s; the parts are %s".formatted(name, String.join(" ", names));
   }
 
   /**
@@ -171,7 +159,7 @@ public final class Parts {
    */
   public Part ofWorkload(String workload) {
     List<ConfigSource> sources = sourcesOf(null);
-    Map<String, String> properties = Map.of(PartConfig.PREFIX + ".workload", workload);
+    Map<String, String> properties = Map.of(PartConfig.WORKLOAD, workload);
     sources.add(new MapBackedConfigSource("the option --workload", properties, 1) {});
     return new Part(workload, sources);
   }
@@ -181,28 +169,17 @@ public final class Parts {
    * the argument is null. Both real and simulated nodes get their sources from this method.
    */
   public List<ConfigSource> sourcesOf(@Nullable String part) {
-    List<String> selected = new ArrayList<>(requestedProfiles());
-    if (!selected.isEmpty() && !selected.contains(part)) {
-      // A part that is named on the command line replaces one that quarkus.profile names.
-      selected.removeIf(profiles::isPartByItself);
-    }
-    if (part != null && !selected.contains(part)) {
-      // The part overrides prod, dev or test, and any further profile overrides the part.
-      boolean beginsWithLaunchMode =
-          !selected.isEmpty() && Profiles.OF_LAUNCH_MODES.contains(selected.get(0));
-      selected.add(beginsWithLaunchMode ? 1 : 0, part);
-    }
-    List<String> active = profiles.activatedBy(selected);
-
+    List<String> active = partProfiles.activeFor(part, requestedProfiles());
     List<ConfigSource> sources = new ArrayList<>(files.sharedSources());
     sources.addAll(files.readProfiles(active));
     Map<String, String> selection =
         Map.of(
             LaunchMode.current().getProfileKey(),
             String.join(",", active),
-            RequiredProperties.PART_FILE,
+            RequiredProperties.FILE_TO_EDIT,
             part == null ? "" : files.projectFileOf(part).toString());
-    sources.add(new MapBackedConfigSource("the selected part", selection, PROFILES_ORDINAL) {});
+    sources.add(
+        new MapBackedConfigSource("the selected part", selection, Ordinals.ACTIVE_PROFILES) {});
     return sources;
   }
 
@@ -217,75 +194,16 @@ public final class Parts {
     return requested;
   }
 
-  /**
-   * Returns an executable that runs one node of the part, for Maelstrom's option {@code --bin}. The
-   * node has the configuration that the part has in this process. Its launcher is the one from the
-   * build if the environment variables, which the node inherits, are enough to ensure that.
-   * Otherwise this method writes a temporary script.
-   */
-  public Path findOrCreateLauncher(String partName) {
-    List<String> arguments = new ArrayList<>(List.of("node", partName));
-    if (userDirectory != null) {
-      arguments.addAll(List.of(DIRECTORY_OPTION, userDirectory.toString()));
-    }
-    for (String name : new TreeSet<>(System.getProperties().stringPropertyNames())) {
-      if (CommandLineProperties.get().containsKey(name) || configuresNode(name)) {
-        arguments.add("-D" + name + "=" + System.getProperty(name));
-      }
-    }
-    // The files in quarkus.config.locations may have relative paths.
-    boolean needsWorkingDirectory =
-        readsWorkingDirectory || get(partName).configuration().isPropertyPresent(LOCATIONS);
-
-    Path prebuilt = installation.launchers().resolve(partName);
-    if (arguments.size() == 2 && !needsWorkingDirectory && Files.exists(prebuilt)) {
-      return prebuilt;
-    }
-    return installation.createLauncherScript(
-        needsWorkingDirectory ? Path.of("").toAbsolutePath() : null, arguments);
+  /** Returns the first part in the list {@code quarkus.profile}, or empty if the list has none. */
+  public Optional<String> requestedByProfile() {
+    return partProfiles.activatedBy(requestedProfiles()).stream()
+        .filter(partProfiles::isPart)
+        .findFirst();
   }
 
-  /** Selects among the system properties that were given to {@code java}, or that the JVM set. */
-  private static boolean configuresNode(String property) {
-    return property.matches("(%|glomers\\.|quarkus\\.(profile|config\\.|log\\.)).*")
-        || PropertyNames.all().contains(property);
-  }
-
-  /**
-   * Makes Quarkus read the configuration of a part, for a process that runs a node of that part.
-   * Must be called before Quarkus starts.
-   */
-  public void configureQuarkusForNode(String partName) {
-    configureQuarkus(partName);
-  }
-
-  /**
-   * Makes Quarkus read the configuration that all parts share, for a process that runs no part's
-   * node. Must be called before Quarkus starts.
-   */
-  public void configureQuarkusForCommand() {
-    configureQuarkus(null);
-  }
-
-  private void configureQuarkus(@Nullable String partName) {
-    EnvironmentVariables.check(System.getenv().keySet(), System.err);
-    EnvironmentVariables.check(files.envFileVariables(), System.err);
-    if (Installation.isPackaged()) {
-      // ConfigFiles reads .env, so Quarkus must not find that file in the directory user.dir.
-      // Relative paths are not affected, because the JDK has already cached the original value.
-      System.setProperty("user.dir", installation.launchers().toString());
-    }
-    NEXT_START.set(sourcesOf(partName));
-  }
-
-  /** Returns the sources with which Quarkus is to start now. */
-  public static List<ConfigSource> takeSourcesOfStartingProcess() {
-    List<ConfigSource> sources = NEXT_START.getAndSet(null);
-    if (sources != null) {
-      return sources;
-    }
-    // The main method does not run in a @QuarkusTest, so only the profile can select a part.
-    Parts parts = find();
-    return parts.sourcesOf(parts.requestedByProfile().orElse(null));
+  /** Returns whether {@code glomers.challenge} selects a challenge even if no part is active. */
+  public boolean hasChallengeWithoutPart() {
+    String challenge = profiles.sharedValue(Solution.CHALLENGE_PROPERTY);
+    return challenge != null && !challenge.isEmpty() && !challenge.equals(Solution.NO_CHALLENGE);
   }
 }

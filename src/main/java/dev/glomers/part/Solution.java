@@ -11,6 +11,12 @@ public record Solution(String name) {
   /** The property that holds the choice. The option {@code --solution} sets this property. */
   public static final String PROPERTY = "glomers.solution";
 
+  /** The property in which a part names its tuned solution, and from which a node reads its own. */
+  static final String CHALLENGE_PROPERTY = "glomers.challenge";
+
+  /** The value of {@link #CHALLENGE_PROPERTY} that selects no challenge. */
+  static final String NO_CHALLENGE = "none";
+
   /** The property in which a part names its textbook solution. */
   public static final String TEXTBOOK_PROPERTY = "glomers.part.textbook";
 

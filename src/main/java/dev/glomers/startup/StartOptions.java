@@ -75,9 +75,22 @@ public record StartOptions(
     return separator < 0 ? rest.removeFirst() : argument.substring(separator + 1);
   }
 
-  /** Returns whether the other arguments are {@code node <part>}, {@code node}, or nothing. */
-  public boolean mayStartNode() {
+  /**
+   * Returns whether the process is a node: its other arguments are {@code node <part>}, {@code
+   * node}, or nothing. Without a part here, the configuration must select the node.
+   */
+  public boolean runsNode() {
     return otherArguments.isEmpty()
-        || (otherArguments.get(0).equals("node") && otherArguments.size() <= 2);
+        || otherArguments.equals(List.of("node"))
+        || namedPart() != null;
+  }
+
+  /** Returns the part in the arguments {@code node <part>}, or null for any other arguments. */
+  @Nullable String namedPart() {
+    boolean namesPart =
+        otherArguments.size() == 2
+            && otherArguments.get(0).equals("node")
+            && !otherArguments.get(1).startsWith("-");
+    return namesPart ? otherArguments.get(1) : null;
   }
 }

@@ -2,9 +2,11 @@ package dev.glomers.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.part.Part;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,7 +51,7 @@ class ConfigFileTest {
         "\u200bglomers.part.node-count=3"
       })
   void lineOfAPropertiesFileThatOnlyResemblesASettingIsNamed(String line) {
-    assertThat(IgnoredLines.inPropertiesFile("# A comment\r\n" + line, "my.properties"))
+    assertThat(warnings("my.properties", "# A comment\r\n" + line))
         .singleElement()
         .asString()
         .contains("my.properties, line 2", "did you mean glomers.part.node-count?");
@@ -58,7 +60,7 @@ class ConfigFileTest {
   @ParameterizedTest
   @ValueSource(strings = {"set GLOMERS_", "$env:GLOMERS_", "declare -x GLOMERS_", "GLOMER_"})
   void lineOfAnEnvFileThatOnlyResemblesASettingIsNamed(String start) {
-    assertThat(IgnoredLines.inEnvFile(start + "DURABILITY=disk", ".env"))
+    assertThat(warnings(".env", start + "DURABILITY=disk"))
         .singleElement()
         .asString()
         .contains(".env, line 1", "did you mean GLOMERS_DURABILITY?");
@@ -77,11 +79,15 @@ class ConfigFileTest {
           -Dglomers.durability=disk
         """;
 
-    assertThat(IgnoredLines.inPropertiesFile(text, "my.properties")).isEmpty();
-    assertThat(IgnoredLines.inEnvFile(text + "glomers_durability=disk", ".env")).isEmpty();
+    assertThat(warnings("my.properties", text)).isEmpty();
+    assertThat(warnings(".env", text + "glomers_durability=disk")).isEmpty();
+  }
+
+  private static List<String> warnings(String fileName, String text) {
+    return new Misspellings(Part::declaredProperties).checkLines(new ConfigFile(fileName, text));
   }
 
   private ConfigSource readEnv(String text) throws IOException {
-    return ConfigFile.readEnv(Files.writeString(directory.resolve(".env"), text), 1);
+    return ConfigFile.read(Files.writeString(directory.resolve(".env"), text)).toSource(1);
   }
 }

@@ -120,7 +120,7 @@ class LegacyPropertiesTest {
   /** Returns a mutable list of the sources of a part that consists of one file. */
   private static List<ConfigSource> sourcesOf(Path file) {
     List<ConfigSource> sources = Parts.find().sourcesOf(null);
-    sources.add(ConfigFile.read(file, 266));
+    sources.add(ConfigFile.read(file).toSource(266));
     return sources;
   }
 

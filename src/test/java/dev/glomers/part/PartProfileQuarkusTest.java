@@ -3,7 +3,6 @@ package dev.glomers.part;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.PropertyNames;
 import dev.glomers.config.RequiredProperties;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.junit.QuarkusTest;
@@ -82,7 +81,7 @@ class PartProfileQuarkusTest {
   void simulatedPartHasTheConfigurationOfTheRunningApplication() {
     Config simulated = Parts.find().get("3d").configuration();
     assertThat(config.getValue("glomers.gossip.guard", String.class)).isEqualTo("7ms");
-    for (String property : PropertyNames.all()) {
+    for (String property : Part.declaredProperties()) {
       // Only a simulation has the defaults of the properties that describe the test.
       if (!property.equals("glomers.part.withstands")) {
         assertThat(simulated.getConfigValue(property).getValue())

@@ -129,7 +129,7 @@ class PartTest {
     Path file = config.resolve("part.properties");
     Files.writeString(
         file, (hasByteOrderMark ? "\ufeff" : "") + text.replace("\n", " \t\r\n"), charset);
-    Part part = new Part("a part", List.of(ConfigFile.read(file, 260)));
+    Part part = new Part("a part", List.of(ConfigFile.read(file).toSource(260)));
     assertThat(part.challenge()).isEqualTo("broadcast");
     assertThat(part.toleratedFaults()).containsExactly("loss", "pause");
     assertThat(part.tests())
@@ -156,6 +156,6 @@ class PartTest {
   private Part part(String properties) throws IOException {
     String text = "glomers.challenge=none\n" + properties;
     Path file = Files.writeString(config.resolve("part.properties"), text);
-    return new Part("a part", List.of(ConfigFile.read(file, 260)));
+    return new Part("a part", List.of(ConfigFile.read(file).toSource(260)));
   }
 }

@@ -1,16 +1,9 @@
 package dev.glomers.support.installation;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The directories in which this program is installed.
@@ -47,11 +40,14 @@ public record Installation(Path home, Path config) {
 
   /** Returns false if the program runs from compiled classes: in a test, an IDE or dev mode. */
   public static boolean isPackaged() {
-    if (System.getProperty(HOME_PROPERTY) != null
-        || System.getProperty("org.graalvm.nativeimage.imagecode") != null) {
-      return true;
-    }
-    return codeLocation().endsWith("quarkus-run.jar");
+    return System.getProperty(HOME_PROPERTY) != null
+        || isNative()
+        || codeLocation().endsWith("quarkus-run.jar");
+  }
+
+  /** Returns whether the program is a native executable, or is being compiled to one. */
+  public static boolean isNative() {
+    return System.getProperty("org.graalvm.nativeimage.imagecode") != null;
   }
 
   private static Path findHome() {
@@ -95,32 +91,8 @@ public record Installation(Path home, Path config) {
     return home.resolve("nodes");
   }
 
-  /**
-   * Writes a shell script that runs {@code glomers} with these arguments, followed by the script's
-   * own arguments. The script is a temporary file that is deleted when this process exits.
-   *
-   * @param workingDirectory the directory in which to run, or null for that of the script's caller
-   */
-  public Path createLauncherScript(@Nullable Path workingDirectory, List<String> arguments) {
-    String changeDirectory =
-        workingDirectory == null
-            ? ""
-            : "cd " + quoteForShell(workingDirectory.toString()) + " || exit\n";
-    String command =
-        Stream.concat(Stream.of(home.resolve("glomers").toString()), arguments.stream())
-            .map(Installation::quoteForShell)
-            .collect(Collectors.joining(" "));
-    try {
-      Path script = Files.createTempFile("glomers-node-", ".sh");
-      script.toFile().deleteOnExit();
-      Files.writeString(script, "#!/bin/sh\n" + changeDirectory + "exec " + command + " \"$@\"\n");
-      return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private static String quoteForShell(String argument) {
-    return "'" + argument.replace("'", "'\\''") + "'";
+  /** Returns the launcher script of the command {@code glomers}. */
+  public Path launcher() {
+    return home.resolve("glomers");
   }
 }

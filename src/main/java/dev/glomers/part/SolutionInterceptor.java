@@ -1,6 +1,5 @@
-package dev.glomers.config;
+package dev.glomers.part;
 
-import dev.glomers.part.Solution;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
@@ -11,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  * Makes {@code glomers.challenge} name the challenge that the chosen {@link Solution} selects. Real
  * and simulated nodes both read that property, so they run the same challenge.
  */
-public final class SolutionInterceptor implements ConfigSourceInterceptor {
+final class SolutionInterceptor implements ConfigSourceInterceptor {
   private static final long serialVersionUID = 1L;
 
   @Override
   public @Nullable ConfigValue getValue(ConfigSourceInterceptorContext context, String name) {
     ConfigValue value = context.proceed(name);
-    if (!name.equals(ConfigFile.CHALLENGE)) {
+    if (!name.equals(Solution.CHALLENGE_PROPERTY)) {
       return value;
     }
     Optional<String> choice = textOf(context.proceed(Solution.PROPERTY));
-    String ownChallenge = textOf(value).orElse(ConfigFile.NO_CHALLENGE);
+    String ownChallenge = textOf(value).orElse(Solution.NO_CHALLENGE);
     if (choice.isEmpty() || choice.get().equals(Solution.TUNED.name())) {
       return value;
     }

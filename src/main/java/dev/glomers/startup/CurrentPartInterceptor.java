@@ -1,5 +1,7 @@
-package dev.glomers.part;
+package dev.glomers.startup;
 
+import dev.glomers.part.CurrentPart;
+import dev.glomers.part.Part;
 import io.smallrye.config.ConfigSourceInterceptor;
 import io.smallrye.config.ConfigSourceInterceptorContext;
 import io.smallrye.config.ConfigValue;
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Makes {@code ConfigProvider.getConfig()} answer with the values of the {@link CurrentPart}. A
  * simulated node would otherwise see the configuration of the command that simulates it.
  */
-public final class CurrentPartInterceptor implements ConfigSourceInterceptor {
+final class CurrentPartInterceptor implements ConfigSourceInterceptor {
   private static final long serialVersionUID = 1L;
 
   @Override

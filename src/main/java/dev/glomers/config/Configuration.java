@@ -1,0 +1,120 @@
+package dev.glomers.config;
+
+import io.quarkus.runtime.configuration.ConfigurationException;
+import io.smallrye.config.ConfigMapping;
+import io.smallrye.config.ConfigMappings.ConfigClass;
+import io.smallrye.config.ConfigSourceInterceptor;
+import io.smallrye.config.ConfigValidationException;
+import io.smallrye.config.SmallRyeConfig;
+import io.smallrye.config.SmallRyeConfigBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.eclipse.microprofile.config.spi.ConfigSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that follow from a list of sources, the environment and the system properties. They
+ * are read when they are first needed, and several threads may use them.
+ */
+public final class Configuration {
+  private final List<ConfigSource> sources;
+  private final ConfigSourceInterceptor interceptor;
+  private final Supplier<Set<String>> knownProperties;
+  private @Nullable SmallRyeConfig unvalidated;
+  private @Nullable Validated validated;
+
+  /** A configuration, with the problem of each mapping that the configuration had to omit. */
+  private record Validated(
+      SmallRyeConfig config, Map<ConfigClass, ConfigurationException> omittedMappings) {}
+
+  /**
+   * Creates a configuration.
+   *
+   * @param interceptor may change any value that the sources supply
+   * @param knownProperties lists the names that validation accepts, even if no mapping has them
+   */
+  public Configuration(
+      List<ConfigSource> sources,
+      ConfigSourceInterceptor interceptor,
+      Supplier<Set<String>> knownProperties) {
+    this.sources = sources;
+    this.interceptor = interceptor;
+    this.knownProperties = knownProperties;
+  }
+
+  /**
+   * Adds this configuration to a builder, and removes each mapping that the builder could then not
+   * build. Returns the problems of these mappings.
+   */
+  public Map<ConfigClass, ConfigurationException> addTo(SmallRyeConfigBuilder builder) {
+    addSourcesTo(builder);
+    return RequiredProperties.omitIncompleteMappings(builder, this::buildUnvalidated);
+  }
+
+  /** Adds the sources, the interceptor and the translation of deprecated names to a builder. */
+  public SmallRyeConfigBuilder addSourcesTo(SmallRyeConfigBuilder builder) {
+    return LegacyProperties.addTo(builder).withSources(sources).withInterceptors(interceptor);
+  }
+
+  private SmallRyeConfig buildUnvalidated() {
+    return addSourcesTo(ConfigTemplate.newBuilder()).build();
+  }
+
+  /** Reads one property, even if other properties are unknown or invalid. */
+  public synchronized Optional<String> readUnvalidated(String property) {
+    if (unvalidated == null) {
+      unvalidated = buildUnvalidated();
+    }
+    return unvalidated.getOptionalValue(property, String.class);
+  }
+
+  /**
+   * Returns all values.
+   *
+   * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   */
+  public SmallRyeConfig values() {
+    return validated().config();
+  }
+
+  /**
+   * Returns the values as an instance of a {@link ConfigMapping} interface.
+   *
+   * @throws ConfigValidationException if a property is unknown or invalid; the message names it
+   * @throws ConfigurationException if a property that the mapping requires is not set
+   */
+  public <C> C mapping(Class<C> type) {
+    ConfigClass mapping = ConfigClass.configClass(type);
+    // A mapping that is declared in a test is not in the index of the application's classes.
+    Validated result =
+        DeclaredProperties.mappings().contains(mapping) ? validated() : validate(List.of(mapping));
+    ConfigurationException problem = result.omittedMappings().get(mapping);
+    if (problem != null) {
+      throw new ConfigurationException(String.valueOf(problem.getMessage()));
+    }
+    return result.config().getConfigMapping(type);
+  }
+
+  private synchronized Validated validated() {
+    if (validated == null) {
+      validated = validate(List.of());
+    }
+    return validated;
+  }
+
+  /**
+   * Builds the configuration with every mapping of the application, so that a misspelled property
+   * is rejected here just as it is when a process starts.
+   */
+  private Validated validate(List<ConfigClass> additionalMappings) {
+    SmallRyeConfigBuilder builder = ConfigTemplate.newBuilder();
+    DeclaredProperties.mappings().forEach(builder::withMapping);
+    additionalMappings.forEach(builder::withMapping);
+    knownProperties.get().forEach(builder::withMappingIgnore);
+    Map<ConfigClass, ConfigurationException> omittedMappings = addTo(builder);
+    return new Validated(builder.build(), omittedMappings);
+  }
+}

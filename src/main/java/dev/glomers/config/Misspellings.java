@@ -1,0 +1,138 @@
+package dev.glomers.config;
+
+import dev.glomers.support.text.Spelling;
+import io.smallrye.config.common.utils.StringUtil;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Finds the settings that are meant for one of our properties, but that SmallRye Config would
+ * ignore silently. SmallRye Config itself rejects an unknown property that begins with {@code
+ * glomers.}. It misses a misspelled environment variable, and a line whose very beginning is wrong,
+ * such as {@code Glomers.durability=disk} or {@code set GLOMERS_DURABILITY=disk}.
+ */
+public final class Misspellings {
+  private static final String PREFIX = "glomers";
+
+  /**
+   * The variables that are accepted without listing all properties: one that is no property, and
+   * those that nodes often have.
+   */
+  private static final List<String> COMMON_VARIABLES =
+      List.of("GLOMERS_PARTS", "GLOMERS_DATA_DIR", "GLOMERS_DURABILITY", "GLOMERS_CHALLENGE");
+
+  private final Supplier<Set<String>> properties;
+
+  /**
+   * Creates a checker.
+   *
+   * @param properties lists the names of all properties; is called only for a suspicious name
+   */
+  public Misspellings(Supplier<Set<String>> properties) {
+    this.properties = properties;
+  }
+
+  /** Converts a name such as {@code glomers.data-dir} to the form {@code GLOMERS_DATA_DIR}. */
+  static String toVariableName(String name) {
+    return StringUtil.replaceNonAlphanumericByUnderscores(name).toUpperCase(Locale.ROOT);
+  }
+
+  /**
+   * Returns a warning for each {@code GLOMERS_*} variable that resembles no property. Such a
+   * variable may belong to the user's own scripts.
+   *
+   * @throws IllegalArgumentException if a name looks like a misspelling of a property
+   */
+  List<String> checkVariables(Collection<String> variables) {
+    List<String> warnings = new ArrayList<>();
+    for (String variable : variables) {
+      String name = toVariableName(variable);
+      // The source of a .env file lists each variable a second time, as a property with dots.
+      if (!name.startsWith("GLOMERS_")
+          || variable.contains(".")
+          || COMMON_VARIABLES.contains(name)) {
+        continue;
+      }
+      Optional<String> closest = Spelling.closestMatch(name, knownVariables());
+      if (closest.isEmpty()) {
+        warnings.add(variable + " matches no property and is ignored");
+      } else if (!closest.get().equals(name)) {
+        throw new IllegalArgumentException(
+            variable + ": no such property; did you mean " + closest.get() + "?");
+      }
+    }
+    return warnings;
+  }
+
+  private List<String> knownVariables() {
+    return Stream.concat(properties.get().stream(), LegacyProperties.names().stream())
+        .map(Misspellings::toVariableName)
+        .toList();
+  }
+
+  /** Returns a warning for each line of a file that only resembles a setting. */
+  List<String> checkLines(ConfigFile file) {
+    // Converts a name to the form in which the file's configuration source compares keys.
+    UnaryOperator<String> toKey =
+        file.isEnvFile() ? Misspellings::toVariableName : UnaryOperator.identity();
+    String correctStart = toKey.apply(PREFIX + ".");
+    List<String> warnings = new ArrayList<>();
+    List<String> lines = file.text().lines().map(String::strip).toList();
+    for (int index = 0; index < lines.size(); index++) {
+      String line = lines.get(index);
+      boolean isCommentOrContinuation =
+          line.startsWith("#")
+              || line.startsWith("!")
+              || (index > 0 && lines.get(index - 1).endsWith("\\"));
+      String key = keyOf(line);
+      if (isCommentOrContinuation || toKey.apply(key).startsWith(correctStart)) {
+        continue;
+      }
+      Optional<String> intendedKey = intendedProperty(key).map(toKey);
+      if (intendedKey.isPresent()) {
+        warnings.add(
+            "%s, line %d is ignored: '%s' is not a property; did you mean %s?"
+                .formatted(file.name(), index + 1, key, intendedKey.get()));
+      }
+    }
+    return warnings;
+  }
+
+  /** Returns the text before the value of a line, without a prefix such as {@code %dev.}. */
+  private static String keyOf(String line) {
+    int separator = line.indexOf('=');
+    if (separator < 0) {
+      separator = line.indexOf(':');
+    }
+    String key = separator < 0 ? line : line.substring(0, separator).strip();
+    return key.startsWith("%") ? key.substring(key.indexOf('.') + 1) : key;
+  }
+
+  /** Returns the property that the last word of a key resembles, in any case and punctuation. */
+  private Optional<String> intendedProperty(String key) {
+    String lastWord = key.substring(Math.max(key.lastIndexOf(' '), key.lastIndexOf(':')) + 1);
+    String name = lastWord.toLowerCase(Locale.ROOT).replace('_', '.');
+    int dot = name.indexOf('.');
+    if (dot < 0 || Spelling.closestMatch(name.substring(0, dot), List.of(PREFIX)).isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, String> propertiesByVariable = new LinkedHashMap<>();
+    for (String property : properties.get()) {
+      if (!property.endsWith("[*]")) {
+        propertiesByVariable.put(toVariableName(property), property);
+      }
+    }
+    String variable = toVariableName(PREFIX + name.substring(dot));
+    return Spelling.closestMatch(variable, propertiesByVariable.keySet())
+        .map(propertiesByVariable::get);
+  }
+}

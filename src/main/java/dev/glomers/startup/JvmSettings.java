@@ -1,0 +1,41 @@
+package dev.glomers.startup;
+
+import dev.glomers.support.error.FatalErrors;
+import dev.glomers.support.installation.Installation;
+import java.util.Locale;
+import java.util.logging.Level;
+import java.util.logging.Logger;
+import org.graalvm.nativeimage.VMRuntime;
+
+/** The global settings that every process needs before any other code runs. */
+public final class JvmSettings {
+  private JvmSettings() {}
+
+  /** Sets the locale, the logging and the handling of fatal errors. */
+  public static void apply() {
+    if (Installation.isNative()) {
+      applyToNativeExecutable();
+    }
+    // Format numbers and reports identically in every locale.
+    Locale.setDefault(Locale.ROOT);
+    // Quarkus sets this property too, but JDK 25 also needs it if we exit before Quarkus starts.
+    System.setProperty("java.util.logging.manager", "org.jboss.logmanager.LogManager");
+    // Until Quarkus has read its configuration, it would queue the debug records of all libraries.
+    // The first record is expensive, because it looks up the name of the host.
+    Logger.getLogger("").setLevel(Level.INFO);
+    if (Installation.isPackaged()) {
+      FatalErrors.install();
+    }
+  }
+
+  /** Makes a native executable behave as the JVM does. */
+  private static void applyToNativeExecutable() {
+    // Install the signal handlers. GraalVM skips that when its option parsing is disabled.
+    VMRuntime.initialize();
+    // The logger has already captured stdout, which a node needs for its protocol messages.
+    System.setProperty("quarkus.log.console.stderr", "true");
+    // Silence the warning that the run-time profile, which names a part, differs from the build's.
+    String category = "io.quarkus.runtime.configuration.ConfigRecorder";
+    System.setProperty("quarkus.log.category.\"" + category + "\".level", "ERROR");
+  }
+}

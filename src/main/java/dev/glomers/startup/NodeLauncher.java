@@ -1,0 +1,90 @@
+package dev.glomers.startup;
+
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.config.ConfigFiles;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.support.installation.Installation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Provides an executable that runs one node of a part, for Maelstrom's option {@code --bin}. */
+public final class NodeLauncher {
+  /** Matches the JVM's system properties that configure a node, besides the declared ones. */
+  private static final String NODE_PROPERTY =
+      "(%|glomers\\.|quarkus\\.(profile|config\\.|log\\.)).*";
+
+  private NodeLauncher() {}
+
+  /**
+   * Returns a launcher whose node has the configuration that the part has in this process. It is
+   * the launcher from the build if the environment variables, which the node inherits, are enough
+   * to ensure that. Otherwise it is a temporary script.
+   */
+  public static Path findOrCreate(Part part) {
+    Installation installation = Installation.find();
+    ConfigFiles files = Parts.find().files();
+    List<String> options = new ArrayList<>();
+    Path userDirectory = files.userDirectory();
+    if (userDirectory != null) {
+      options.addAll(List.of(Parts.DIRECTORY_OPTION, userDirectory.toString()));
+    }
+    propertiesOf(part).forEach((name, value) -> options.add("-D" + name + "=" + value));
+    // The files in quarkus.config.locations may have relative paths.
+    boolean needsWorkingDirectory =
+        files.readsWorkingDirectory()
+            || part.configuration().isPropertyPresent("quarkus.config.locations");
+
+    Path prebuilt = installation.launchers().resolve(part.name());
+    if (options.isEmpty() && !needsWorkingDirectory && Files.exists(prebuilt)) {
+      return prebuilt;
+    }
+    List<String> command =
+        new ArrayList<>(List.of(installation.launcher().toString(), "node", part.name()));
+    command.addAll(options);
+    String changeDirectory =
+        needsWorkingDirectory
+            ? "cd " + quote(Path.of("").toAbsolutePath().toString()) + " || exit\n"
+            : "";
+    String words = command.stream().map(NodeLauncher::quote).collect(Collectors.joining(" "));
+    return writeTemporaryScript("#!/bin/sh\n" + changeDirectory + "exec " + words + " \"$@\"\n");
+  }
+
+  /** Returns the properties that a new process would not find in a file or in its environment. */
+  private static Map<String, String> propertiesOf(Part part) {
+    Map<String, String> properties = new TreeMap<>(CommandLineProperties.get());
+    Set<String> declared = Part.declaredProperties();
+    for (String name : System.getProperties().stringPropertyNames()) {
+      if (name.matches(NODE_PROPERTY) || declared.contains(name)) {
+        properties.put(name, System.getProperty(name));
+      }
+    }
+    properties.putAll(part.givenProperties());
+    return properties;
+  }
+
+  private static String quote(String word) {
+    return "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** Writes a script that is deleted when this process exits. */
+  private static Path writeTemporaryScript(String text) {
+    try {
+      Path script = Files.createTempFile("glomers-node-", ".sh");
+      script.toFile().deleteOnExit();
+      Files.writeString(script, text);
+      return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
