@@ -3,6 +3,11 @@ package dev.glomers.simulation;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.simulation.check.RunChecker;
+import dev.glomers.simulation.check.SlowNetwork;
+import dev.glomers.simulation.check.Verdict;
+import dev.glomers.simulation.check.ViolationWatcher;
+import dev.glomers.simulation.client.Clients;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.fault.Nemesis;
@@ -12,24 +17,15 @@ import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
-import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.Operation;
-import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.simulation.world.CoverageTracker;
-import dev.glomers.simulation.world.InvariantChecker;
 import dev.glomers.simulation.world.Platform;
 import dev.glomers.simulation.world.ProtocolMonitor.AllNodesSilencedException;
 import dev.glomers.simulation.world.ServerNode;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.Violation;
 import dev.glomers.simulation.world.World;
-import dev.glomers.workload.Certainty;
-import dev.glomers.workload.Findings;
-import dev.glomers.workload.catalog.AnomalyKinds;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,17 +41,13 @@ import org.jspecify.annotations.Nullable;
  *   <li>End the faults and the latency of a {@link SlowNetwork}, and give the nodes time to
  *       recover.
  *   <li>Run the final operations, and then the probes, which Maelstrom would not send.
- *   <li>Check the history, and collect the results in a {@link Run}.
+ *   <li>Let the {@link RunChecker} judge the history, and collect the results in a {@link Run}.
  * </ol>
  *
  * <p>After {@link #endEarlyOn}, a certain violation cuts steps 2 to 4 short.
  */
 final class Execution {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
-  private static final long NANOS_PER_MS = 1_000_000;
-
-  /** If the real clock ran an event this late, the result warns that latencies may be inflated. */
-  private static final long LAG_WARNING_MILLIS = 100;
 
   /**
    * How long the clients go on after a certain violation. The first anomaly is not always the
@@ -77,6 +69,7 @@ final class Execution {
   private final Clients clients;
   private final Nemesis nemesis;
   private final InterventionRunner interventions;
+  private final RunChecker checker;
 
   /** The nodes for which the faults end after the time limit, and which must then converge. */
   private Set<String> healedNodes;
@@ -112,6 +105,7 @@ final class Execution {
     List<String> killableNodes = Victims.of(test).drawNodes(world.nodeIds(), random.of("victims"));
     nemesis = new Nemesis(world, servers, test, killableNodes);
     interventions = new InterventionRunner(world, servers, clients);
+    checker = new RunChecker(test, world, servers, clients, interventions);
     healedNodes = Heal.of(test).drawNodes(world.nodeIds(), random.of("core"));
     world.onEndlessLoop(this::abortUnlessFaultsExplainLoop);
   }
@@ -145,7 +139,7 @@ final class Execution {
 
   /** Makes the run end early once an anomaly of one of the selected kinds is certain. */
   void endEarlyOn(Predicate<String> isFatalKind) {
-    Predicate<String> isWatchedKind = kind -> isFatalKind.test(kind) && !mayBeCausedBySeqKv(kind);
+    Predicate<String> isWatchedKind = kind -> isFatalKind.test(kind) && !checker.isExcused(kind);
     watcher = new ViolationWatcher(test, world, servers, clients, isWatchedKind, this::windDown);
   }
 
@@ -274,154 +268,41 @@ final class Execution {
     return new MessageCounts(world.network().messageCount(), world.network().serverMessageCount());
   }
 
-  /**
-   * Applies all checks to a run whose history is complete.
-   *
-   * @param convergingNodes the nodes that the workload's checker requires to have converged
-   */
   private Run checkCompleteRun(MessageCounts counts, Set<String> convergingNodes) {
-    if (earlyEnd != null) {
-      // The last phase has ended during the wind-down, but without all of its operations.
-      return checkRunThatEndedEarly(earlyEnd, List.of());
-    }
-    OperationStats stats = new OperationStats(clients.history());
-    CommonChecks commonChecks =
-        new CommonChecks(interventions.withManualFaults(test), clients.workload(), stats);
-    Findings common = commonChecks.check(clients.history(), servers.endState(healedNodes));
-    Findings workload = checkWorkload(convergingNodes);
-    return result(counts, stats, List.of(), workload, common, predictMaelstrom(stats, workload));
+    // If the last phase has ended during a wind-down, it has not run all of its operations.
+    return earlyEnd == null
+        ? toRun(checker.checkCompleteRun(healedNodes, convergingNodes), counts)
+        : checkAbortedRun(List.of());
   }
 
-  /** Checks only the safety of a run that ended too early for liveness and convergence checks. */
   private Run checkAbortedRun(List<Anomaly> fatalAnomalies) {
-    if (earlyEnd != null) {
-      return checkRunThatEndedEarly(earlyEnd, fatalAnomalies);
+    EarlyEnd end = earlyEnd;
+    if (end == null) {
+      return toRun(checker.checkAbortedRun(fatalAnomalies), messageCounts());
     }
-    return result(
-        messageCounts(),
-        new OperationStats(clients.history()),
-        fatalAnomalies,
-        checkWorkload(Set.of()),
-        skipped(SkippedCheck.Simple.RUN_ENDED_EARLY),
-        MaelstromVerdict.UNKNOWN);
-  }
-
-  /** Checks a run that a certain violation has ended, for the anomalies that need no whole run. */
-  private Run checkRunThatEndedEarly(EarlyEnd end, List<Anomaly> fatalAnomalies) {
     clients.abandonPendingOperations();
-    Findings workload = checkWorkload(Set.of());
-    workload.removeKinds(name -> AnomalyKinds.named(name).certainty() != Certainty.AT_ONCE);
     Run run =
-        result(
-            messageCounts(),
-            new OperationStats(clients.history()),
-            fatalAnomalies,
-            workload,
-            skipped(new SkippedCheck.EndedEarly(end.timeNanos() / NANOS_PER_MS)),
-            MaelstromVerdict.UNKNOWN);
+        toRun(checker.checkRunThatEndedEarly(end.timeNanos(), fatalAnomalies), messageCounts());
     // The search for a linearization may give up on the longer history.
     return run.valid() ? run.with(end.violation()) : run;
   }
 
-  private Findings checkWorkload(Set<String> convergingNodes) {
-    if (interventions.sentRawRequests()) {
-      return skipped(SkippedCheck.Simple.MANUAL_REQUESTS);
-    }
-    Findings findings =
-        clients.workload().checker().check(clients.history(), servers.endState(convergingNodes));
-    if (findings.anomalies().stream().map(Anomaly::kind).anyMatch(this::mayBeCausedBySeqKv)) {
-      findings.removeKinds(this::mayBeCausedBySeqKv);
-      findings.skip(SkippedCheck.Simple.SEQ_KV_WENT_BACK);
-    }
-    return findings;
-  }
-
-  /** A correct node may rely on sequential consistency, and pass on the values that it reads. */
-  private boolean mayBeCausedBySeqKv(String anomalyKind) {
-    return AnomalyKinds.named(anomalyKind).isExcusedBySeqKv() && servers.hasSeqKvGoneBackInTime();
-  }
-
-  private static Findings skipped(SkippedCheck check) {
-    Findings findings = new Findings();
-    findings.skip(check);
-    return findings;
-  }
-
-  private MaelstromVerdict predictMaelstrom(OperationStats stats, Findings workload) {
-    // Which messages a silenced node loses depends on timing, which would differ in Maelstrom.
-    if (!MaelstromRules.supports(test)
-        || interventions.appliedAny()
-        || world.protocolMonitor().isAnyNodeSilenced()
-        || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
-      return MaelstromVerdict.UNKNOWN;
-    }
-    MaelstromVerdict verdict =
-        clients
-            .setUpVerdict()
-            .and(MaelstromRules.check(test, stats))
-            .and(workload.maelstromVerdict());
-    // Maelstrom runs the final operations of a slow network with its latency, and we do not.
-    boolean finalOperationsDiffer = isNetworkSlow() && clients.workload().hasFinalOperations();
-    return finalOperationsDiffer ? verdict.and(MaelstromVerdict.UNKNOWN) : verdict;
-  }
-
-  /**
-   * Combines the findings of all checkers into the result of the run.
-   *
-   * @param fatalAnomalies the anomaly that ended the run early, if there was one
-   * @param workload the findings of the workload's checker
-   * @param common the findings of the {@link CommonChecks}
-   */
-  private Run result(
-      MessageCounts counts,
-      OperationStats stats,
-      List<Anomaly> fatalAnomalies,
-      Findings workload,
-      Findings common,
-      MaelstromVerdict maelstrom) {
-    // Protocol violations come first, because they often cause the other anomalies.
-    List<Anomaly> anomalies = new ArrayList<>(world.protocolMonitor().findings().anomalies());
-    anomalies.addAll(fatalAnomalies);
-    anomalies.addAll(workload.anomalies());
-    anomalies.addAll(common.anomalies());
-    workload.slowestValue().ifPresent(clients.history()::setSlowestValue);
+  private Run toRun(Verdict verdict, MessageCounts counts) {
     return new Run(
         world.random().seed(),
-        List.copyOf(anomalies),
-        skippedChecks(workload, common),
-        figures(workload),
-        workload.latency().or(stats::latency),
-        stats.operationCount(),
+        verdict.anomalies(),
+        verdict.skippedChecks(),
+        verdict.figures(),
+        verdict.latency(),
+        verdict.operationCount(),
         counts.all,
         counts.betweenServers,
-        stats.availability(),
+        verdict.availability(),
         new TreeMap<>(world.faults().effectCounts()),
         coverage.report(),
         world.logLines(),
         /* history= */ Optional.empty(),
         /* plan= */ Optional.empty(),
-        maelstrom);
-  }
-
-  private List<SkippedCheck> skippedChecks(Findings workload, Findings common) {
-    List<SkippedCheck> skipped = new ArrayList<>(workload.skippedChecks());
-    skipped.addAll(common.skippedChecks());
-    skipped.addAll(world.invariantChecker().skippedChecks());
-    long maxLagMillis = clock.maxLagNanos() / NANOS_PER_MS;
-    if (maxLagMillis >= LAG_WARNING_MILLIS) {
-      skipped.add(new SkippedCheck.MachineOverloaded(maxLagMillis));
-    }
-    return skipped;
-  }
-
-  private Map<String, Number> figures(Findings workload) {
-    Map<String, Number> figures = new LinkedHashMap<>(workload.figures());
-    figures.putAll(world.protocolMonitor().findings().figures());
-    InvariantChecker invariants = world.invariantChecker();
-    if (invariants.checkCount() > 0) {
-      figures.put("checked-events", invariants.checkCount());
-      figures.put("fully-checked-events", invariants.fullCheckCount());
-    }
-    return figures;
+        verdict.maelstrom());
   }
 }

@@ -2,9 +2,10 @@ package dev.glomers.simulation;
 
 import static dev.glomers.simulation.world.ClientConnection.NO_PROCESS;
 
-import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.Json;
 import dev.glomers.simulation.Intervention.Action;
+import dev.glomers.simulation.check.ManualActions;
+import dev.glomers.simulation.client.Clients;
 import dev.glomers.simulation.fault.Partition;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.workload.History;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Applies a user's manual {@link Intervention}s to a run, and undoes them when the faults end. */
-final class InterventionRunner {
+final class InterventionRunner implements ManualActions {
   /** The thread number of a raw request, which none of the workload's threads sends. */
   private static final int NO_THREAD = -1;
 
@@ -87,31 +88,19 @@ final class InterventionRunner {
         .toList();
   }
 
-  boolean appliedAny() {
+  @Override
+  public boolean appliedAny() {
     return !applied.isEmpty();
   }
 
-  /** Returns whether the user sent raw JSON requests, whose writes the checker cannot know of. */
-  boolean sentRawRequests() {
+  @Override
+  public boolean sentRawRequests() {
     return !rawRequests.operations().isEmpty();
   }
 
-  /**
-   * Returns the test with the manually injected faults added to its list of faults, so that the
-   * checkers make the same allowances for both. Any fault other than a kill or a pause counts as a
-   * partition.
-   */
-  OfficialTest withManualFaults(OfficialTest test) {
-    List<String> faults = new ArrayList<>(test.nemesis());
-    for (Intervention intervention : applied) {
-      switch (intervention.action()) {
-        case KILL -> faults.add("kill");
-        case PAUSE -> faults.add("pause");
-        case START, RESUME, CUT, MEND, LOSE -> faults.add("partition");
-        case ASK -> {}
-      }
-    }
-    return test.but().nemesis(faults).build();
+  @Override
+  public boolean injectedFaults() {
+    return applied.stream().anyMatch(intervention -> intervention.action() != Action.ASK);
   }
 
   private static void killIfAlive(ServerNode node) {

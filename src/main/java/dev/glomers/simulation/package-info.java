@@ -1,11 +1,43 @@
 /**
- * A deterministic simulator of Maelstrom. It runs nodes, clients, services, the network, disks and
- * faults on one thread and on a virtual clock, and derives all randomness from one seed. The same
- * seed therefore gives the same run, byte for byte.
+ * The public API of a deterministic simulator of Maelstrom. It runs nodes, clients, services, the
+ * network, disks and faults on one thread and on a virtual clock, and derives all randomness from
+ * one seed. The same seed therefore gives the same run, byte for byte.
  *
- * <p>Begin with {@link dev.glomers.simulation.Simulation}, which runs a whole test, and {@link
- * dev.glomers.simulation.Run}, its result. {@link dev.glomers.simulation.TestCluster} is for unit
- * tests that script a scenario step by step. To see how a run proceeds, read {@code Execution}.
+ * <h2>This package</h2>
+ *
+ * <ul>
+ *   <li>Begin with {@link dev.glomers.simulation.Simulation}, which runs a whole test, and {@link
+ *       dev.glomers.simulation.Run}, its result. {@code Heal}, {@code Victims}, {@code Plan} and
+ *       {@code Intervention} control the faults of a simulation.
+ *   <li>{@link dev.glomers.simulation.TestCluster} and {@code TestReply} are for unit tests that
+ *       script a scenario step by step.
+ *   <li>Both get their nodes from a {@link dev.glomers.simulation.NodeFactory}, which receives the
+ *       {@code Collaborators}, or from a {@link dev.glomers.simulation.Wiring}.
+ *   <li>The package-private classes connect that API to the subpackages. To see how a run proceeds,
+ *       read {@code Execution}.
+ *   <li>{@code Clock}, {@code Packet}, {@code Platform}, {@code ServerNode}, {@code Trace} and
+ *       {@code World} are deprecated. They and {@code PlatformAdapter} exist only so that programs
+ *       written for release bb1b943 keep working, which is also why they cannot leave this package.
+ *       The classes of the same names in {@code network} and {@code world} replace them.
+ * </ul>
+ *
+ * <h2>Subpackages</h2>
+ *
+ * <p>{@code search} runs many simulations on top of this package. The others are below it:
+ *
+ * <ul>
+ *   <li>{@code injection}, {@code inspection} and {@code logging}: CDI and logging for simulated
+ *       nodes, and the search of a challenge for static state, real time and threads;
+ *   <li>{@code check}: the verdict on a run;
+ *   <li>{@code client}: the clients, which send the operations of a {@link
+ *       dev.glomers.workload.Workload};
+ *   <li>{@code fault}: the catalog of faults, and the nemesis that injects them;
+ *   <li>{@code world}: nodes, disks, client connections and the checks of invariants;
+ *   <li>{@code service}: Maelstrom's key-value stores and timestamp oracle;
+ *   <li>{@code network}: the clock, message delivery and the trace;
+ *   <li>{@code evidence}: the anomalies that can occur in any workload;
+ *   <li>{@code workload}: the types in which a run reports its history and its anomalies.
+ * </ul>
  *
  * <h2>Fidelity</h2>
  *
@@ -18,53 +50,5 @@
  * <p>Each fault, link, node and operation has its own random generator, so removing one of them
  * from a run does not change the random draws of the others. {@link
  * dev.glomers.simulation.search.Shrinker} relies on this to reduce a failing run.
- *
- * <h2>Packages</h2>
- *
- * <p>This package is the public API. The package {@code search} runs many simulations on top of it,
- * and the package {@code dev.glomers.explanation} explains failed runs. Each of the following
- * packages depends only on packages that are listed after it:
- *
- * <ul>
- *   <li>{@code injection}: the replacement for CDI, which gives each incarnation its own beans;
- *   <li>{@code inspection}: the search of a challenge for static state, real time and threads;
- *   <li>{@code fault}: the catalog of faults, and the nemesis that injects them;
- *   <li>{@code world}: nodes, disks, client connections and the checks of invariants;
- *   <li>{@code service}: Maelstrom's key-value stores and timestamp oracle;
- *   <li>{@code network}: the clock, message delivery and the trace;
- *   <li>{@code evidence}: the data of the anomalies that can occur in any workload;
- *   <li>{@code workload}: the clients' operations, and the checkers of their history.
- * </ul>
- *
- * <h2>Faults</h2>
- *
- * <ul>
- *   <li>From Maelstrom: {@code partition}, {@code kill} and {@code pause}. Its release 0.2.4 has
- *       only {@code partition}.
- *   <li>Network and time: {@code one-way} partitions, message {@code loss}, {@code duplication} and
- *       {@code reordering}, {@code latency} spikes and {@code clock} jumps.
- *   <li>Services: {@code slow-services} and {@code service-loss}.
- *   <li>Disks, for nodes that keep a journal: {@code slow-disk}, {@code failing-sync}, {@code
- *       full-disk} and {@code damaged-record}. The last one corrupts a record of a node that is
- *       killed. If that record was durable, the node can never start again, and the run does not
- *       check convergence.
- * </ul>
- *
- * <p>Any faults can be combined. A run reports the faults that had no effect, because it proves
- * nothing about them. {@link dev.glomers.simulation.Victims} selects the nodes that may be killed,
- * and {@link dev.glomers.simulation.Heal} the nodes for which the faults end.
- *
- * <h2>Checks</h2>
- *
- * <p>The checkers find the anomalies that Jepsen's checkers find, and more. Each anomaly records
- * whether Maelstrom would find it too. After the faults have ended, every node must answer every
- * type of request, the final reads of all nodes must agree and contain everything that was
- * acknowledged or read earlier, and no refused write may be visible. Committed offsets, and the
- * causality and convergence of transactions, are checked too. The result of a run lists the checks
- * that were skipped, with the reasons.
- *
- * <p>The invariants that a challenge states about itself ({@link dev.glomers.runtime.Observed}) are
- * checked after each event of a node, and the expensive ones after every 64th event. A broken
- * invariant ends the run.
  */
 package dev.glomers.simulation;

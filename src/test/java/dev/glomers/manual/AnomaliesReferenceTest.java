@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.simulation.HistoryExample;
+import dev.glomers.simulation.check.HistoryExample;
 import dev.glomers.simulation.evidence.ProtocolViolation.NotReadingStdin;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;

@@ -1,9 +1,11 @@
 /**
- * The evidence for anomalies that can occur in any workload: a node that breaks Maelstrom's
- * protocol ({@link dev.glomers.simulation.evidence.ProtocolViolation}), and operations that fail
- * although they had to succeed ({@link dev.glomers.simulation.evidence.FailedOperation}).
+ * The anomalies that can occur in any workload. {@link
+ * dev.glomers.simulation.evidence.CommonAnomalies} declares their kinds. Their evidence is a node
+ * that breaks Maelstrom's protocol ({@link dev.glomers.simulation.evidence.ProtocolViolation}), or
+ * an operation that fails although it had to succeed ({@link
+ * dev.glomers.simulation.evidence.FailedOperation}); the other types are parts of those records.
  *
  * <p>The simulation and the tester of processes create these records, and explanations read them.
- * The evidence that belongs to one workload is declared beside that workload's checker.
+ * The kinds and the evidence that belong to one workload are beside that workload's checker.
  */
 package dev.glomers.simulation.evidence;

@@ -3,6 +3,6 @@
  * g-set}, and the checker that they share.
  *
  * <p>{@code GrowOnlySetWorkload} generates the operations of both; its two subclasses supply the
- * message types. Begin with {@code SetChecker}, whose comment defines every anomaly.
+ * message types. Begin with {@code SetChecker}, which declares the anomalies.
  */
 package dev.glomers.workload.set;

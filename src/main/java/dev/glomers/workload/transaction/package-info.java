@@ -12,6 +12,8 @@
  *
  * <ol>
  *   <li>{@link TransactionWorkload} generates the {@link Txn} requests.
+ *   <li>{@link TransactionAnomalies} declares what can be wrong, and {@link ConsistencyModels} what
+ *       a test forbids.
  *   <li>{@link Transactions} indexes the history by key and value.
  *   <li>{@link WriterCheck} and {@link LostUpdateCheck} find the anomalies that need no graph.
  *   <li>{@link Dependencies} and {@link OrderEdges} build the {@link DependencyGraph}.

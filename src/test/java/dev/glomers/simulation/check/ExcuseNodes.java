@@ -1,9 +1,11 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.KvClient;
+import dev.glomers.simulation.Collaborators;
+import dev.glomers.simulation.NodeFactory;
 import dev.glomers.workload.transaction.TxnMessages.MicroOp;
 import dev.glomers.workload.transaction.TxnMessages.Txn;
 import dev.glomers.workload.transaction.TxnMessages.TxnOk;

@@ -1,11 +1,10 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import dev.glomers.simulation.evidence.MalformedReplyException;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.Operation;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,15 +21,14 @@ final class OperationStats {
   private final History history;
   private final List<Operation> failures = new ArrayList<>();
 
-  /** The latencies of the successful operations, in the first {@link #successCount} elements. */
-  private final long[] latenciesNanos;
+  /** The operations that Maelstrom would send too, and that succeeded. */
+  private final List<Operation> successes = new ArrayList<>();
 
   private int operationCount;
-  private int successCount;
 
   OperationStats(History history) {
     this.history = history;
-    latenciesNanos = new long[history.operations().size()];
+
     history.operations().forEach(this::add);
   }
 
@@ -40,10 +38,8 @@ final class OperationStats {
     }
     if (!operation.isOk()) {
       failures.add(operation);
-      return;
-    }
-    if (operation.isOfMaelstrom()) {
-      latenciesNanos[successCount++] = operation.completedAtNanos() - operation.invokedAtNanos();
+    } else if (operation.isOfMaelstrom()) {
+      successes.add(operation);
     }
   }
 
@@ -79,7 +75,7 @@ final class OperationStats {
 
   /** Returns the fraction of the operations that succeeded, not counting probes; 1 if none ran. */
   double availability() {
-    return operationCount == 0 ? 1 : (double) successCount / operationCount;
+    return operationCount == 0 ? 1 : (double) successes.size() / operationCount;
   }
 
   /** Returns the availability if the replies that only our clients reject count as successes. */
@@ -92,11 +88,14 @@ final class OperationStats {
                     operation.failure() instanceof MalformedReplyException malformed
                         && malformed.fitsMaelstromSchema())
             .count();
-    return operationCount == 0 ? 1 : (double) (successCount + acceptedCount) / operationCount;
+    return operationCount == 0 ? 1 : (double) (successes.size() + acceptedCount) / operationCount;
   }
 
   /** Returns the latency quantiles of the successful operations, not counting probes. */
   Optional<Latency> latency() {
-    return Latency.of(Arrays.copyOf(latenciesNanos, successCount));
+    return Latency.of(
+        successes.stream()
+            .mapToLong(operation -> operation.completedAtNanos() - operation.invokedAtNanos())
+            .toArray());
   }
 }

@@ -1,4 +1,4 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.workload.Workload;
@@ -10,7 +10,7 @@ import dev.glomers.workload.Workload;
  * operations and the probes then run on a fast network, so none of their failures has to be
  * excused.
  */
-final class SlowNetwork {
+public final class SlowNetwork {
   /**
    * Five exponentially distributed delays in a row exceed this multiple of their mean less than
    * once in a million times.
@@ -19,7 +19,7 @@ final class SlowNetwork {
 
   private SlowNetwork() {}
 
-  static boolean canCauseTimeouts(OfficialTest test, Workload workload) {
+  public static boolean canCauseTimeouts(OfficialTest test, Workload workload) {
     boolean tailReachesTimeout =
         test.latencyDist().endsWith("exponential")
             && (long) EXPONENTIAL_TAIL_FACTOR * test.latency() >= workload.timeout().toMillis();

@@ -1,4 +1,4 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,10 @@ import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.SkippedCheck;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +19,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a failed operation is reported as an anomaly unless no algorithm could avoid it. */
-class CommonChecksTest {
+class LivenessCheckerTest {
   record Read() {}
 
   record Write() {}

@@ -1,4 +1,4 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
@@ -20,31 +20,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The liveness checks that apply to every workload. They report three kinds of anomaly:
- *
- * <ul>
- *   <li>{@code availability}: a smaller fraction of the operations succeeded than the test
- *       requires. An operation may fail if its own node was down. Maelstrom checks this too, and
- *       makes no such exception.
- *   <li>{@code never-ok}: some type of operation never succeeded, although no fault was injected.
- *       Jepsen's statistics checker tests this too.
- *   <li>{@code unanswered}: an operation failed after the faults had ended for its node, and its
- *       client did not retry it. The final operations and probes cover every type of operation.
- * </ul>
+ * Checks that the operations of any workload succeed when they have to. It reports {@link
+ * CommonAnomalies#AVAILABILITY}, {@link CommonAnomalies#UNANSWERED} and {@link
+ * CommonAnomalies#NEVER_OK}.
  *
  * <p>If faults or a {@link SlowNetwork} may explain why a type of operation never succeeded, or why
  * a node served no operation at all, the run is inconclusive.
  */
-final class CommonChecks implements Checker {
+final class LivenessChecker implements Checker {
   private final OfficialTest test;
   private final Workload workload;
   private final OperationStats stats;
+  private final boolean hadFaults;
   private final Findings findings = new Findings();
 
-  CommonChecks(OfficialTest test, Workload workload, OperationStats stats) {
+  LivenessChecker(OfficialTest test, Workload workload, OperationStats stats, boolean hadFaults) {
     this.test = test;
     this.workload = workload;
     this.stats = stats;
+    this.hadFaults = hadFaults;
   }
 
   @Override
@@ -108,7 +102,7 @@ final class CommonChecks implements Checker {
     if (unexpected.isEmpty() && !probesFailed) {
       return; // An error was the result of each operation, and the workload's checker verifies it.
     }
-    if (!test.nemesis().isEmpty()) {
+    if (hadFaults) {
       findings.skip(new SkippedCheck.NoSuccess(type, Excuse.FAULTS));
       return;
     }

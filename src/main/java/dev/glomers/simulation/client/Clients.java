@@ -1,11 +1,8 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.client;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
-import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.evidence.MalformedReplyException;
-import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.workload.MaelstromVerdict;
@@ -15,7 +12,6 @@ import dev.glomers.simulation.workload.Outcome;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
-import dev.glomers.workload.Client;
 import dev.glomers.workload.Workload;
 import dev.glomers.workload.WorkloadContext;
 import dev.glomers.workload.catalog.Workloads;
@@ -28,8 +24,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  *       check that the nodes can serve every type of operation again.
  * </ol>
  */
-final class Clients {
+public final class Clients {
   /**
    * How often a thread retries a final operation that its node refuses as temporarily unavailable,
    * or aborts with a conflict. With exponential backoff, these retries take about 5 s in total.
@@ -54,9 +48,6 @@ final class Clients {
   private static final int MAX_RETRIES = 8;
 
   private static final long INITIAL_BACKOFF_NANOS = 20_000_000;
-
-  /** The virtual time that the nodes are given to answer the workload's set-up requests. */
-  private static final long SET_UP_NANOS = 1_000_000_000;
 
   /** The process number of the first manual operation. The threads never reach this number. */
   private static final int FIRST_MANUAL_PROCESS = 1_000_000_000;
@@ -94,7 +85,9 @@ final class Clients {
    */
   private RandomGenerator operationRandom;
 
-  private List<ClientConnection> setUpConnections = List.of();
+  /** The set-up requests, or null until the nodes have answered them or the wait has ended. */
+  private @Nullable SetUp setUp;
+
   private Phase phase = Phase.MAIN;
 
   /** The thread at which the round-robin search for an idle thread begins next. */
@@ -113,10 +106,7 @@ final class Clients {
   /** Whether the run is ending early, so that no thread may start another operation. */
   private boolean stopped;
 
-  /** A process in Jepsen's sense: a client that is never used again after an unknown outcome. */
-  private record ClientProcess(ClientConnection connection, Client client) {}
-
-  Clients(World world, Servers servers, OfficialTest test) {
+  public Clients(World world, Servers servers, OfficialTest test) {
     this.world = world;
     this.servers = servers;
     clock = world.clock;
@@ -133,52 +123,31 @@ final class Clients {
             .apply(new WorkloadContext(world.nodeIds(), test, currentOperationRandom));
   }
 
-  Workload workload() {
+  public Workload workload() {
     return workload;
   }
 
-  History history() {
+  public History history() {
     return history;
   }
 
   /** Returns the numbers of the main-phase operations that were sent, in ascending order. */
-  List<Integer> issuedOperations() {
+  public List<Integer> issuedOperations() {
     return Collections.unmodifiableList(issuedOperations);
   }
 
   /** Sends every node the workload's set-up request, such as {@code topology}, and waits. */
-  void setUp() {
-    setUpConnections =
-        servers
-            .nodes()
-            .map(node -> node.connectClient(ClientConnection.NO_PROCESS, workload.timeout()))
-            .toList();
-    setUpConnections.forEach(workload::setUp);
-    clock.runUntilSettled(
-        SET_UP_NANOS, () -> setUpConnections.stream().allMatch(ClientConnection::isIdle));
-    for (ClientConnection connection : setUpConnections) {
-      Throwable failure = connection.lastFailure();
-      if (failure != null) {
-        servers.node(connection.node()).onSetUpFailed(connection.lastRequestType(), failure);
-      }
-      if (connection.isIdle()) {
-        connection.close();
-      }
-    }
+  public void setUp() {
+    setUp = SetUp.run(workload, servers, clock);
   }
 
-  /** Predicts Maelstrom's verdict on the set-up: it aborts a test if a set-up request fails. */
-  MaelstromVerdict setUpVerdict() {
-    for (ClientConnection connection : setUpConnections) {
-      if (connection.lastFailure() != null) {
-        return MaelstromVerdict.objection("a node does not accept " + connection.lastRequestType());
-      }
-    }
-    return MaelstromVerdict.NO_OBJECTION;
+  /** Predicts Maelstrom's verdict on the set-up. */
+  public MaelstromVerdict setUpVerdict() {
+    return setUp == null ? MaelstromVerdict.NO_OBJECTION : setUp.maelstromVerdict();
   }
 
   /** Starts issuing operations until the time limit. The caller must advance the clock. */
-  void startMainPhase(long timeLimitNanos) {
+  public void startMainPhase(long timeLimitNanos) {
     world.protocolMonitor().onWorkloadStarted();
     for (int number = 0; number < threadCount; number++) {
       threads.add(new WorkerThread(number));
@@ -191,12 +160,12 @@ final class Clients {
   }
 
   /** Runs the workload's final operations at the given nodes, and waits until they are done. */
-  void runFinalOperations(Set<String> nodes) {
+  public void runFinalOperations(Set<String> nodes) {
     runClosingPhase(Phase.FINAL, nodes);
   }
 
   /** Runs the extra operations that Maelstrom would not send, and waits until they are done. */
-  void runProbes(Set<String> nodes) {
+  public void runProbes(Set<String> nodes) {
     runClosingPhase(Phase.PROBE, nodes);
   }
 
@@ -215,19 +184,19 @@ final class Clients {
   }
 
   /** Advances the clock until every thread is idle. */
-  void awaitIdle() {
+  public void awaitIdle() {
     while (idleThreads.nextClearBit(0) < threadCount) {
       clock.step();
     }
   }
 
   /** Starts no more operations of any phase. The operations in flight can still complete. */
-  void stop() {
+  public void stop() {
     stopped = true;
   }
 
   /** Completes the operations that are still in flight, with an unknown outcome. */
-  void abandonPendingOperations() {
+  public void abandonPendingOperations() {
     for (Operation operation : history.operations()) {
       if (!operation.hasEnded()) {
         Throwable failure = new CancellationException("the test ended before a reply arrived");
@@ -274,68 +243,16 @@ final class Clients {
   }
 
   /** Sends a node one extra operation of the workload at a user's request, from a new client. */
-  void startManualOperation(String node) {
+  public void startManualOperation(String node) {
     int number = manualOperationCount++;
     operationRandom = world.random().of("operation besides", number);
     Record request = workload.nextOperation(0, clock.nowNanos());
     int process = FIRST_MANUAL_PROCESS + number;
-    invoke(openProcess(process, node), process, request, Phase.MAIN, unused -> {});
+    openProcess(process, node).invoke(process, request, Phase.MAIN, unused -> {});
   }
 
   private ClientProcess openProcess(int process, String node) {
-    ClientConnection connection = servers.node(node).connectClient(process, workload.timeout());
-    return new ClientProcess(connection, workload.openClient(connection));
-  }
-
-  /** Starts an operation, and records its invocation and completion in the history and trace. */
-  @SuppressWarnings("FutureReturnValueIgnored") // The callback handles success and failure.
-  private void invoke(
-      ClientProcess process,
-      int thread,
-      Record request,
-      Phase operationPhase,
-      Consumer<Operation> onCompletion) {
-    ClientConnection connection = process.connection;
-    Operation operation =
-        history.invoke(
-            connection.process(),
-            thread,
-            connection.node(),
-            request,
-            operationPhase,
-            clock.nowNanos());
-    world.trace().invoked(clock.nowNanos(), operation);
-    process
-        .client
-        .invoke(request)
-        .whenComplete(
-            (result, failure) -> {
-              if (failure != null && !operation.isCrash()) {
-                operation.markFailedRequest(connection.lastRequestType());
-              }
-              recordCompletion(operation, result, failure);
-              onCompletion.accept(operation);
-            });
-  }
-
-  private void recordCompletion(
-      Operation operation, @Nullable Object result, @Nullable Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    Outcome outcome = Outcome.OK;
-    if (cause instanceof MalformedReplyException malformed) {
-      outcome = Outcome.INFO;
-      world.protocolMonitor().report(new ProtocolViolation.MalformedReply(operation, malformed));
-    } else if (cause != null) {
-      outcome = workload.outcomeOfFailure(operation.request(), RpcException.from(cause));
-    }
-    if (servers.node(operation.node()).wasDownSince(operation.invokedAtNanos())) {
-      operation.markNodeDown();
-    }
-    history.complete(operation, outcome, result, cause, clock.nowNanos());
-    world.trace().completed(clock.nowNanos(), operation);
+    return new ClientProcess(process, servers.node(node), workload, world, history);
   }
 
   /**
@@ -373,7 +290,7 @@ final class Clients {
         connectionToClose.close();
         connectionToClose = null;
       }
-      invoke(process, number, request, operationPhase, this::onCompletion);
+      process.invoke(number, request, operationPhase, this::onCompletion);
     }
 
     /** Starts the final operation or probe with this index, or becomes idle if there is none. */
@@ -417,9 +334,9 @@ final class Clients {
 
     private void replaceProcess(int newProcess) {
       if (workload.reusesClients()) {
-        process.connection.abandon();
+        process.connection().abandon();
       } else {
-        connectionToClose = process.connection;
+        connectionToClose = process.connection();
       }
       process = openProcess(newProcess, node);
     }

@@ -1,4 +1,4 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,10 @@ import dev.glomers.part.TestOption;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.Intervention;
+import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.workload.HandmadeHistory;

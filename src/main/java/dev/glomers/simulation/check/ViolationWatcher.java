@@ -1,7 +1,8 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.client.Clients;
 import dev.glomers.simulation.network.Clock;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.History;
@@ -27,7 +28,7 @@ import java.util.function.Predicate;
  * <p>Each check applies the workload's checker to a snapshot of the whole history. On the real
  * clock the checker runs on another thread, so that the clients and the network keep their timing.
  */
-final class ViolationWatcher {
+public final class ViolationWatcher {
   private static final long INTERVAL_NANOS = 250_000_000;
 
   /**
@@ -58,7 +59,7 @@ final class ViolationWatcher {
    * @param isWatchedKind selects the kinds of anomalies to look for
    * @param onViolation is called at most once, on the simulation's thread
    */
-  ViolationWatcher(
+  public ViolationWatcher(
       OfficialTest test,
       World world,
       Servers servers,
@@ -74,7 +75,7 @@ final class ViolationWatcher {
     this.onViolation = onViolation;
   }
 
-  void start() {
+  public void start() {
     clock.after(INTERVAL_NANOS, this::poll);
   }
 

@@ -1,4 +1,4 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.fault.Fault;
@@ -6,7 +6,7 @@ import dev.glomers.simulation.workload.MaelstromVerdict;
 
 /**
  * Predicts the result of the checks that Maelstrom applies to every workload. Unlike {@link
- * CommonChecks}, Maelstrom does not excuse failures that faults or high latency caused.
+ * LivenessChecker}, Maelstrom does not excuse failures that faults or high latency caused.
  */
 final class MaelstromRules {
   private MaelstromRules() {}

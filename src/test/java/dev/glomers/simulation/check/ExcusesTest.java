@@ -1,4 +1,4 @@
-package dev.glomers.simulation;
+package dev.glomers.simulation.check;
 
 import static dev.glomers.simulation.Tests.anomalyKinds;
 import static dev.glomers.workload.BrokenNodes.ignoringClients;
@@ -10,9 +10,15 @@ import dev.glomers.challenge.Echo;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
-import dev.glomers.simulation.ExcuseNodes.Add;
-import dev.glomers.simulation.ExcuseNodes.Heartbeat;
-import dev.glomers.simulation.ExcuseNodes.Read;
+import dev.glomers.simulation.Heal;
+import dev.glomers.simulation.NodeFactory;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.Tests;
+import dev.glomers.simulation.Victims;
+import dev.glomers.simulation.check.ExcuseNodes.Add;
+import dev.glomers.simulation.check.ExcuseNodes.Heartbeat;
+import dev.glomers.simulation.check.ExcuseNodes.Read;
 import dev.glomers.simulation.workload.SkippedCheck;
 import dev.glomers.workload.BrokenNodes.IncomingMessage;
 import dev.glomers.workload.BrokenNodes.Interceptor;

@@ -1,0 +1,182 @@
+package dev.glomers.simulation.check;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.client.Clients;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.MaelstromVerdict;
+import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.simulation.world.InvariantChecker;
+import dev.glomers.simulation.world.Servers;
+import dev.glomers.simulation.world.World;
+import dev.glomers.workload.Certainty;
+import dev.glomers.workload.Findings;
+import dev.glomers.workload.catalog.AnomalyKinds;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Applies the checks that the end of a run allows, and combines their findings into a {@link
+ * Verdict}. There is one method for each way in which a run can end.
+ */
+public final class RunChecker {
+  private static final long NANOS_PER_MS = 1_000_000;
+
+  /** If the real clock ran an event this late, the result warns that latencies may be inflated. */
+  private static final long LAG_WARNING_MILLIS = 100;
+
+  private final OfficialTest test;
+  private final World world;
+  private final Servers servers;
+  private final Clients clients;
+  private final ManualActions manualActions;
+
+  public RunChecker(
+      OfficialTest test,
+      World world,
+      Servers servers,
+      Clients clients,
+      ManualActions manualActions) {
+    this.test = test;
+    this.world = world;
+    this.servers = servers;
+    this.clients = clients;
+    this.manualActions = manualActions;
+  }
+
+  /**
+   * Applies all checks to a run whose history is complete.
+   *
+   * @param healedNodes the nodes for which the faults have ended, and which must be available
+   * @param convergingNodes the nodes that the workload's checker requires to have converged
+   */
+  public Verdict checkCompleteRun(Set<String> healedNodes, Set<String> convergingNodes) {
+    OperationStats stats = new OperationStats(clients.history());
+    boolean hadFaults = !test.nemesis().isEmpty() || manualActions.injectedFaults();
+    Findings liveness =
+        new LivenessChecker(test, clients.workload(), stats, hadFaults)
+            .check(clients.history(), servers.endState(healedNodes));
+    Findings workload = checkWorkload(convergingNodes);
+    return combine(stats, List.of(), workload, liveness, predictMaelstrom(stats, workload));
+  }
+
+  /**
+   * Checks only the safety of a run that was stopped before its end.
+   *
+   * @param fatalAnomalies the anomaly that stopped the run, if there was one
+   */
+  public Verdict checkAbortedRun(List<Anomaly> fatalAnomalies) {
+    return combineWithoutLiveness(
+        fatalAnomalies, checkWorkload(Set.of()), SkippedCheck.Simple.RUN_ENDED_EARLY);
+  }
+
+  /**
+   * Checks a run whose clients stopped because a violation was certain, for the anomalies that need
+   * no complete run.
+   *
+   * @param timeNanos the time at which the violation was found
+   * @param fatalAnomalies the anomaly that stopped the run afterward, if there was one
+   */
+  public Verdict checkRunThatEndedEarly(long timeNanos, List<Anomaly> fatalAnomalies) {
+    Findings workload = checkWorkload(Set.of());
+    workload.removeKinds(name -> AnomalyKinds.named(name).certainty() != Certainty.AT_ONCE);
+    return combineWithoutLiveness(
+        fatalAnomalies, workload, new SkippedCheck.EndedEarly(timeNanos / NANOS_PER_MS));
+  }
+
+  private Findings checkWorkload(Set<String> convergingNodes) {
+    if (manualActions.sentRawRequests()) {
+      return skipped(SkippedCheck.Simple.MANUAL_REQUESTS);
+    }
+    Findings findings =
+        clients.workload().checker().check(clients.history(), servers.endState(convergingNodes));
+    if (findings.anomalies().stream().map(Anomaly::kind).anyMatch(this::isExcused)) {
+      findings.removeKinds(this::isExcused);
+      findings.skip(SkippedCheck.Simple.SEQ_KV_WENT_BACK);
+    }
+    return findings;
+  }
+
+  /** Returns whether a bug of {@code seq-kv} may have caused a kind of anomaly in this run. */
+  public boolean isExcused(String kind) {
+    return servers.hasSeqKvGoneBackInTime() && AnomalyKinds.named(kind).isExcusedBySeqKv();
+  }
+
+  private static Findings skipped(SkippedCheck check) {
+    Findings findings = new Findings();
+    findings.skip(check);
+    return findings;
+  }
+
+  private MaelstromVerdict predictMaelstrom(OperationStats stats, Findings workload) {
+    // Which messages a silenced node loses depends on timing, which would differ in Maelstrom.
+    if (!MaelstromRules.supports(test)
+        || manualActions.appliedAny()
+        || world.protocolMonitor().isAnyNodeSilenced()
+        || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
+      return MaelstromVerdict.UNKNOWN;
+    }
+    MaelstromVerdict verdict =
+        clients
+            .setUpVerdict()
+            .and(MaelstromRules.check(test, stats))
+            .and(workload.maelstromVerdict());
+    // Maelstrom runs the final operations of a slow network with its latency, and we do not.
+    boolean finalOperationsDiffer =
+        SlowNetwork.canCauseTimeouts(test, clients.workload())
+            && clients.workload().hasFinalOperations();
+    return finalOperationsDiffer ? verdict.and(MaelstromVerdict.UNKNOWN) : verdict;
+  }
+
+  private Verdict combineWithoutLiveness(
+      List<Anomaly> fatalAnomalies, Findings workload, SkippedCheck reason) {
+    OperationStats stats = new OperationStats(clients.history());
+    return combine(stats, fatalAnomalies, workload, skipped(reason), MaelstromVerdict.UNKNOWN);
+  }
+
+  private Verdict combine(
+      OperationStats stats,
+      List<Anomaly> fatalAnomalies,
+      Findings workload,
+      Findings liveness,
+      MaelstromVerdict maelstrom) {
+    // Protocol violations come first, because they often cause the other anomalies.
+    List<Anomaly> anomalies = new ArrayList<>(world.protocolMonitor().findings().anomalies());
+    anomalies.addAll(fatalAnomalies);
+    anomalies.addAll(workload.anomalies());
+    anomalies.addAll(liveness.anomalies());
+    workload.slowestValue().ifPresent(clients.history()::setSlowestValue);
+    return new Verdict(
+        List.copyOf(anomalies),
+        skippedChecks(workload, liveness),
+        figures(workload),
+        workload.latency().or(stats::latency),
+        stats.operationCount(),
+        stats.availability(),
+        maelstrom);
+  }
+
+  private List<SkippedCheck> skippedChecks(Findings workload, Findings liveness) {
+    List<SkippedCheck> skipped = new ArrayList<>(workload.skippedChecks());
+    skipped.addAll(liveness.skippedChecks());
+    skipped.addAll(world.invariantChecker().skippedChecks());
+    long maxLagMillis = world.clock.maxLagNanos() / NANOS_PER_MS;
+    if (maxLagMillis >= LAG_WARNING_MILLIS) {
+      skipped.add(new SkippedCheck.MachineOverloaded(maxLagMillis));
+    }
+    return skipped;
+  }
+
+  private Map<String, Number> figures(Findings workload) {
+    Map<String, Number> figures = new LinkedHashMap<>(workload.figures());
+    figures.putAll(world.protocolMonitor().findings().figures());
+    InvariantChecker invariants = world.invariantChecker();
+    if (invariants.checkCount() > 0) {
+      figures.put("checked-events", invariants.checkCount());
+      figures.put("fully-checked-events", invariants.fullCheckCount());
+    }
+    return figures;
+  }
+}
