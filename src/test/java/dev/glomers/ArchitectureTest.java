@@ -83,6 +83,8 @@ public class ArchitectureTest {
           "cli",
           "maelstrom",
           "output",
+          "session",
+          "spec",
           "sweep",
           "guest",
           "explanation",

@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.config.RequiredProperties;
+import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Terminal;
 import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.support.error.ErrorReport;
@@ -54,6 +55,7 @@ public class CommandApplication implements QuarkusApplication {
 
   @Override
   public int run(String... args) {
+    Console.useEscapeSequences(commands.getColorScheme().ansi().enabled());
     HelpPage.install(commands);
     commands.addMixin("config", new ConfigOptions());
     addUserCommands();

@@ -2,6 +2,8 @@ package dev.glomers.cli;
 
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.UserError;
 import io.smallrye.config.ConfigValue;
 import java.io.PrintWriter;
@@ -36,13 +38,13 @@ final class ConfigCommand implements Runnable {
 
   @Parameters(
       paramLabel = "<part>",
-      completionCandidates = PartArgument.Completions.class,
+      completionCandidates = PartArgument.class,
       description = "The part whose configuration to show, such as 3d or 3d-broadcast.")
   String partName;
 
   @Override
   public void run() {
-    List<Part> parts = PartArgument.resolve(partName);
+    List<Part> parts = PartSelector.select(TestSpec.of(partName).build());
     UserError.throwUnless(parts.size() == 1, "config shows only one part at a time");
     Part part = parts.get(0);
 

@@ -94,8 +94,9 @@ final class HelpPage {
 
   private void appendOptions(OptionGroup group) {
     appendHeading(group.heading());
-    if (!group.note().isEmpty()) {
-      appendParagraph(group.note(), INDENT);
+    String note = group.noteIn(command);
+    if (!note.isEmpty()) {
+      appendParagraph(note, INDENT);
       page.append(System.lineSeparator());
     }
     for (OptionSpec option : group.optionsIn(command)) {

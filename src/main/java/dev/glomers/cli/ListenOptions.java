@@ -1,15 +1,14 @@
 package dev.glomers.cli;
 
-import dev.glomers.output.page.VisualizerServer;
-import dev.glomers.support.error.UserError;
-import java.io.IOException;
-import java.net.InetSocketAddress;
+import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.output.page.ListenAddress;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that choose where the visualizer's web server listens. */
+@InGroup(OptionGroup.VISUALIZER)
 final class ListenOptions {
-  private static final String LOOPBACK = "127.0.0.1";
 
   @Option(
       names = "--host",
@@ -31,21 +30,9 @@ final class ListenOptions {
     return host != null || port != null;
   }
 
-  /**
-   * Starts the visualizer's web server.
-   *
-   * @param html the visualizer's HTML document
-   * @param runs the source of the runs that the visualizer shows
-   * @throws UserError if the address is unknown, belongs to another machine, or is in use
-   */
-  VisualizerServer listen(String html, VisualizerServer.RunSource runs) {
-    String chosenHost = host == null ? LOOPBACK : host;
-    int chosenPort = port == null ? 0 : port;
-    try {
-      return new VisualizerServer(new InetSocketAddress(chosenHost, chosenPort), html, runs);
-    } catch (IOException | IllegalArgumentException e) {
-      throw new UserError(
-          "cannot listen on " + chosenHost + ":" + chosenPort + ": " + e.getMessage());
-    }
+  ListenAddress toAddress() {
+    return new ListenAddress(
+        Objects.requireNonNullElse(host, ListenAddress.DEFAULT.host()),
+        Objects.requireNonNullElse(port, ListenAddress.DEFAULT.port()));
   }
 }

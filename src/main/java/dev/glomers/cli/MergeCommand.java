@@ -1,24 +1,11 @@
 package dev.glomers.cli;
 
-import dev.glomers.output.report.FailureReport;
-import dev.glomers.output.report.SweepReport;
-import dev.glomers.support.error.ExitStatus;
-import dev.glomers.support.error.UserError;
-import dev.glomers.support.text.TextFiles;
-import dev.glomers.sweep.MergedSweeps;
-import dev.glomers.sweep.Sweep;
-import dev.glomers.sweep.SweepLine;
-import java.io.IOException;
-import java.io.LineNumberReader;
-import java.io.Reader;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.session.merge.MergeSession;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** The command {@code glomers merge}, which combines the JSON results of a sweep's shards. */
 @Command(
@@ -37,10 +24,6 @@ import picocli.CommandLine.Spec;
       "kubectl logs -l job-name=sweep --tail=-1 | glomers merge -",
     })
 final class MergeCommand implements Callable<Integer> {
-  private static final String BYTE_ORDER_MARK = "\ufeff";
-
-  @Spec CommandSpec spec;
-
   @Parameters(
       arity = "1..*",
       paramLabel = "<file>",
@@ -49,71 +32,6 @@ final class MergeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    MergedSweeps merged = new MergedSweeps();
-    List<String> emptyFiles = new ArrayList<>();
-    for (String file : files) {
-      try (LineNumberReader lines = new LineNumberReader(open(file))) {
-        if (read(file, lines, merged) == 0) {
-          emptyFiles.add(file);
-        }
-      } catch (IOException e) {
-        throw new UserError("cannot read " + e.getMessage());
-      }
-    }
-    UserError.throwUnless(!merged.sweeps().isEmpty(), "no results in " + String.join(", ", files));
-    emptyFiles.forEach(file -> warn(file + ": contains no results"));
-    new SweepReport(merged.sweeps(), merged.usedSwarmTesting(), spec.commandLine()).print();
-    for (Sweep sweep : merged.sweeps()) {
-      if (!sweep.passed()) {
-        FailureReport.of(sweep, sweep.explainWithoutMessages())
-            .print(spec.commandLine(), spec.commandLine().getOut());
-      }
-    }
-    merged.missingResultWarnings().forEach(this::warn);
-    if (!merged.sweeps().stream().allMatch(Sweep::passed)) {
-      return ExitStatus.TEST_FAILED.code();
-    }
-    return (merged.missingTests().isEmpty() ? ExitStatus.OK : ExitStatus.ERROR).code();
-  }
-
-  private static Reader open(String file) throws IOException {
-    return file.equals("-") ? TextFiles.open(System.in) : TextFiles.open(Path.of(file));
-  }
-
-  /** Adds the results in a file to the merged sweeps, and returns how many there were. */
-  private int read(String file, LineNumberReader lines, MergedSweeps merged) throws IOException {
-    int resultCount = 0;
-    int ignoredCount = 0;
-    for (String rawLine = lines.readLine(); rawLine != null; rawLine = lines.readLine()) {
-      // Concatenated files can have byte order marks in the middle.
-      String line = rawLine.replace(BYTE_ORDER_MARK, "");
-      try {
-        if (looksLikeResult(line)) {
-          merged.add(SweepLine.parse(line));
-          resultCount++;
-        } else if (!line.isBlank()) {
-          ignoredCount++;
-        }
-      } catch (UserError e) {
-        throw new UserError(file + ":" + lines.getLineNumber() + ": " + e.getMessage());
-      }
-    }
-    if (ignoredCount > 0) {
-      warn(file + ": lines ignored because they are not results: " + ignoredCount);
-    }
-    return resultCount;
-  }
-
-  /**
-   * Distinguishes results from the stderr and scheduler messages that Slurm and Kubernetes mix into
-   * a log. A line with the JSON field {@code replay} counts even if it does not begin with a brace,
-   * so that a damaged result causes an error instead of being ignored.
-   */
-  private static boolean looksLikeResult(String line) {
-    return line.startsWith("{") || line.contains("\"replay\"");
-  }
-
-  private void warn(String message) {
-    spec.commandLine().getErr().println("glomers: " + message);
+    return MergeSession.run(files, Console.stdout(), Console.stderr()).code();
   }
 }

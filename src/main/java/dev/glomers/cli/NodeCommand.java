@@ -31,7 +31,7 @@ final class NodeCommand implements Runnable {
 
   @Parameters(
       paramLabel = "<part>",
-      completionCandidates = PartArgument.Completions.class,
+      completionCandidates = PartArgument.class,
       description =
           "The part whose solution to run, such as 3d or 3d-broadcast. Default: the"
               + " part that Quarkus's profile names, for example in QUARKUS_PROFILE.")
@@ -39,7 +39,6 @@ final class NodeCommand implements Runnable {
 
   @Override
   public void run() {
-    String message = Parts.find().describeUnknown(part);
-    throw new ParameterException(spec.commandLine(), message);
+    throw new ParameterException(spec.commandLine(), Parts.find().describeUnknown(part));
   }
 }

@@ -1,110 +1,117 @@
 package dev.glomers.cli;
 
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.fault.NodeKind;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.lang.reflect.Field;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The options that stand under one heading in a command's help. A group affects only the help.
- * Picocli's {@code @ArgGroup} can print headings too, but it also changes how options are parsed.
- *
- * <p>Add each new option to a group in {@link #of}, or {@code HelpTest} fails.
- *
- * @param note a paragraph that applies to all options of the group, or an empty string
- * @param names the long names of the options, with the most commonly used option first
+ * The headings under which a command's help lists its options, in the order of the help. A group
+ * affects only the help. Picocli's {@code @ArgGroup} can print headings too, but it also changes
+ * how options are parsed.
  */
-record OptionGroup(String heading, String note, List<String> names) {
-  static final OptionGroup TEST =
-      group(
-              "Test options",
-              "--node-count --nodes --time-limit --rate --concurrency --latency --latency-dist"
-                  + " --topology --availability --consistency-models --key-count --max-txn-length"
-                  + " --max-writes-per-key --no-wrap-around")
-          .withNote(
-              "Test and fault options override the part's official test. A default applies only if"
-                  + " the official test does not set the option either.");
+enum OptionGroup {
+  NODE("Node options"),
+  TEST("Test options"),
+  NODE_NAMES("Node name options"),
+  FAULTS("Fault options"),
+  RUN("Run options"),
+  SWEEP("Sweep options"),
+  OUTPUT("Output options"),
+  FAILURE("Failure options"),
+  STORE("Store options"),
+  VISUALIZER("Visualizer options"),
+  MAELSTROM("Maelstrom options"),
+  SERVER("Server options"),
+  GENERAL("General options");
 
-  static final OptionGroup FAULTS =
-      group(
-          "Fault options",
-          "--nemesis --nemesis-interval --victims --heal --recovery --faults --operations");
+  /**
+   * Assigns an option, or all options of a class, to a group. The annotation of a field overrides
+   * that of its class, and an option without either is a general option.
+   */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target({ElementType.FIELD, ElementType.TYPE})
+  @interface InGroup {
+    OptionGroup value();
+  }
 
-  private static final OptionGroup GENERAL = group("General options", "--parts -D --help");
-
-  private static final OptionGroup SOLUTION = group("Solution options", "--solution");
-
-  private static final OptionGroup SIMULATED_NODE = group("Node options", "--go --bin --solution");
+  /** The {@link TestOption}s in the group {@link #FAULTS}. All others are in {@link #TEST}. */
+  private static final Set<String> FAULT_OPTIONS =
+      Set.of(
+          "--nemesis",
+          "--nemesis-interval",
+          "--victims",
+          "--heal",
+          "--recovery",
+          "--faults",
+          "--operations");
 
   private static final String ONE_FILE_PER_TEST =
       " If several tests run, each test's name is added to the file names.";
 
-  /** Returns the groups of a command in the order in which its help shows them. */
+  private final String heading;
+
+  OptionGroup(String heading) {
+    this.heading = heading;
+  }
+
+  /** Returns the groups in which a command has visible options. */
   static List<OptionGroup> of(CommandSpec command) {
-    return switch (command.name()) {
-      case "glomers" -> List.of(group("General options", "--parts -D --help --version"));
-      case "simulate" ->
-          List.of(
-              SIMULATED_NODE,
-              TEST,
-              FAULTS,
-              group(
-                  "Sweep options",
-                  "--seed --seeds --budget --fail-fast --swarm --until-marked --reconcile --shard"),
-              group("Output options", "--report --trace --history --json --log-stderr")
-                  .withNote(
-                      "The output files and the log show the first invalid seed, or else the first"
-                          + " seed over a limit, or else the first seed."
-                          + ONE_FILE_PER_TEST),
-              group("Failure options", "--replay --save --shrink"),
-              GENERAL);
-      case "test" ->
-          List.of(
-              group("Program options", "--bin --go --solution --workload"),
-              TEST,
-              group("Node name options", "--node --nodes-file"),
-              FAULTS.withNote(
-                  "Only the simulator can inject the faults "
-                      + String.join(", ", Fault.idsWhere(fault -> !fault.worksOn(NodeKind.PROCESS)))
-                      + "."),
-              group("Run options", "--seed --test-count --run-to-end --shrink"),
-              group(
-                      "Output options",
-                      "--report --trace --history --json --log-stderr --log-net-send"
-                          + " --log-net-recv")
-                  .withNote("The output files show the last run of a test." + ONE_FILE_PER_TEST),
-              group("Store options", "--store --no-store"),
-              group("Visualizer options", "--watch --port --host"),
-              GENERAL);
-      case "watch" ->
-          List.of(
-              SIMULATED_NODE,
-              group("Run options", "--seed --do --replay"),
-              TEST,
-              FAULTS,
-              group("Visualizer options", "--at --port --host"),
-              GENERAL);
-      case "maelstrom" ->
-          List.of(SOLUTION, group("Maelstrom options", "--maelstrom --goals --attempts"), GENERAL);
-      case "serve" ->
-          List.of(group("Server options", "--store --port --host --maelstrom"), GENERAL);
-      case "config", "node" -> List.of(SOLUTION, GENERAL);
-      default -> List.of(GENERAL);
-    };
+    return Stream.of(values()).filter(group -> !group.optionsIn(command).isEmpty()).toList();
   }
 
-  /** Creates a group without a note, from option names that are separated by spaces. */
-  private static OptionGroup group(String heading, String names) {
-    return new OptionGroup(heading, "", List.of(names.split(" ")));
-  }
-
-  private OptionGroup withNote(String newNote) {
-    return new OptionGroup(heading, newNote, names);
-  }
-
-  /** Looks up this group's options in a command that has this group. */
+  /** Returns a command's visible options in this group, in the order of their declaration. */
   List<OptionSpec> optionsIn(CommandSpec command) {
-    return names.stream().map(command::findOption).toList();
+    return command.options().stream()
+        .filter(option -> !option.hidden() && groupOf(option) == this)
+        .toList();
+  }
+
+  private static OptionGroup groupOf(OptionSpec option) {
+    if (option.userObject() instanceof TestOption) {
+      return FAULT_OPTIONS.contains(option.longestName()) ? FAULTS : TEST;
+    }
+    if (!(option.userObject() instanceof Field field)) {
+      return GENERAL;
+    }
+    InGroup own = field.getAnnotation(InGroup.class);
+    InGroup group = own == null ? field.getDeclaringClass().getAnnotation(InGroup.class) : own;
+    return group == null ? GENERAL : group.value();
+  }
+
+  String heading() {
+    return heading;
+  }
+
+  /** Returns a paragraph that applies to all of a command's options in this group, or "". */
+  String noteIn(CommandSpec command) {
+    boolean runsProcesses = command.name().equals("test");
+    return switch (this) {
+      case TEST ->
+          "Test and fault options override the part's official test. A default applies only if"
+              + " the official test does not set the option either.";
+      case FAULTS ->
+          runsProcesses
+              ? "Only the simulator can inject the faults "
+                  + String.join(", ", Fault.idsWhere(fault -> !fault.worksOn(NodeKind.PROCESS)))
+                  + "."
+              : "";
+      case OUTPUT ->
+          runsProcesses
+              ? "The output files show the last run of a test." + ONE_FILE_PER_TEST
+              : "The output files and the log show the first invalid seed, or else the first seed"
+                  + " over a limit, or else the first seed."
+                  + ONE_FILE_PER_TEST;
+      default -> "";
+    };
   }
 }

@@ -1,15 +1,13 @@
 package dev.glomers.cli;
 
-import dev.glomers.support.error.UserError;
-import java.nio.file.Files;
+import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.output.files.OutputFiles;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that name the files to which a run is written: its report, trace and history. */
+/** The options that choose the form of the results, and the files to which a run is written. */
+@InGroup(OptionGroup.OUTPUT)
 final class OutputOptions {
   @Option(
       names = "--report",
@@ -31,17 +29,12 @@ final class OutputOptions {
               + " Jepsen's checkers.")
   @Nullable Path history;
 
-  /** Returns the files that the user asked for. */
-  List<Path> files() {
-    return Stream.of(trace, report, history).filter(Objects::nonNull).toList();
-  }
+  @Option(
+      names = "--json",
+      description = "Instead of a table, print one line of JSON for each run as soon as it ends.")
+  boolean json;
 
-  /** Checks the paths before any test runs, so that a typo does not waste a long run. */
-  void validate() {
-    for (Path file : files()) {
-      Path directory = file.toAbsolutePath().resolveSibling("");
-      UserError.throwUnless(Files.isDirectory(directory), "no such directory: " + directory);
-      UserError.throwUnless(file.getFileName() != null, "not a file name: " + file);
-    }
+  OutputFiles toFiles() {
+    return new OutputFiles(report, trace, history);
   }
 }

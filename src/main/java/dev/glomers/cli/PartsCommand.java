@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.spec.PartSelector;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -24,7 +25,7 @@ final class PartsCommand implements Runnable {
   @Override
   public void run() {
     PrintWriter out = spec.commandLine().getOut();
-    List<Part> parts = Parts.find().matching(PartArgument.ALL);
+    List<Part> parts = Parts.find().matching(PartSelector.ALL);
     int nameWidth = parts.stream().mapToInt(part -> Layout.columns(part.name())).max().orElse(1);
     for (Part part : parts) {
       String padding = " ".repeat(nameWidth - Layout.columns(part.name()));

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.OptionGroup.InGroup;
 import dev.glomers.maelstrom.Maelstrom;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.StoreServer;
@@ -30,6 +31,7 @@ import picocli.CommandLine.Spec;
           + " in store/, and shows their files. Stop the server with Ctrl-C."
     },
     footer = "glomers serve --port 8080")
+@InGroup(OptionGroup.SERVER)
 final class ServeCommand implements Callable<Integer> {
   @Spec CommandSpec spec;
 
@@ -84,7 +86,7 @@ final class ServeCommand implements Callable<Integer> {
     UserError.throwUnless(
         !spec.commandLine().getParseResult().hasMatchedOption("--store"),
         "--store cannot be combined with --maelstrom, whose server always reads store/");
-    Maelstrom installed = MaelstromOption.find(maelstrom);
+    Maelstrom installed = Maelstrom.require(maelstrom);
     requireBindable();
     return installed.serve(List.of("--host", host, "--port", Integer.toString(port)));
   }

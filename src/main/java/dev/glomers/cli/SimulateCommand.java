@@ -1,35 +1,27 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.OptionGroup.InGroup;
 import dev.glomers.config.CommandLineProperties;
-import dev.glomers.guest.module.ModuleReplay;
-import dev.glomers.guest.module.ModuleSource;
-import dev.glomers.guest.module.UserModule;
-import dev.glomers.output.terminal.Layout;
-import dev.glomers.part.OfficialTest;
-import dev.glomers.simulation.world.StallMonitor;
-import dev.glomers.support.error.ExitStatus;
-import dev.glomers.sweep.SavedFailure;
-import java.io.PrintWriter;
+import dev.glomers.session.simulate.ReplaySession;
+import dev.glomers.session.simulate.SimulateSession;
+import dev.glomers.spec.SavedFailure;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.sweep.SweepPlan;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/**
- * The command {@code glomers simulate}, which runs tests in the deterministic simulator. This class
- * handles {@code --replay}; {@link SimulateSession} does the rest of the work.
- */
+/** The command {@code glomers simulate}, which runs tests in the deterministic simulator. */
 @Command(
     name = "simulate",
     customSynopsis = "glomers simulate <part|all> [options] [-- <argument>...]",
@@ -51,125 +43,80 @@ import picocli.CommandLine.Spec;
       "glomers simulate all --seed random --budget 8h --json >sweep.jsonl",
     })
 final class SimulateCommand implements Callable<Integer> {
-  private static final String REPLAY = "--replay";
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "<part|all>",
+      completionCandidates = PartArgument.class,
+      description = PartArgument.PART_OR_ALL)
+  @Nullable String part;
 
-  @Spec CommandSpec spec;
+  @Parameters(index = "1..*", paramLabel = "<argument>", description = ModuleOptions.ARGUMENTS_HELP)
+  List<String> moduleArguments = List.of();
 
-  @Mixin SimulateOptions options;
+  @Mixin ModuleOptions module;
 
   @Mixin TestOptions testOptions;
 
-  @Mixin SolutionOption solution;
+  @Mixin SweepOptions sweep;
+
+  @Mixin OutputOptions output;
+
+  @InGroup(OptionGroup.OUTPUT)
+  @Option(
+      names = "--log-stderr",
+      description = "Print the nodes' log of one seed on stderr, with the time of each line.")
+  boolean logStderr;
+
+  @InGroup(OptionGroup.FAILURE)
+  @Option(
+      names = "--replay",
+      paramLabel = "<file>",
+      description = "Rerun a saved failure. The file supplies the part, the seed and the options.")
+  @Nullable Path replayFile;
+
+  @InGroup(OptionGroup.FAILURE)
+  @Option(
+      names = "--save",
+      paramLabel = "<file>",
+      description = "Where to save the shrunk failure, for --replay. Default: a temporary file.")
+  @Nullable Path saveFile;
+
+  @InGroup(OptionGroup.FAILURE)
+  @Option(
+      names = "--shrink",
+      paramLabel = "<time>",
+      converter = TimeConverter.class,
+      defaultValue = "60s",
+      description =
+          "How long to search for a version of the gravest invalid run that fails in the same"
+              + " way with fewer faults, operations and nodes. With 0s, nothing is shrunk or"
+              + " saved. Default: ${DEFAULT-VALUE}.")
+  Duration shrinkBudget;
 
   @Override
-  public Integer call() throws Exception {
-    if (options.failure.replayFile != null) {
-      return replay(options.failure.replayFile).code();
+  public Integer call() throws IOException, InterruptedException, ExecutionException {
+    SweepPlan plan = sweep.toPlan();
+    SimulateSession.Settings settings =
+        new SimulateSession.Settings(
+            plan, output.toFiles(), output.json, logStderr, shrinkBudget, saveFile);
+    if (replayFile == null) {
+      UserProgram program = module.toProgram(moduleArguments, "simulate");
+      TestSpec.Builder test = TestSpec.of(PartArgument.require(part)).program(program);
+      return SimulateSession.run(withOptions(test, plan), settings).code();
     }
-    Optional<ModuleSource> source = options.module.source(options.moduleArguments);
-    if (source.isEmpty()) {
-      return runUnlessStuck(newSession(new SimulatedNodes.Solutions())).code();
-    }
-    PartArgument.resolve(options.part.name); // A mistyped part should not wait for the build.
-    try (UserModule module = new UserModule(source.get())) {
-      return newSession(new SimulatedNodes.OwnModule(module, test -> 0)).run().code();
-    }
+    // The file names the part, so even the first positional argument belongs to the module.
+    List<String> arguments =
+        Stream.concat(Stream.ofNullable(part), moduleArguments.stream()).toList();
+    SavedFailure saved = SavedFailure.read(replayFile);
+    TestSpec.Builder test = saved.toSpec(module.toProgram(arguments, "simulate")).but();
+    return ReplaySession.run(replayFile, saved, withOptions(test, plan), settings).code();
   }
 
-  private SimulateSession newSession(SimulatedNodes nodes) {
-    return new SimulateSession(options, testOptions, nodes, spec.commandLine());
-  }
-
-  private ExitStatus replay(Path file) throws Exception {
-    SavedFailure saved = SavedFailure.read(file);
-    Map<String, String> properties = new HashMap<>(saved.properties());
-    properties.keySet().removeAll(CommandLineProperties.get().keySet());
-    properties.forEach(System::setProperty);
-    try {
-      // Parsing again overwrites the fields of the mixins that the session reads.
-      spec.root().commandLine().parseArgs(argumentsForReplay(saved));
-      options.failure.replayFile = file; // The saved arguments have replaced this option.
-      Optional<ModuleSource> source =
-          options.module.sourceForReplayOf(saved, options.moduleArguments);
-      return source.isEmpty() ? replaySolution(saved) : replayModule(saved, source.get());
-    } finally {
-      properties.keySet().forEach(System::clearProperty);
-    }
-  }
-
-  private ExitStatus replaySolution(SavedFailure saved) throws Exception {
-    SimulateSession session = newSession(new SimulatedNodes.Solutions());
-    try {
-      return runUnlessStuck(session);
-    } finally {
-      warnAboutVersion(saved, session);
-    }
-  }
-
-  private ExitStatus replayModule(SavedFailure saved, ModuleSource source) throws Exception {
-    try (UserModule module = new UserModule(source)) {
-      // A sweep tries other seeds instead of other timings.
-      Optional<ModuleReplay> inexact =
-          ModuleReplay.ifInexact(saved, module).filter(unused -> !options.sweep.isSweep());
-      ToIntFunction<OfficialTest> variation =
-          test -> inexact.map(replay -> replay.findFailingVariation(test)).orElse(0);
-      SimulateSession session = newSession(new SimulatedNodes.OwnModule(module, variation));
-      ExitStatus status = session.run();
-      Optional<ModuleReplay> changed = inexact.filter(ModuleReplay::hasModuleChanged);
-      if (changed.isPresent() && status != ExitStatus.ERROR) {
-        PrintWriter out = options.json ? spec.commandLine().getErr() : spec.commandLine().getOut();
-        out.println();
-        Layout.current()
-            .paragraph("", changed.get().conclusion(session.lastAnomalies()))
-            .forEach(out::println);
-        out.flush();
-      }
-      warnAboutVersion(saved, session);
-      return status;
-    }
-  }
-
-  private static void warnAboutVersion(SavedFailure saved, SimulateSession session) {
-    saved
-        .versionWarning(session.lastAnomalies())
-        .ifPresent(warning -> System.err.println("glomers: " + warning));
-  }
-
-  /**
-   * Runs the session on another thread, and abandons that thread if a node waits in a way that
-   * cannot be interrupted. The {@link StallMonitor} has printed the node's line by then.
-   */
-  private static ExitStatus runUnlessStuck(SimulateSession session) throws Exception {
-    FutureTask<ExitStatus> task = new FutureTask<>(session::run);
-    Runnable abandon = () -> task.cancel(/* mayInterruptIfRunning= */ false);
-    StallMonitor.addStuckListener(abandon);
-    try {
-      Thread thread = new Thread(task, "session");
-      thread.setDaemon(true);
-      thread.start();
-      return task.get();
-    } catch (CancellationException e) {
-      System.err.println("glomers: the simulation cannot continue, because a node is blocked");
-      return ExitStatus.TEST_FAILED;
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw e.getCause() instanceof Exception cause ? cause : e;
-    } finally {
-      StallMonitor.removeStuckListener(abandon);
-    }
-  }
-
-  /** Returns the user's command line, with the saved arguments in place of {@code --replay}. */
-  private String[] argumentsForReplay(SavedFailure saved) {
-    List<String> arguments = new ArrayList<>(spec.commandLine().getParseResult().originalArgs());
-    arguments.removeIf(argument -> argument.startsWith(REPLAY + "="));
-    int replayIndex = arguments.indexOf(REPLAY);
-    if (replayIndex >= 0) {
-      arguments.subList(replayIndex, replayIndex + 2).clear();
-    }
-    arguments.addAll(arguments.indexOf(spec.name()) + 1, saved.arguments());
-    return arguments.toArray(String[]::new);
+  /** Adds the options and properties of the command line to a test. */
+  private TestSpec withOptions(TestSpec.Builder test, SweepPlan plan) {
+    testOptions.addTo(test);
+    sweep.addTo(test, plan);
+    return test.properties(CommandLineProperties.get()).build();
   }
 }

@@ -1,5 +1,6 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.OptionGroup.InGroup;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.support.error.UserError;
 import java.nio.file.Path;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that choose where {@code glomers test} stores its runs. */
+@InGroup(OptionGroup.STORE)
 final class StoreOptions {
   @Option(
       names = "--store",
@@ -20,12 +22,9 @@ final class StoreOptions {
   @Option(names = "--no-store", description = "Store nothing, even if --store is given.")
   boolean disabled;
 
-  void validate() {
-    UserError.throwUnless(!directory.toString().isEmpty(), "--store needs the name of a directory");
-  }
-
   /** Returns the store, or empty if runs are not to be stored. */
-  Optional<ResultStore> store() {
+  Optional<ResultStore> toStore() {
+    UserError.throwUnless(!directory.toString().isEmpty(), "--store needs the name of a directory");
     return disabled ? Optional.empty() : Optional.of(new ResultStore(directory));
   }
 }

@@ -1,21 +1,21 @@
 package dev.glomers.cli;
 
+import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.support.error.UserError;
-import dev.glomers.sweep.SeedRange;
 import dev.glomers.sweep.Shard;
+import dev.glomers.sweep.SweepPlan;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that choose which seeds a simulated test runs, and when to stop early. */
+@InGroup(OptionGroup.SWEEP)
 final class SweepOptions {
   private static final String RANDOM = "random";
-
-  /** The bound of a random seed: short enough to type, yet far more seeds than anyone can run. */
-  private static final long RANDOM_SEED_BOUND = 1_000_000_000_000L;
 
   @Option(
       names = "--seed",
@@ -75,68 +75,39 @@ final class SweepOptions {
               + " rare state that the nodes' code declares worth testing.")
   boolean untilCovered;
 
-  /** Returns whether the options ask for a sweep over many seeds instead of a single run. */
-  boolean isSweep() {
-    return seedCount != null || budget != null || untilCovered;
-  }
+  @Option(
+      names = "--reconcile",
+      description =
+          "Check that the nodes are deterministic: run each seed twice more, and fail if the runs"
+              + " differ.")
+  boolean checkDeterminism;
 
-  /** Returns whether the options ask for a sweep without a fixed number of seeds. */
-  boolean isUnbounded() {
-    return isSweep() && seedCount == null;
-  }
-
-  Shard parseShard() {
-    return shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
-  }
-
-  /**
-   * Validates the options and chooses this machine's seeds. With {@code --seed random}, each call
-   * picks and prints a new first seed.
-   */
-  SeedRange chooseSeeds() {
-    Shard thisShard = parseShard();
+  /** Validates the options, and returns the plan that they describe. */
+  SweepPlan toPlan() {
+    Shard thisShard = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
     if (Shard.AUTO.equals(shard) && thisShard.count() == 1) {
       System.err.println(
           "glomers: --shard auto found only one shard, which runs all seeds;"
               + " to rerun one of several shards, pass --shard i/n");
     }
-    validate(thisShard);
-    long start = chooseStart(thisShard);
-    long maxCount = Long.MAX_VALUE - Math.max(start, 0);
-    if (isUnbounded()) {
-      return SeedRange.of(thisShard, start, maxCount);
-    }
-    long count = seedCount == null ? 1 : seedCount;
-    UserError.throwUnless(
-        count <= maxCount, "--seed plus --seeds must be at most " + Long.MAX_VALUE);
-    return SeedRange.of(thisShard, start, count);
+    SweepPlan plan = new SweepPlan(seedCount, budget, maxFailedRuns, untilCovered, thisShard);
+    UserError.throwUnless(shard == null || plan.isSweep(), "--shard requires --seeds or --budget");
+    return plan;
   }
 
-  private void validate(Shard thisShard) {
-    UserError.throwUnless(seedCount == null || seedCount > 0, "--seeds must be positive");
-    UserError.throwUnless(
-        budget == null || budget.compareTo(Duration.ZERO) > 0, "--budget must be positive");
-    UserError.throwUnless(
-        maxFailedRuns == null || maxFailedRuns > 0, "--fail-fast must be positive");
-    UserError.throwUnless(shard == null || isSweep(), "--shard requires --seeds or --budget");
-    UserError.throwUnless(
-        seedCount == null || seedCount >= thisShard.count(),
-        "--seeds must be at least the number of shards");
-  }
-
-  /** Returns the first seed of shard 0. Shard i begins i seeds later. */
-  private long chooseStart(Shard thisShard) {
+  /** Adds the seed and the modes to a test. A random seed is picked and printed here. */
+  void addTo(TestSpec.Builder test, SweepPlan plan) {
+    test.modeIf(swarm, Mode.SWARM).modeIf(checkDeterminism, Mode.CHECK_DETERMINISM);
     if (RANDOM.equals(seed)) {
-      // Each shard picks its own start. All starts are multiples of the number of shards, so that
-      // the shards still cannot overlap.
-      long start = ThreadLocalRandom.current().nextLong(RANDOM_SEED_BOUND) * thisShard.count();
-      System.err.println("glomers: the first seed is " + (start + thisShard.index()));
-      return start;
-    }
-    try {
-      return seed == null ? 1 : Long.parseLong(seed);
-    } catch (NumberFormatException e) {
-      throw new UserError("--seed: expected a 64-bit integer or random, but got: " + seed);
+      long start = plan.pickRandomStart();
+      System.err.println("glomers: the first seed is " + (start + plan.shard().index()));
+      test.seed(start);
+    } else if (seed != null) {
+      try {
+        test.seed(Long.parseLong(seed));
+      } catch (NumberFormatException e) {
+        throw new UserError("--seed: expected a 64-bit integer or random, but got: " + seed);
+      }
     }
   }
 

@@ -1,48 +1,30 @@
 package dev.glomers.cli;
 
-import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.SourceFiles;
-import dev.glomers.guest.go.GoExecutable;
-import dev.glomers.guest.module.ModuleSource;
-import dev.glomers.guest.trial.ChallengeGuide;
-import dev.glomers.guest.trial.ShrinkableFailure;
-import dev.glomers.guest.trial.WorkloadDetector;
+import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.config.CommandLineProperties;
 import dev.glomers.output.page.LiveRun;
 import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.output.page.VisualizerServer;
-import dev.glomers.output.report.FailureReport;
-import dev.glomers.output.report.ResultTable;
-import dev.glomers.output.report.SweepReport;
-import dev.glomers.output.terminal.Layout;
-import dev.glomers.part.Part;
-import dev.glomers.part.Parts;
-import dev.glomers.part.TestOption;
+import dev.glomers.session.process.Observers;
+import dev.glomers.session.process.ProcessSession;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
-import dev.glomers.sweep.Sweep;
-import dev.glomers.sweep.TestCase;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /**
  * The command {@code glomers test}, which tests any program as real processes on the real clock. It
  * accepts the command line of {@code maelstrom test}, with the exceptions in {@link JepsenOptions}.
- * This class selects the tests and reports the results; {@link ProcessTestRunner} runs the tests.
  */
 @Command(
     name = "test",
@@ -63,17 +45,11 @@ import picocli.CommandLine.Spec;
 final class TestCommand implements Callable<Integer> {
   private static final Duration DEFAULT_SHRINK_BUDGET = Duration.ofSeconds(60);
 
-  @Spec CommandSpec spec;
-
   @Mixin TargetOptions target;
 
   @Mixin TestOptions testOptions;
 
   @Mixin NodeNameOptions nodeNameOptions;
-
-  @Mixin SolutionOption solution;
-
-  @Mixin ProcessOptions processOptions;
 
   @Mixin ListenOptions listenOptions;
 
@@ -83,6 +59,60 @@ final class TestCommand implements Callable<Integer> {
 
   @Mixin JepsenOptions jepsenOptions;
 
+  @InGroup(OptionGroup.RUN)
+  @Option(
+      names = "--test-count",
+      paramLabel = "<n>",
+      defaultValue = "1",
+      description =
+          "How many times to run each test, with consecutive seeds, stopping at its first"
+              + " failure. Default: ${DEFAULT-VALUE}.")
+  int runsPerTest;
+
+  @InGroup(OptionGroup.RUN)
+  @Option(
+      names = "--seed",
+      paramLabel = "<n>",
+      description =
+          "The seed that generates the operations and faults. The timing of real processes"
+              + " still varies from run to run. Default: a random seed.")
+  @Nullable Long seed;
+
+  @InGroup(OptionGroup.RUN)
+  @Option(
+      names = "--run-to-end",
+      description =
+          "Run the whole test even after it is certain to fail. By default, a test ends within"
+              + " seconds of a safety violation, except with --watch.")
+  boolean runToEnd;
+
+  @InGroup(OptionGroup.OUTPUT)
+  @Option(
+      names = "--log-stderr",
+      description = "Print the nodes' stderr, with the node's name before each line.")
+  boolean logStderr;
+
+  @InGroup(OptionGroup.OUTPUT)
+  @Option(
+      names = "--log-net-send",
+      description = "Print each message on stderr when it is sent, in the format of --trace.")
+  boolean logNetSend;
+
+  @InGroup(OptionGroup.OUTPUT)
+  @Option(
+      names = "--log-net-recv",
+      description = "Print the id of each message on stderr when it is delivered.")
+  boolean logNetRecv;
+
+  @InGroup(OptionGroup.VISUALIZER)
+  @Option(
+      names = "--watch",
+      description =
+          "Show the run live in the visualizer, where you can click to kill nodes and"
+              + " partition links. Its URL is printed and stays available until Ctrl-C.")
+  boolean watch;
+
+  @InGroup(OptionGroup.RUN)
   @Option(
       names = "--shrink",
       paramLabel = "<time>",
@@ -94,183 +124,43 @@ final class TestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {
-    validate();
-    nodeNameOptions.addTo(testOptions);
-    LiveRun liveRun = new LiveRun();
-    if (!processOptions.watch) {
-      return testAndReport(liveRun).code();
+    jepsenOptions.rejectUnsupported();
+    UserError.throwUnless(watch || !listenOptions.isGiven(), "--host and --port require --watch");
+    LiveRun liveRun = watch ? new LiveRun() : null;
+    ProcessSession.Settings settings = toSettings(liveRun);
+    TestSpec test = toTest();
+    if (liveRun == null) {
+      return ProcessSession.run(test, settings).code();
     }
-    try (VisualizerServer server = listenOptions.listen(VisualizerHtml.forLiveRun(), liveRun)) {
+    try (VisualizerServer server =
+        listenOptions.toAddress().listen(VisualizerHtml.forLiveRun(), liveRun)) {
       System.err.println("glomers: " + server.url());
-      ExitStatus status = testAndReport(liveRun);
+      ExitStatus status = ProcessSession.run(test, settings);
       System.err.println("glomers: the visualizer stays available until Ctrl-C: " + server.url());
       Quarkus.waitForExit();
       return status.code();
     }
   }
 
-  private void validate() {
-    storeOptions.validate();
-    outputOptions.validate();
-    jepsenOptions.rejectUnsupported();
-    UserError.throwUnless(
-        processOptions.watch || !listenOptions.isGiven(), "--host and --port require --watch");
-    UserError.throwUnless(processOptions.runsPerTest > 0, "--test-count must be positive");
-    target.validate(solution);
+  private TestSpec toTest() {
+    TestSpec.Builder test = target.toTest();
+    testOptions.addTo(test);
+    nodeNameOptions.addTo(test);
+    if (seed != null) {
+      test.seed(seed);
+    }
+    return test.modeIf(runToEnd, Mode.RUN_TO_END).properties(CommandLineProperties.get()).build();
   }
 
-  private ExitStatus testAndReport(LiveRun liveRun)
-      throws IOException, InterruptedException, ExecutionException {
-    CommandLine command = spec.commandLine();
-    RunArchive archive = new RunArchive(storeOptions.store());
-    OutputWriter writer = new OutputWriter(outputOptions, archive);
-    ProcessTestRunner runner =
-        new ProcessTestRunner(processOptions, writer, liveRun, command.getOut());
-    List<Part> challengeParts =
-        target
-            .partArgument()
-            .map(name -> ChallengeGuide.partsOf(name, Parts.find()))
-            .orElse(List.of());
-    challengeParts.forEach(SolutionOption::requireExists);
-    boolean isChallenge = !challengeParts.isEmpty();
-    List<Part> parts = isChallenge ? challengeParts : selectParts();
-    List<TestCase> testCases =
-        parts.stream()
-            .flatMap(part -> TestCase.allOf(part, testOptions::applyTo).stream())
-            .toList();
-    Optional<ResultTable> overview =
-        parts.size() > 1 && !processOptions.json
-            ? Optional.of(ResultTable.start(testCases, processOptions.runsPerTest, command))
-            : Optional.empty();
-    List<Sweep> sweeps = runTests(testCases, isChallenge, runner, overview);
-
-    PrintWriter out = processOptions.json ? command.getErr() : command.getOut();
-    if (!processOptions.json) {
-      SweepReport report = new SweepReport(sweeps, /* showsCoverage= */ false, command);
-      if (overview.isEmpty()) {
-        report.print();
-      } else {
-        report.printNotes();
-      }
-    }
-    explainFailures(runner, writer, out);
-    if (isChallenge && !processOptions.json) {
-      ChallengeGuide.printProgress(challengeParts, sweeps, out);
-    }
-    suggestGoOption(sweeps, out);
-    out.flush();
-    archive.printLocation();
-    if (runner.hadError()) {
-      return ExitStatus.ERROR;
-    }
-    return sweeps.stream().allMatch(Sweep::passed) ? ExitStatus.OK : ExitStatus.TEST_FAILED;
-  }
-
-  /** Returns the parts to test when the user has named a workload, a single part or all parts. */
-  private List<Part> selectParts() throws IOException, InterruptedException, ExecutionException {
-    if (target.workload != null) {
-      return List.of(Parts.find().ofWorkload(target.workload));
-    }
-    List<Part> parts = PartArgument.resolve(target.partArgument().orElseThrow());
-    if (!target.selectsAllParts() || target.usersProgram().isEmpty()) {
-      return parts;
-    }
-    return WorkloadDetector.selectAndAnnounce(
-        target.usersProgram().get().toString(), target.findOrBuildProgram(parts.get(0)), parts);
-  }
-
-  /**
-   * Runs the tests in order. The tests of a challenge stop at the first failure.
-   *
-   * @param overview the table that gets a row after each test, if several parts are tested
-   */
-  private List<Sweep> runTests(
-      List<TestCase> testCases,
-      boolean isChallenge,
-      ProcessTestRunner runner,
-      Optional<ResultTable> overview)
-      throws IOException {
-    boolean official = testOptions.asCommandLine().isEmpty();
-    String changes = testOptions.asCommandLine() + (processOptions.runToEnd ? " --run-to-end" : "");
-    List<Sweep> sweeps = new ArrayList<>();
-    for (TestCase testCase : testCases) {
-      Part part = testCase.part();
-      Sweep sweep =
-          new Sweep(testCase, seed -> target.replayCommand(part, changes, seed), official);
-      String fileSuffix = testCase.fileSuffix(isChallenge || target.selectsAllParts());
-      runner.run(sweep, target.findOrBuildProgram(part), fileSuffix);
-      sweeps.add(sweep);
-      overview.ifPresent(table -> table.printRow(sweep.toRow()));
-      if (isChallenge && !sweep.passed()) {
-        break;
-      }
-    }
-    return sweeps;
-  }
-
-  /** If a Go executable has failed, names the option that would have explained it better. */
-  private void suggestGoOption(List<Sweep> sweeps, PrintWriter out) throws IOException {
-    for (Sweep sweep : sweeps) {
-      if (target.bin != null
-          && sweep.invalidCount() > 0
-          && GoExecutable.isGoExecutable(
-              target.findOrBuildProgram(sweep.testCase().part()).file())) {
-        out.println();
-        Layout.current()
-            .paragraph(
-                "", "With --go <package> instead of --bin, each message shows its source line.")
-            .forEach(out::println);
-        return;
-      }
-    }
-  }
-
-  /**
-   * Prints one explanation for each failed test. Shrinking real processes is slow, so only one test
-   * is shrunk that way.
-   */
-  private void explainFailures(ProcessTestRunner runner, OutputWriter writer, PrintWriter out)
-      throws IOException, InterruptedException, ExecutionException {
-    Duration defaultBudget =
-        processOptions.json || processOptions.watch ? Duration.ZERO : DEFAULT_SHRINK_BUDGET;
-    Duration budget = shrinkBudget == null ? defaultBudget : shrinkBudget;
-    // A test with --faults is itself the result of shrinking.
-    boolean mayShrink = !budget.isZero() && !testOptions.isGiven(TestOption.FAULTS);
-    for (Map.Entry<Sweep, ShrinkableFailure> entry : runner.failures().entrySet()) {
-      if (entry.getKey().repeatsFailureOfEarlier(List.copyOf(runner.failures().keySet()))) {
-        continue;
-      }
-      ShrinkableFailure failure = entry.getValue();
-      Duration shareOfBudget = budget.dividedBy(runner.failures().size());
-      Optional<FailureReport> shrunk = reproduceInSimulator(failure, shareOfBudget, out);
-      if (shrunk.isEmpty() && mayShrink && failure.isWorthShrinking()) {
-        shrunk = failure.shrink(budget, target::replayCommand);
-        mayShrink = false;
-      }
-      Explanation whole = failure.explanation().withSourceText(SourceFiles::read);
-      FailureReport report = shrunk.orElse(FailureReport.of(entry.getKey(), whole));
-      report.print(spec.commandLine(), out);
-      writer.replaceExplanation(entry.getKey(), report);
-    }
-  }
-
-  /** With {@code --go}, looks for an anomaly in the simulator, and says why if that fails. */
-  private Optional<FailureReport> reproduceInSimulator(
-      ShrinkableFailure failure, Duration budget, PrintWriter out) throws IOException {
-    Optional<ModuleSource> source = target.goSource();
-    if (source.isEmpty() || budget.isZero() || failure.run().valid()) {
-      return Optional.empty();
-    }
-    return SimulatorSearch.reproduce(
-        source.get(),
-        failure,
-        budget,
-        reason -> {
-          out.println();
-          Layout.current()
-              .paragraph("", "The native run is explained below, because " + reason + ".")
-              .forEach(out::println);
-          out.flush();
-        });
+  private ProcessSession.Settings toSettings(@Nullable LiveRun liveRun) {
+    UserError.throwUnless(runsPerTest > 0, "--test-count must be positive");
+    Duration defaultBudget = outputOptions.json || watch ? Duration.ZERO : DEFAULT_SHRINK_BUDGET;
+    return new ProcessSession.Settings(
+        runsPerTest,
+        outputOptions.toFiles(),
+        storeOptions.toStore(),
+        outputOptions.json,
+        new Observers(logStderr, logNetSend, logNetRecv, liveRun),
+        Objects.requireNonNullElse(shrinkBudget, defaultBudget));
   }
 }

@@ -1,17 +1,22 @@
 /**
- * The {@code glomers} command line.
+ * The commands and options of {@code glomers}. A command reads its options into a {@link
+ * dev.glomers.spec.TestSpec} and a record of settings, and hands both to a session, which does the
+ * work; see {@link dev.glomers.session}. No other package depends on picocli.
  *
- * <p>{@link dev.glomers.cli.CommandApplication} runs a command line, and {@code Glomers} lists the
- * subcommands. Each {@code *Command} class is one picocli subcommand; begin with {@code
- * SimulateCommand}. The {@code *Options}, {@code *Option} and {@code *Argument} classes are picocli
- * mixins, which hold only parsed arguments. The state of a running command lives in objects that
- * the command creates, such as {@code SweepRunner} and {@code ProcessTestRunner}.
+ * <p>Begin with {@link dev.glomers.cli.SimulateCommand}. Each {@code *Command} class is one picocli
+ * subcommand, {@link dev.glomers.cli.Glomers} lists them, and {@link
+ * dev.glomers.cli.CommandApplication} dispatches to them. The {@code *Options} and {@code *Option}
+ * classes are picocli mixins: groups of options that several commands share, or that need
+ * validation of their own. {@link dev.glomers.cli.HelpPage} lays out {@code --help}.
  *
- * <p>{@code HelpPage} lays out {@code --help}, and {@code OptionGroup} assigns each option to a
- * heading there.
+ * <p>To add an option:
  *
- * <p>A <em>part</em> is one stage of a challenge, such as 3d, and has an official test. A
- * <em>sweep</em> runs one test with many seeds. <em>Shrinking</em> searches for a smaller test that
- * fails in the same way.
+ * <ul>
+ *   <li>If it changes the test, as {@code --rate} does, declare it in {@link
+ *       dev.glomers.part.TestOption}. All commands, saved failures and addresses then have it.
+ *   <li>Otherwise add a field to the command, and a component to the {@code Settings} of the
+ *       command's session. {@link dev.glomers.cli.OptionGroup.InGroup} chooses the option's heading
+ *       in the help.
+ * </ul>
  */
 package dev.glomers.cli;

@@ -1,6 +1,7 @@
 package dev.glomers.maelstrom;
 
 import dev.glomers.guest.UserEnvironment;
+import dev.glomers.support.error.UserError;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +19,22 @@ import java.util.stream.Stream;
  */
 public record Maelstrom(Path script) {
   private static final String SCRIPT_NAME = "maelstrom";
+
+  /**
+   * {@linkplain #find Locates} Maelstrom with this process's environment.
+   *
+   * @throws UserError if Maelstrom is not installed; the message says how to install it
+   */
+  public static Maelstrom require(Optional<Path> explicitLocation) {
+    return find(explicitLocation, System.getenv())
+        .orElseThrow(
+            () ->
+                new UserError(
+                    "Maelstrom was not found: unpack release 0.2.4 from"
+                        + " https://github.com/jepsen-io/maelstrom/releases/tag/v0.2.4 and name it"
+                        + " with --maelstrom or the variable MAELSTROM, or put it on the PATH;"
+                        + " glomers simulate works without Maelstrom"));
+  }
 
   /**
    * Locates Maelstrom. The search uses the explicit location if there is one, otherwise the

@@ -1,7 +1,10 @@
 /**
- * Runs the real Maelstrom, Jepsen's test harness for the challenges, as a child process. Begin
- * reading at {@link dev.glomers.maelstrom.Maelstrom}, which locates the installation and starts a
- * test. A {@link dev.glomers.maelstrom.MaelstromRun} follows the progress of that test, and {@link
- * dev.glomers.maelstrom.MaelstromResults} reads the verdict and the measurements.
+ * Runs the real Maelstrom, Jepsen's test harness for the challenges, as a child process.
+ *
+ * <p>Begin with {@link dev.glomers.maelstrom.MaelstromSession}, which runs the official tests for
+ * {@code glomers maelstrom} and judges their results. {@link dev.glomers.maelstrom.Maelstrom}
+ * locates the installation and starts a test. A {@link dev.glomers.maelstrom.MaelstromRun} follows
+ * the progress of that test, and {@link dev.glomers.maelstrom.MaelstromResults} reads the verdict
+ * and the measurements.
  */
 package dev.glomers.maelstrom;

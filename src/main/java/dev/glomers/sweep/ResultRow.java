@@ -1,10 +1,10 @@
 package dev.glomers.sweep;
 
-import dev.glomers.output.report.ResultTable;
 import dev.glomers.part.Figures;
+import dev.glomers.spec.TestCase;
 
 /**
- * The result of one test, as a row of the {@link ResultTable}.
+ * The result of one test, as a row of the table of results.
  *
  * @param verdict a short label, such as {@code valid} or {@code over the limit}
  * @param passed whether the verdict counts as a success, which decides its color

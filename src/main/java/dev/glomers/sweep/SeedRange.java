@@ -15,7 +15,7 @@ public record SeedRange(long first, long count, int step) {
   }
 
   /** Returns the seed at a zero-based position in this range. */
-  long get(long index) {
+  public long get(long index) {
     return first + index * step;
   }
 }

@@ -4,13 +4,13 @@ import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.PeerTraffic;
 import dev.glomers.explanation.Transcript;
-import dev.glomers.output.page.Recording;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.spec.TestCase;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sweep {
 
   private final TestCase testCase;
-  private final LongFunction<String> replayCommand;
+
   private final boolean official;
 
   /** The part's performance limits, or no limits if the user changed the official test. */
@@ -67,15 +66,18 @@ public final class Sweep {
 
   private PeerTraffic peerTraffic = PeerTraffic.UNKNOWN;
 
+  /** Creates a sweep without any runs. */
+  public Sweep(TestCase testCase) {
+    this(testCase, testCase.spec().isOfficial());
+  }
+
   /**
-   * Creates a sweep without any runs.
+   * Creates an empty sweep for stored results.
    *
-   * @param replayCommand maps a seed to the shell command that reproduces its run
-   * @param official whether the test is the unchanged official test, so that its limits apply
+   * @param official whether the results say that the part's limits applied to their runs
    */
-  public Sweep(TestCase testCase, LongFunction<String> replayCommand, boolean official) {
+  public Sweep(TestCase testCase, boolean official) {
     this.testCase = testCase;
-    this.replayCommand = replayCommand;
     this.official = official;
     this.limits = official ? testCase.part().limit() : Figures.NONE;
   }
@@ -209,24 +211,6 @@ public final class Sweep {
     return gravestAnomaly()
         .map(Explainer::withoutMessages)
         .orElseGet(() -> Explainer.withoutMessages(exceededLimits(worstFigures)));
-  }
-
-  /** Returns the shell command that reproduces the run of a seed. */
-  public String replayCommand(long seed) {
-    return replayCommand.apply(seed);
-  }
-
-  /**
-   * Returns whether the nodes are the user's own, which a sweep line records only in its command.
-   */
-  public boolean testsUsersProgram() {
-    String command = replayCommand(0);
-    return command.contains(" --bin ") || command.contains(" --go ");
-  }
-
-  /** Creates an empty recording, in which the run of a seed can be stored for the visualizer. */
-  public Recording newRecording(long seed) {
-    return new Recording(testCase.part(), testCase.test(), seed, replayCommand(seed));
   }
 
   /** Describes each measurement that exceeds one of this sweep's performance limits. */

@@ -12,12 +12,19 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Latency;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.spec.ReplayCommand;
+import dev.glomers.spec.SavedModule;
+import dev.glomers.spec.StoredJson;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.BuildVersion;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +96,7 @@ public record SweepLine(
 
   /** Describes a run that is not part of a sharded sweep. */
   public static SweepLine of(Sweep sweep, Run run) {
-    return of(sweep, run, Shard.WHOLE, 0, List.of(), "");
+    return of(sweep, run, SweepPlan.SINGLE_RUN, List.of(), Optional.empty());
   }
 
   /**
@@ -99,10 +106,9 @@ public record SweepLine(
   public static SweepLine of(
       Sweep sweep,
       Run run,
-      Shard shard,
-      long plannedSeeds,
-      List<String> plannedTests,
-      String moduleSha256) {
+      SweepPlan plan,
+      List<TestCase> plannedTests,
+      Optional<SavedModule> module) {
     return new SweepLine(
         sweep.testCase().name(),
         run.seed(),
@@ -124,12 +130,12 @@ public record SweepLine(
         run.maelstrom().objections(),
         run.unchecked(),
         run.log(),
-        sweep.replayCommand(run.seed()),
+        sweep.testCase().replayCommand(run.seed()),
         BuildVersion.text(),
-        shard.toString(),
-        plannedSeeds,
-        plannedTests,
-        moduleSha256);
+        plan.shard().toString(),
+        Objects.requireNonNullElse(plan.seedCount(), 0L),
+        plannedTests.stream().map(TestCase::name).toList(),
+        module.map(SavedModule::sha256).orElse(""));
   }
 
   /**
@@ -145,6 +151,19 @@ public record SweepLine(
     } catch (JsonProcessingException e) {
       throw new UserError("not a valid result line: " + StoredJson.describe(e));
     }
+  }
+
+  /**
+   * Returns the test that made this run, which a line records in its replay command.
+   *
+   * @throws UserError if that command does not describe the run of this line's seed
+   */
+  public TestSpec toSpec() {
+    TestSpec spec = ReplayCommand.parse(replayCommand);
+    UserError.throwUnless(
+        spec.seed().equals(OptionalLong.of(seed)),
+        "the replay command lacks --seed " + seed + ": " + replayCommand);
+    return spec;
   }
 
   /** Rebuilds the run's result, without its history and without the evidence of its anomalies. */

@@ -1,14 +1,11 @@
 /**
- * Runs a test with many seeds, and collects, prints and stores the results.
+ * The results of a <em>sweep</em>, which runs one test with many seeds. This package runs nothing
+ * and prints nothing.
  *
- * <p>Begin with {@link dev.glomers.sweep.Sweep}, which accumulates the results of one test.
- * {@link dev.glomers.sweep.Workers} runs the seeds in parallel, {@link
- * dev.glomers.sweep.Shard} divides them among machines, and {@link
- * dev.glomers.output.report.SweepReport} prints the results for people. {@link
- * dev.glomers.sweep.SweepLine} and {@link dev.glomers.sweep.SavedFailure} are JSON formats
- * that users store, so later versions must be able to read them.
- *
- * <p>All output for people fits the terminal. {@link dev.glomers.output.terminal.Layout} wraps text, and
- * {@link dev.glomers.output.terminal.CommandLayout} wraps the commands that the user may copy.
+ * <p>Begin with {@link dev.glomers.sweep.Sweep}, which accumulates the runs of one test into a
+ * verdict. A {@link dev.glomers.sweep.SweepPlan} says how many seeds to run, and which {@link
+ * dev.glomers.sweep.Shard} of them belongs to this machine. A {@link dev.glomers.sweep.SweepLine}
+ * is the result of one run as JSON; users store these lines, so later versions must be able to read
+ * them.
  */
 package dev.glomers.sweep;

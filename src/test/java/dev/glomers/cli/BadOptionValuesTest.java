@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.spec.NodesFile;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static dev.glomers.manual.LineWrapper.wrap;
 import static java.util.stream.Collectors.joining;
 
+import dev.glomers.part.TestOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -48,7 +49,6 @@ final class CommandMarkdown {
   /** Returns the list of a group's options. Every command that has the group must share them. */
   String groupList(OptionGroup group) {
     return subcommands.stream()
-        .filter(command -> command.findOption(group.names().get(0)) != null)
         .flatMap(command -> group.optionsIn(command).stream())
         .map(option -> item(option, ""))
         .distinct()
@@ -113,8 +113,8 @@ final class CommandMarkdown {
     }
     String notes =
         OptionGroup.of(command).stream()
-            .filter(group -> !group.equals(OptionGroup.TEST))
-            .map(OptionGroup::note)
+            .filter(group -> group != OptionGroup.TEST)
+            .map(group -> group.noteIn(command))
             .collect(joining(" "));
     return paragraph("The command also takes " + String.join(" and ", links) + ". " + notes);
   }
@@ -126,8 +126,7 @@ final class CommandMarkdown {
   }
 
   private static boolean isTestOrFaultOption(OptionSpec option) {
-    return OptionGroup.TEST.names().contains(option.longestName())
-        || OptionGroup.FAULTS.names().contains(option.longestName());
+    return option.userObject() instanceof TestOption;
   }
 
   private boolean isShared(OptionSpec option) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Tests the layout of each command's {@code --help}. The manual repeats the help's examples, so
@@ -31,8 +32,8 @@ class HelpTest {
   @ParameterizedTest
   @CsvSource({
     "simulate, Node Test Fault Sweep Output Failure General",
-    "test, Program Test Fault Run Output Store Visualizer General",
-    "watch, Node Run Test Fault Visualizer General"
+    "test, Node Test Fault Run Output Store Visualizer General",
+    "watch, Node Test Fault Run Visualizer General"
   })
   void commonGroupsOfOptionsComeFirst(String command, String groups) {
     assertThat(help(command))
@@ -43,15 +44,15 @@ class HelpTest {
 
   @ParameterizedTest
   @MethodSource("commands")
-  void everyVisibleOptionIsInExactlyOneGroup(CommandSpec command) {
-    List<String> visible =
-        command.options().stream()
-            .filter(option -> !option.hidden())
-            .map(option -> option.longestName())
-            .toList();
-    assertThat(OptionGroup.of(command).stream().flatMap(group -> group.names().stream()))
-        .as("the options that OptionGroup lists for %s", command.qualifiedName())
-        .containsExactlyInAnyOrderElementsOf(visible);
+  void everyVisibleOptionIsListedExactlyOnce(CommandSpec command) {
+    List<String> help = help(command.name());
+    for (OptionSpec option : command.options()) {
+      String usage = "  " + HelpPage.usage(option) + " ";
+      assertThat(help)
+          .filteredOn(line -> (line + " ").startsWith(usage))
+          .as("the lines for %s", usage)
+          .hasSize(option.hidden() ? 0 : 1);
+    }
   }
 
   @ParameterizedTest

@@ -1,15 +1,18 @@
 package dev.glomers.cli;
 
 import static dev.glomers.cli.InProcess.unwrapped;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.output.terminal.Console;
+import dev.glomers.session.merge.MergeSession;
 import dev.glomers.support.error.UserError;
 import io.quarkus.test.junit.main.LaunchResult;
 import io.quarkus.test.junit.main.QuarkusMainLauncher;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
 
 /** Tests {@code glomers merge} with real sweep output and with edited copies of one valid line. */
 @ExtendWith(InProcess.class)
@@ -38,7 +40,7 @@ class MergeCommandTest {
   @TempDir Path directory;
 
   /** The stdout and stderr of all calls of {@link #merge} in the current test. */
-  private final StringWriter output = new StringWriter();
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
   /** Runs one shard of the failing sweep, and returns the file with its JSON lines. */
   private Path runShard(QuarkusMainLauncher launcher, String shard) throws IOException {
@@ -73,13 +75,9 @@ class MergeCommandTest {
 
   /** Merges a file with this content, and returns the exit status. */
   private int merge(String lines) throws IOException {
-    MergeCommand command = new MergeCommand();
-    new CommandLine(command)
-        .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
-        .setOut(new PrintWriter(output))
-        .setErr(new PrintWriter(output));
-    command.files = List.of(Files.writeString(directory.resolve("file"), lines).toString());
-    return command.call();
+    Console console = new Console(new PrintStream(output, true, UTF_8));
+    Path file = Files.writeString(directory.resolve("file"), lines);
+    return MergeSession.run(List.of(file.toString()), console, console).code();
   }
 
   @Test
@@ -111,13 +109,13 @@ class MergeCommandTest {
             .replace("1-echo", "3e-broadcast")
             .replace("\"official\":true", "\"official\":false");
     merge(changed);
-    assertThat(output.toString()).doesNotContain("limits apply");
+    assertThat(output.toString(UTF_8)).doesNotContain("limits apply");
     String costly =
         changed
             .replace("\"server_messages\":0", "\"server_messages\":239")
             .replace("null", latency);
     assertThat(merge(costly)).isZero();
-    assertThat(unwrapped(output.toString()))
+    assertThat(unwrapped(output.toString(UTF_8)))
         .contains("limits apply only to the unchanged official test")
         .contains("23.9 msgs/op, limit 20", "1500 median ms, limit 1000");
   }
@@ -136,8 +134,8 @@ class MergeCommandTest {
       String fields, boolean printsPass, boolean printsObjection) throws IOException {
     String anomaly = "[{\"kind\":\"unanswered\",\"words\":\"an echo\",\"beyond_maelstrom\":true}]";
     merge(VALID_LINE.replace("\"anomalies\":[]", fields + "\"anomalies\":" + anomaly));
-    assertThat(output.toString().contains("Maelstrom would pass this")).isEqualTo(printsPass);
-    assertThat(output.toString().contains("does not pass a run in which no echo succeeds"))
+    assertThat(output.toString(UTF_8).contains("Maelstrom would pass this")).isEqualTo(printsPass);
+    assertThat(output.toString(UTF_8).contains("does not pass a run in which no echo succeeds"))
         .isEqualTo(printsObjection);
   }
 
@@ -175,9 +173,9 @@ class MergeCommandTest {
     String line =
         VALID_LINE.replace("\"situations\":{}", "\"situations\":{\"a rare state\":false}");
     merge(line);
-    assertThat(output.toString()).doesNotContain("a rare state");
+    assertThat(output.toString(UTF_8)).doesNotContain("a rare state");
     merge(line.replace(" --seed", " --swarm --seed"));
-    assertThat(output.toString()).contains("coverage point never reached: a rare state");
+    assertThat(output.toString(UTF_8)).contains("coverage point never reached: a rare state");
   }
 
   @Test
@@ -205,14 +203,15 @@ class MergeCommandTest {
   @Test
   void shardThatRanOnlySomeOfItsSeedsIsReported() throws IOException {
     merge(linesOfTwoShards(4, 1, 2, 3) + "slurmstepd: error: *** JOB 3 CANCELLED ***\n");
-    assertThat(output.toString())
+    assertThat(output.toString(UTF_8))
         .contains("not results: 1", "1 of 4 seeds are missing; run again with --shard 1/2\n");
   }
 
   @Test
   void shardWithoutOutputIsReportedInAnUnboundedSweep() throws IOException {
     merge(linesOfTwoShards(0, 2, 4));
-    assertThat(output.toString()).contains("echo: seeds are missing; run again with --shard 0/2\n");
+    assertThat(output.toString(UTF_8))
+        .contains("echo: seeds are missing; run again with --shard 0/2\n");
   }
 
   @Test
@@ -221,23 +220,23 @@ class MergeCommandTest {
     String twoTests = "simulate 6b --seeds 1 --time-limit 1 --rate 10 --json";
     List<String> lines = launcher.launch(twoTests.split(" ")).getOutputStream();
     assertThat(merge(String.join("\n", lines))).isZero();
-    assertThat(output.toString()).doesNotContain("missing");
+    assertThat(output.toString(UTF_8)).doesNotContain("missing");
 
     assertThat(merge(lines.get(1))).isEqualTo(2);
-    assertThat(output.toString()).contains("1 of 2 tests are missing: 6b-txn\n");
+    assertThat(output.toString(UTF_8)).contains("1 of 2 tests are missing: 6b-txn\n");
   }
 
   @Test
   void anomalyGivesStatus1EvenIfAnotherTestIsMissing() throws IOException {
     String fields = "\"tests\":[\"1-echo\",\"g-set\"],\"anomalies\":[{\"kind\":\"lost\"}]";
     assertThat(merge(VALID_LINE.replace("\"anomalies\":[]", fields))).isOne();
-    assertThat(output.toString()).contains("missing: g-set");
+    assertThat(output.toString(UTF_8)).contains("missing: g-set");
   }
 
   @Test
   void duplicateSeedCountsOnce() throws IOException {
     merge(linesOfTwoShards(4, 1, 2, 3, 2, 4));
-    assertThat(output.toString()).contains("valid (4 seeds)").doesNotContain("missing");
+    assertThat(output.toString(UTF_8)).contains("valid (4 seeds)").doesNotContain("missing");
   }
 
   /**

@@ -134,7 +134,7 @@ class ReleasedFilesTest extends WatchServerFixture {
     String url = Files.readString(file).strip();
     WatchCommand command = new WatchCommand();
     new CommandLine(command).parseArgs(url);
-    String address = command.address().toString();
+    String address = command.addressOfArgument().toString();
     assertThat(address).isEqualTo(url.substring(url.indexOf('#') + 1));
     assertThat(eventsOfType(run(address), "end")).hasSize(1);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Requires;
 import dev.glomers.Tool;
-import dev.glomers.output.report.TestText;
+import dev.glomers.support.text.ShellWords;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +24,7 @@ class TerminalWidthIT {
       """;
 
   /** A command whose error message lists all parts, and so fills lines of any usual width. */
-  private static final String COMMAND = TestText.shellQuote(Shell.GLOMERS) + " simulate 9";
+  private static final String COMMAND = ShellWords.quote(Shell.GLOMERS) + " simulate 9";
 
   @TempDir Path directory;
 

@@ -3,10 +3,6 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.glomers.output.page.RunAddress;
-import dev.glomers.output.page.SimulatedRun;
-import dev.glomers.part.Parts;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,16 +36,6 @@ class WatchFailureTest extends WatchServerFixture {
   @Test
   void validRunHasNoDiagram() {
     assertThat(diagramsOf(run("part=1&time-limit=1&rate=2"))).isEmpty();
-  }
-
-  @Test
-  void noDiagramIsComputedAfterTheBrowserHasDisconnected() {
-    SimulatedRun failing = SimulatedRun.of(RunAddress.parse(FAILING), Parts.find()::get);
-    List<String> lines = new ArrayList<>();
-    String announcement = "[\"explaining\",0]";
-    new ServedRun(failing, false, line -> lines.add(line) && !lines.contains(announcement))
-        .stream();
-    assertThat(lines.subList(lines.indexOf(announcement) + 1, lines.size())).containsOnly("");
   }
 
   private static List<JsonNode> diagramsOf(List<JsonNode> run) {

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.glomers.Requires;
 import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
-import dev.glomers.guest.module.ModuleSource;
-import dev.glomers.guest.module.UserModule;
+import dev.glomers.output.page.ListenAddress;
+import dev.glomers.session.simulate.UserModule;
+import dev.glomers.session.watch.WatchSession;
+import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -20,10 +22,10 @@ class WatchModuleTest extends WatchServerFixture {
   @Test
   @Requires({Tool.GO, Tool.NODE})
   void injectedKillRestartsTheModuleAndLeavesThePastUnchanged() throws IOException {
-    ModuleSource source = new ModuleSource(GoNodes.moduleFile(), false, List.of("durable"));
-    try (UserModule module = new UserModule(source)) {
+    UserProgram program = new UserProgram(GoNodes.moduleFile(), false, List.of("durable"));
+    try (UserModule module = new UserModule(program)) {
       server.close();
-      server = WatchCommand.serve(listenOptions(), module.toView());
+      server = WatchSession.serve(ListenAddress.DEFAULT, module.toView());
       List<JsonNode> plain = run(ADDRESS);
       List<JsonNode> killed = run(ADDRESS + interventions("1.5 kill n0", "1.6 start n0"));
 

@@ -16,7 +16,7 @@ class WatchRunTest extends WatchServerFixture {
   void hostAndPortOptionsAreOmittedFromTheUrlFragment() {
     WatchCommand command = new WatchCommand();
     new CommandLine(command).parseArgs("#part=4", "--host=0.0.0.0", "--port=8080");
-    assertThat(command.address()).hasToString("part=4");
+    assertThat(command.addressOfArgument()).hasToString("part=4");
   }
 
   @Test
@@ -25,7 +25,7 @@ class WatchRunTest extends WatchServerFixture {
     new CommandLine(command)
         .addMixin("config", new ConfigOptions())
         .parseArgs("#part=4", "-Dglomers.gossip.guard=5ms");
-    assertThat(command.address()).hasToString("part=4");
+    assertThat(command.addressOfArgument()).hasToString("part=4");
   }
 
   @Test
@@ -33,7 +33,8 @@ class WatchRunTest extends WatchServerFixture {
     WatchCommand command = new WatchCommand();
     new CommandLine(command)
         .parseArgs("#part=4&seed=2", "--seed=3", "--do=4 kill n0", "--do=5 start n0");
-    assertThat(command.address()).hasToString("part=4&seed=3&do=4%20kill%20n0&do=5%20start%20n0");
+    assertThat(command.addressOfArgument())
+        .hasToString("part=4&seed=3&do=4%20kill%20n0&do=5%20start%20n0");
   }
 
   @Test

@@ -42,7 +42,7 @@ class WatchServerTest extends WatchServerFixture {
   @Test
   void wildcardHostListensOnAllInterfacesButPrintsALoopbackUrl() {
     try (VisualizerServer wildcardServer =
-        listenOptions("--host", "0.0.0.0").listen("page", new LiveRun())) {
+        listenAddress("--host", "0.0.0.0").listen("page", new LiveRun())) {
       assertThat(wildcardServer.socketAddress().getAddress().isAnyLocalAddress()).isTrue();
       assertThat(wildcardServer.url()).startsWith("http://127.0.0.1:");
       assertThat(get(URI.create(wildcardServer.url())).body()).isEqualTo("page");
@@ -52,7 +52,7 @@ class WatchServerTest extends WatchServerFixture {
   @Test
   void portInUseIsAUserError() {
     String port = Integer.toString(server.socketAddress().getPort());
-    assertThatThrownBy(() -> listenOptions("--port", port).listen("", new LiveRun()))
+    assertThatThrownBy(() -> listenAddress("--port", port).listen("", new LiveRun()))
         .isInstanceOf(UserError.class)
         .hasMessageContaining("127.0.0.1:" + port);
   }
@@ -111,7 +111,7 @@ class WatchServerTest extends WatchServerFixture {
         new Recording(Parts.find().ofWorkload("echo"), Tests.of("echo", 1, 1, 1, 1), 1, "again");
     live.switchTo(recording);
     recording.trace().changed(1, "n0", "started");
-    try (VisualizerServer liveServer = listenOptions().listen("", live)) {
+    try (VisualizerServer liveServer = listenAddress().listen("", live)) {
       HttpRequest injectKill =
           HttpRequest.newBuilder(URI.create(liveServer.url() + "do"))
               .POST(BodyPublishers.ofString("kill n0"))

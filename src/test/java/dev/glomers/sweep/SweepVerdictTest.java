@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.challenge.Echo;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
-import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.Tests;
 import dev.glomers.simulation.workload.Anomaly;
-import java.util.function.UnaryOperator;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestCases;
 import org.junit.jupiter.api.Test;
 
 class SweepVerdictTest {
@@ -18,8 +18,8 @@ class SweepVerdictTest {
   void inconclusiveSeedIsNotCountedAsValidEvenIfItComesFromASweepLine() {
     OfficialTest test = Tests.of("echo", 1, 5, 2, 0);
     Simulation simulation = Simulation.of(test, collaborators -> new Echo());
-    TestCase testCase = TestCase.allOf(Parts.find().get("1-echo"), UnaryOperator.identity()).get(0);
-    Sweep sweep = new Sweep(testCase, seed -> "glomers simulate 1", /* official= */ false);
+    TestCase testCase = TestCases.official("1-echo");
+    Sweep sweep = new Sweep(testCase, /* official= */ false);
 
     String line = SweepLine.of(sweep, simulation.until(4_000_000_000L).run(1)).toJson();
     sweep.add(SweepLine.parse(line).toRun());
@@ -33,8 +33,8 @@ class SweepVerdictTest {
   @Test
   void rowOfAnInvalidSweepHasNeitherFiguresNorFaults() {
     OfficialTest test = Tests.of("echo", 1, 5, 2, 0);
-    TestCase testCase = TestCase.named("1-echo");
-    Sweep sweep = new Sweep(testCase, seed -> "glomers simulate 1", /* official= */ false);
+    TestCase testCase = TestCases.official("1-echo");
+    Sweep sweep = new Sweep(testCase, /* official= */ false);
 
     Run run = Simulation.of(test, collaborators -> new Echo()).run(1);
     sweep.add(run.with(new Anomaly("wrong-echo", "planted")));

@@ -5,16 +5,11 @@ import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
-import dev.glomers.part.Solution;
-import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.network.LatencyDistribution;
-import java.util.List;
-import java.util.Map;
+import dev.glomers.spec.TestSpec;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -23,40 +18,13 @@ import org.jspecify.annotations.Nullable;
  * visualizer. Both the local server and the simulator in the browser use this class, so they
  * produce the same events for the same address.
  *
- * @param official whether the run is the unchanged official test, without interventions, so that
- *     the part's performance limits apply
+ * @param spec the test that the address describes
+ * @param part the part, with the properties of the spec
  * @param fromNanos the time of the first event to send; the visualizer already has earlier events
  * @param module the user's module if the nodes run it, or null if they run a Java solution
  */
 public record SimulatedRun(
-    Part part,
-    Simulation simulation,
-    long seed,
-    boolean official,
-    long fromNanos,
-    @Nullable ModuleView module) {
-  /** The parameters of an address that are neither test options nor properties. */
-  private static final List<String> RESERVED_PARAMETERS =
-      List.of(
-          "part",
-          RunAddress.SOLUTION,
-          RunAddress.MODULE,
-          RunAddress.VARIATION,
-          "v",
-          "seed",
-          "do",
-          "at",
-          "follow",
-          "from");
-
-  private static final String PROPERTY_PREFIX = "glomers.";
-
-  /** Creates the run of a Java solution. */
-  public SimulatedRun(
-      Part part, Simulation simulation, long seed, boolean official, long fromNanos) {
-    this(part, simulation, seed, official, fromNanos, null);
-  }
-
+    TestSpec spec, Part part, Simulation simulation, long fromNanos, @Nullable ModuleView module) {
   /**
    * Validates an address and prepares the run that it describes.
    *
@@ -74,103 +42,63 @@ public record SimulatedRun(
    */
   public static SimulatedRun of(
       RunAddress address, Function<String, Part> partByName, @Nullable ModuleView servedModule) {
-    boolean needsModule = !address.get(RunAddress.MODULE).isEmpty();
-    if (needsModule && servedModule == null) {
+    if (address.needsModule() && servedModule == null) {
       throw new IllegalArgumentException(
           "--go or --bin is missing: this run is of your own node, so glomers watch needs that node");
     }
-    ModuleView module = needsModule ? servedModule : null;
-    Part unchanged = partByName.apply(address.get("part"));
-    Map<String, String> properties = properties(address, unchanged);
-    Map<String, String> options = testOptions(address);
-    options.keySet().removeAll(properties.keySet());
-    Part part = unchanged.with(properties);
+    ModuleView module = address.needsModule() ? servedModule : null;
+    Part unchanged = partByName.apply(address.part());
+    TestSpec spec = address.toSpec(unchanged::declares);
+    Part part = unchanged.with(spec.properties());
     if (part.lacksSelectedSolution()) {
       throw new IllegalArgumentException(
           "--solution: " + part.name() + " has no textbook solution");
     }
-    List<OfficialTest> officialTests = part.tests();
-    OfficialTest.Builder test = officialTests.get(0).but();
-    options.forEach((name, text) -> test.read(TestOption.named(name), text));
+    OfficialTest test = spec.applyTo(part.tests().get(0));
     Simulation simulation;
     if (module == null) {
-      simulation = Simulation.of(part, test.build());
+      simulation = Simulation.of(part, test);
       SizeLimits.requireFeasible(part, simulation.test());
     } else {
-      int variation = (int) longParameter(address, RunAddress.VARIATION, 0);
-      simulation = module.simulationOf().apply(test.build(), variation);
+      simulation = module.simulationOf().apply(test, address.variation());
     }
+    SimulatedRun run =
+        new SimulatedRun(
+            spec, part, withInterventions(simulation, spec), address.fromNanos(), module);
+    // Some invalid settings are detected only when the nodes are created. A run of zero length
+    // reports them here, before any event has been sent.
+    run.simulation.until(0).run(run.seed());
+    return run;
+  }
 
-    List<String> interventions = address.values("do");
+  private static Simulation withInterventions(Simulation simulation, TestSpec spec) {
     try {
-      simulation = simulation.with(interventions.stream().map(Intervention::parse).toList());
+      return simulation.with(spec.interventions().stream().map(Intervention::parse).toList());
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("--do: " + e.getMessage(), e);
     }
-    boolean official = interventions.isEmpty() && officialTests.contains(simulation.test());
-    long seed = longParameter(address, "seed", 1);
-    // Some invalid settings are detected only when the nodes are created. A run of zero length
-    // reports them here, before any event has been sent.
-    simulation.until(0).run(seed);
-    return new SimulatedRun(
-        part, simulation, seed, official, longParameter(address, "from", 0), module);
   }
 
-  /** An address may set the application's own properties, but not those of Quarkus. */
-  private static Map<String, String> properties(RunAddress address, Part part) {
-    Map<String, String> properties = new TreeMap<>();
-    for (String name : address.names()) {
-      if (name.startsWith(PROPERTY_PREFIX) || (!isOptionOrReserved(name) && part.declares(name))) {
-        properties.put(name, address.get(name));
-      }
-    }
-    if (!address.get(RunAddress.SOLUTION).isEmpty()) {
-      properties.put(Solution.PROPERTY, address.get(RunAddress.SOLUTION));
-    }
-    return properties;
+  public long seed() {
+    return spec.seed().getAsLong();
   }
 
-  private static boolean isOptionOrReserved(String name) {
-    return RESERVED_PARAMETERS.contains(name)
-        || TestOption.ALL.stream().anyMatch(option -> option.name().equals(name));
-  }
-
-  private static Map<String, String> testOptions(RunAddress address) {
-    Map<String, String> options = new TreeMap<>();
-    for (String name : address.names()) {
-      if (!RESERVED_PARAMETERS.contains(name)) {
-        options.put(name, address.get(name));
-      }
-    }
-    if (options.containsKey(TestOption.NODE_COUNT.name())) {
-      options.remove(TestOption.NODES.name()); // The count overrides the names, as in Maelstrom.
-    }
-    long formatVersion = longParameter(address, "v", 1);
-    if (formatVersion < 2) {
-      // In version 1, "exponential" names a different random generator. Selecting that generator
-      // makes an old link reproduce the same run.
-      options.computeIfPresent(
-          "latency-dist", (unused, kind) -> LatencyDistribution.nameFromVersion1(kind));
-    }
-    return options;
-  }
-
-  private static long longParameter(RunAddress address, String name, long defaultValue) {
-    try {
-      return address.values(name).isEmpty() ? defaultValue : Long.parseLong(address.get(name));
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("--" + name + ": not a number: " + address.get(name), e);
-    }
+  /**
+   * Returns whether the part's performance limits apply. The visualizer selects a part's second
+   * official test through options, so an address with options may still be official.
+   */
+  public boolean official() {
+    return spec.interventions().isEmpty() && part.tests().contains(simulation.test());
   }
 
   /** Returns the part's name and the seed. */
   public String title() {
-    return RunSummary.titleOf(part, seed);
+    return RunSummary.titleOf(part, seed());
   }
 
   /** Returns the performance limits that apply to this run. */
   public Figures limits() {
-    return official ? part.limit() : Figures.NONE;
+    return official() ? part.limit() : Figures.NONE;
   }
 
   /**
@@ -182,13 +110,13 @@ public record SimulatedRun(
    */
   public Optional<Run> streamTo(EventSink sink) {
     VisualizerTrace trace = new VisualizerTrace(fromNanos, sink);
-    trace.sendSetting(part, simulation.test(), seed, "", module);
-    Run run = simulation.run(seed, trace);
-    RunSummary summary = new RunSummary(part, official, run);
+    trace.sendSetting(part, simulation.test(), seed(), "", module);
+    Run run = simulation.run(seed(), trace);
+    RunSummary summary = new RunSummary(part, official(), run);
     if (!summary.passed()) {
       // Only a failure needs a transcript of all messages, so the run is repeated to record it.
       Transcript transcript = new Transcript();
-      summary = new RunSummary(part, official, simulation.run(seed, transcript));
+      summary = new RunSummary(part, official(), simulation.run(seed(), transcript));
       summary
           .drawFailure(transcript)
           .ifPresent(diagram -> sink.sendDiagram(diagram, /* isOfAnotherRun= */ false));

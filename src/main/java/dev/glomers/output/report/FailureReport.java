@@ -2,14 +2,12 @@ package dev.glomers.output.report;
 
 import dev.glomers.explanation.Explanation;
 import dev.glomers.output.terminal.CommandLayout;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Console.Style;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.output.terminal.StyledOutput;
 import dev.glomers.sweep.Sweep;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi.Style;
 
 /**
  * What a command prints about a test that did not pass: the explanation of one run, and the
@@ -34,25 +32,19 @@ public record FailureReport(
         sweep.describeSeed(),
         /* isOfAnotherRun= */ false,
         explanation,
-        sweep.replayCommand(seed),
+        sweep.testCase().replayCommand(seed),
         "");
   }
 
   /**
    * Prints the report after an empty line. The headline is bold, so that the eye finds it first.
    */
-  public void print(CommandLine command, PrintWriter out) {
+  public void print(Console out) {
     Layout layout = Layout.current();
     ExplanationPrinter printer = new ExplanationPrinter(layout);
-    out.println();
-    layout.item(title).forEach(out::println);
-    StyledOutput styled = new StyledOutput(command);
+    out.printSection(layout.item(title));
     for (String line : printer.headline(explanation.headline())) {
-      if (out.equals(command.getOut())) {
-        styled.println(styled.style(line, Style.bold));
-      } else {
-        out.println(line);
-      }
+      out.printStyled(out.style(line, Style.BOLD));
     }
     List<String> lines = new ArrayList<>(printer.body(explanation));
     lines.add("");
@@ -61,6 +53,5 @@ public record FailureReport(
       lines.addAll(CommandLayout.labeled("to visualize:", visualizeCommand, layout));
     }
     lines.forEach(out::println);
-    out.flush();
   }
 }

@@ -1,20 +1,19 @@
 package dev.glomers.output.report;
 
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Console.Style;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.output.terminal.StyledOutput;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
+import dev.glomers.spec.TestCase;
 import dev.glomers.sweep.ResultRow;
 import dev.glomers.sweep.Sweep;
-import dev.glomers.sweep.TestCase;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import picocli.CommandLine;
-import picocli.CommandLine.Help.Ansi.Style;
 
 /**
  * The table of results, with one row for each test. The official limits and this project's own
@@ -63,7 +62,7 @@ public final class ResultTable {
   }
 
   private final Layout layout = Layout.current();
-  private final StyledOutput out;
+  private final Console out;
   private final boolean overview;
   private final boolean showsGoals;
 
@@ -82,8 +81,8 @@ public final class ResultTable {
   private final boolean hasFaultsColumn;
   private boolean isHeaderPrinted;
 
-  private ResultTable(List<ResultRow> rows, boolean showsGoals, CommandLine command) {
-    out = new StyledOutput(command);
+  private ResultTable(List<ResultRow> rows, boolean showsGoals, Console out) {
+    this.out = out;
     this.showsGoals = showsGoals;
     overview = rows.stream().map(row -> row.testCase().part().name()).distinct().count() > 1;
     entries = rows.stream().map(this::toEntry).toList();
@@ -94,12 +93,12 @@ public final class ResultTable {
   }
 
   /**
-   * Prints the rows as a table on the command's stdout.
+   * Prints the rows as a table.
    *
    * @param showsGoals whether the results are those of our own solutions, to which the goals apply
    */
-  public static void print(List<ResultRow> rows, boolean showsGoals, CommandLine command) {
-    ResultTable table = new ResultTable(rows, showsGoals, command);
+  public static void print(List<ResultRow> rows, boolean showsGoals, Console out) {
+    ResultTable table = new ResultTable(rows, showsGoals, out);
     rows.forEach(table::printRow);
   }
 
@@ -107,7 +106,7 @@ public final class ResultTable {
    * Lays out a table for tests that have not run yet, on the assumption that they will pass. The
    * caller then passes each result to {@link #printRow} as soon as it is known.
    */
-  public static ResultTable start(List<TestCase> tests, long seedsPerTest, CommandLine command) {
+  static ResultTable start(List<TestCase> tests, long seedsPerTest, Console out) {
     Map<Figure, Double> zeros = new EnumMap<>(Figure.class);
     Stream.of(Figure.values()).forEach(figure -> zeros.put(figure, 0.0));
     List<ResultRow> expectedRows = new ArrayList<>();
@@ -116,7 +115,7 @@ public final class ResultTable {
       String faults = test.test().nemesis().isEmpty() ? "" : TYPICAL_FAULTS;
       expectedRows.add(new ResultRow(test, verdict, true, new Figures(zeros), faults));
     }
-    return new ResultTable(expectedRows, /* showsGoals= */ false, command);
+    return new ResultTable(expectedRows, /* showsGoals= */ false, out);
   }
 
   private Entry toEntry(ResultRow row) {
@@ -191,11 +190,11 @@ public final class ResultTable {
   }
 
   /** Prints a result, and before the first result also the header. */
-  public void printRow(ResultRow row) {
+  void printRow(ResultRow row) {
     if (!isHeaderPrinted) {
       String header = line("part", padRight("verdict", verdictWidth), Figure::toString);
-      out.println(
-          out.style(hasFaultsColumn ? header + "faults" : header.stripTrailing(), Style.bold));
+      out.printStyled(
+          out.style(hasFaultsColumn ? header + "faults" : header.stripTrailing(), Style.BOLD));
       isHeaderPrinted = true;
     }
     Entry entry = toEntry(row);
@@ -207,28 +206,27 @@ public final class ResultTable {
     if (!faultsBesideRow && !row.faults().isEmpty()) {
       layout.wrap("  faults: ", "  faults: ".length(), row.faults()).forEach(out::println);
     }
-    out.command().getOut().flush();
   }
 
   private void printMeasurements(Entry entry, List<String> faultsCell) {
     String verdict = padRight(entry.row.verdict(), verdictWidth);
     String styledVerdict =
         entry.row.passed()
-            ? out.style(verdict, Style.fg_green)
-            : out.style(verdict, Style.bold, Style.fg_red);
+            ? out.style(verdict, Style.GREEN)
+            : out.style(verdict, Style.BOLD, Style.RED);
     Function<Figure, String> toCell = figure -> entry.measured.getOrDefault(figure, "");
     String line = line(entry.name, styledVerdict, toCell);
     if (Layout.columns(verdict) > verdictWidth) {
       // The table was laid out for shorter verdicts, so the figures need a line of their own.
-      out.println(padRight(entry.name, nameWidth) + GAP + styledVerdict);
+      out.printStyled(padRight(entry.name, nameWidth) + GAP + styledVerdict);
       line = line("", " ".repeat(verdictWidth), toCell);
     }
     line += faultsCell.get(0);
     if (!line.isBlank()) {
-      out.println(line.stripTrailing());
+      out.printStyled(line.stripTrailing());
     }
     for (String rest : faultsCell.subList(1, faultsCell.size())) {
-      out.println(" ".repeat(layout.width() - remainingWidth()) + rest);
+      out.printStyled(" ".repeat(layout.width() - remainingWidth()) + rest);
     }
   }
 
@@ -236,7 +234,7 @@ public final class ResultTable {
     if (bounds.keySet().stream().anyMatch(figureColumns::containsKey)) {
       String line =
           line("  " + label, " ".repeat(verdictWidth), figure -> bounds.getOrDefault(figure, ""));
-      out.println(out.style(line.stripTrailing(), Style.faint));
+      out.printStyled(out.style(line.stripTrailing(), Style.FAINT));
     }
   }
 

@@ -1,113 +1,123 @@
 package dev.glomers.output.report;
 
+import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.simulation.workload.SkippedCheck;
-import dev.glomers.sweep.InvalidSeeds;
+import dev.glomers.spec.TestCase;
+import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.Sweep;
-import java.io.PrintWriter;
+import dev.glomers.sweep.SweepLine;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.stream.Collectors;
-import picocli.CommandLine;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Prints the results of a command's sweeps for people: the table of results, and the notes on each
- * test. A {@link FailureReport} for each test that did not pass follows it.
+ * Collects the sweeps of one command, and prints their results on stdout: a table with notes, or
+ * with {@code --json} one line for each run. The rows of several parts appear one by one, as their
+ * tests finish.
  */
 public final class SweepReport {
+  private final boolean json;
+  private final Console console;
+  private final List<Sweep> sweeps = new ArrayList<>();
 
-  private final Layout layout = Layout.current();
-  private final Collection<Sweep> sweeps;
-  private final CommandLine command;
-  private final PrintWriter out;
+  /** The table that gets a row after each test, or null if the table is printed at the end. */
+  private @Nullable ResultTable overview;
 
-  /** Whether all sweeps test the same part. A report on several parts omits some details. */
-  private final boolean singlePart;
+  /** Creates a report that prints a table on a console. */
+  public SweepReport(Console console) {
+    this(/* json= */ false, console);
+  }
 
-  /** Whether the report names the coverage points that no run has reached. */
-  private final boolean showsCoverage;
+  private SweepReport(boolean json, Console console) {
+    this.json = json;
+    this.console = console;
+  }
+
+  /** Creates a report that prints either JSON lines or a table on stdout. */
+  public static SweepReport onStdout(boolean json) {
+    return new SweepReport(json, json ? Console.stderr() : Console.stdout());
+  }
+
+  /** Returns the console for explanations, which is stderr if JSON lines occupy stdout. */
+  public Console console() {
+    return console;
+  }
+
+  /** Announces the tests that will run, so that a table of several parts can be laid out. */
+  public void expect(List<TestCase> tests, long seedsPerTest) {
+    if (!json && countParts(tests.stream()) > 1) {
+      overview = ResultTable.start(tests, seedsPerTest, console);
+    }
+  }
+
+  /** Reports a run as soon as it has ended. Only a report of JSON lines needs the line. */
+  public void addRun(Supplier<SweepLine> line) {
+    if (json) {
+      System.out.println(line.get().toJson());
+    }
+  }
+
+  /** Adds the sweep of a test that has finished at least one run, and will run no more. */
+  public void add(Sweep sweep) {
+    sweeps.add(sweep);
+    if (overview != null) {
+      overview.printRow(sweep.toRow());
+    }
+  }
+
+  /** Returns the sweeps in the order in which they were added. */
+  public List<Sweep> sweeps() {
+    return List.copyOf(sweeps);
+  }
 
   /**
-   * Creates a report.
+   * Prints the rest of the table, and the notes.
    *
-   * @param showsCoverage whether the sweeps searched for rare states, so that the report should
-   *     name the states that they never reached
+   * @param soughtCoverage whether the sweeps were meant to run until they had reached every
+   *     coverage point
    */
-  public SweepReport(Collection<Sweep> sweeps, boolean showsCoverage, CommandLine command) {
-    this.sweeps = sweeps;
-    this.showsCoverage = showsCoverage;
-    this.command = command;
-    out = command.getOut();
-    singlePart =
-        sweeps.stream().map(sweep -> sweep.testCase().part().name()).distinct().count() == 1;
-  }
-
-  /** Prints the report on the command's stdout. */
-  public void print() {
-    ResultTable.print(sweeps.stream().map(Sweep::toRow).toList(), testsOurSolutions(), command);
-    printNotes();
-  }
-
-  private boolean testsOurSolutions() {
-    return sweeps.stream().noneMatch(Sweep::testsUsersProgram);
-  }
-
-  /** Prints the rest of a report whose table has been printed row by row. */
-  public void printNotes() {
+  public void printSummary(boolean soughtCoverage) {
+    if (json) {
+      return;
+    }
+    if (overview == null) {
+      boolean testsOurSolutions =
+          sweeps.stream().allMatch(sweep -> sweep.testCase().spec().program() == null);
+      ResultTable.print(sweeps.stream().map(Sweep::toRow).toList(), testsOurSolutions, console);
+    }
+    boolean singlePart = countParts(sweeps.stream().map(Sweep::testCase)) == 1;
+    Layout layout = Layout.current().forProse();
     List<String> lines = new ArrayList<>();
     for (Sweep sweep : sweeps) {
-      for (String note : notes(sweep)) {
-        lines.addAll(layout.forProse().item(sweep.testCase().name() + ": " + note));
+      for (String note : SweepNotes.of(sweep, singlePart, soughtCoverage)) {
+        lines.addAll(layout.item(sweep.testCase().name() + ": " + note));
       }
     }
-    if (!lines.isEmpty()) {
-      out.println();
-      lines.forEach(out::println);
-    }
-    out.flush();
+    console.printSection(lines);
   }
 
-  /** Returns the facts that the table has no column for, such as the checks that were skipped. */
-  private List<String> notes(Sweep sweep) {
-    List<String> notes = new ArrayList<>();
-    List<InvalidSeeds.Group> groups = sweep.invalidGroups();
-    if (sweep.invalidCount() > 1) {
-      notes.add(
-          groups.stream().map(InvalidSeeds.Group::describe).collect(Collectors.joining("; ")));
+  private static long countParts(Stream<TestCase> tests) {
+    return tests.map(test -> test.part().name()).distinct().count();
+  }
+
+  /** Returns the sweeps that did not pass, except those that only repeat an earlier failure. */
+  public List<Sweep> sweepsToExplain() {
+    return sweeps.stream()
+        .filter(sweep -> !sweep.passed() && !sweep.repeatsFailureOfEarlier(sweeps))
+        .toList();
+  }
+
+  /**
+   * Returns the verdict on all sweeps. A failed test takes precedence over missing results.
+   *
+   * @param isComplete whether every test that the user asked for has run
+   */
+  public ExitStatus exitStatus(boolean isComplete) {
+    if (!sweeps.stream().allMatch(Sweep::passed)) {
+      return ExitStatus.TEST_FAILED;
     }
-    // The explanation of a sweep without an invalid run already begins with the limits.
-    if (!groups.isEmpty()) {
-      notes.addAll(sweep.exceededLimits(sweep.worstFigures()));
-    }
-    if (!sweep.isOfficial() && groups.isEmpty()) {
-      sweep
-          .worstFigures()
-          .remarkOnUnenforcedLimits(sweep.testCase().part().limit())
-          .ifPresent(notes::add);
-    }
-    if (sweep.failsOnlyOurChecks()) {
-      notes.add("Maelstrom would pass this, but our checks are stricter");
-    } else if (groups.stream().allMatch(group -> group.anomaly().beyondMaelstrom())) {
-      // One reason for which Maelstrom would reject the run is enough.
-      sweep.maelstromObjections().stream().findFirst().ifPresent(notes::add);
-    }
-    if (singlePart && sweep.runCount() == 1 && sweep.invalidCount() == 0) {
-      sweep.firstRun().log().stream()
-          .findFirst()
-          .ifPresent(line -> notes.add("logged at " + line + " (--log-stderr prints all lines)"));
-    }
-    for (SkippedCheck check : sweep.skippedChecks()) {
-      // A reader can act neither on the lack of invariants, nor on checks that a failure cut short.
-      if (check != SkippedCheck.Simple.NO_INVARIANTS && groups.isEmpty()) {
-        notes.add("not checked: " + check.description());
-      }
-    }
-    if (showsCoverage) {
-      for (String point : sweep.unreachedCoveragePoints()) {
-        notes.add("coverage point never reached: " + point);
-      }
-    }
-    return notes;
+    return isComplete ? ExitStatus.OK : ExitStatus.ERROR;
   }
 }

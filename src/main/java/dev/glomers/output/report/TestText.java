@@ -3,10 +3,8 @@ package dev.glomers.output.report;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
-import java.util.List;
-import java.util.stream.Collectors;
 
-/** Formats the size of a test, and the arguments of the command that reproduces a test. */
+/** Puts the size of a test into words. */
 public final class TestText {
   private TestText() {}
 
@@ -23,18 +21,5 @@ public final class TestText {
   /** Returns a count with a noun whose plural ends in "s". */
   public static String count(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
-  }
-
-  /** Returns a node's arguments for the end of a command, after " --", or "" if there are none. */
-  public static String nodeArguments(List<String> arguments) {
-    return arguments.isEmpty()
-        ? ""
-        : arguments.stream().map(TestText::shellQuote).collect(Collectors.joining(" ", " -- ", ""));
-  }
-
-  /** Quotes an argument for a POSIX shell, unless it contains only harmless characters. */
-  public static String shellQuote(String argument) {
-    boolean harmless = argument.matches("[\\w@%+=:,./-]+");
-    return harmless ? argument : "'" + argument.replace("'", "'\\''") + "'";
   }
 }

@@ -1,20 +1,15 @@
 package dev.glomers.output.terminal;
 
 import dev.glomers.support.text.ControlCharacters;
+import dev.glomers.support.text.ShellWords;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 /**
  * Wraps a shell command so that it keeps its meaning when the user pastes it into a POSIX shell.
  * Each line but the last ends with a backslash, and an option stays beside its value if it can.
  */
 public final class CommandLayout {
-  /** Matches one word of a shell command, including the spaces that are quoted or escaped. */
-  private static final Pattern WORD =
-      Pattern.compile("(?:'[^']*+'|\"[^\"]*+\"|\\\\.|[^ ])++", Pattern.DOTALL);
-
   private static final String INDENT = "  ";
   private static final String CONTINUATION = " \\";
 
@@ -59,7 +54,7 @@ public final class CommandLayout {
   private List<String> groupOptionsWithValues(String command) {
     List<String> groups = new ArrayList<>();
     String previous = "";
-    for (String word : WORD.matcher(command).results().map(MatchResult::group).toList()) {
+    for (String word : ShellWords.splitKeepingQuotes(command)) {
       String pair = previous + " " + word;
       if (previous.startsWith("-") && !word.startsWith("-") && fits(indent + pair)) {
         groups.set(groups.size() - 1, pair);

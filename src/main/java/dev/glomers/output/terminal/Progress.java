@@ -7,7 +7,6 @@ import java.util.TimerTask;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Help.Ansi;
 
 /**
  * Shows on stderr that a slow task is advancing, until this object is closed. A terminal gets a
@@ -55,7 +54,7 @@ public final class Progress implements AutoCloseable {
 
   /** Starts the clock of a task, whose name begins each line. */
   public static Progress start(String task) {
-    StatusLine statusLine = Ansi.AUTO.enabled() ? Terminal.statusLine() : null;
+    StatusLine statusLine = Console.usesEscapeSequences() ? Terminal.statusLine() : null;
     Progress progress = new Progress(task, statusLine, System.err::println);
     long startNanos = System.nanoTime();
     TimerTask refresh =

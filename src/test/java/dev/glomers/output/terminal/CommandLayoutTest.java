@@ -3,7 +3,7 @@ package dev.glomers.output.terminal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.output.report.TestText;
+import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -30,7 +30,7 @@ class CommandLayoutTest {
         List.of("--bin", "/long".repeat(20), "it's $HOME  \\ \"x\" ".repeat(6), "", "'".repeat(30));
     String doubleQuoted = "it's a b ".repeat(9);
     String command =
-        arguments.stream().map(TestText::shellQuote).collect(Collectors.joining(" "))
+        arguments.stream().map(ShellWords::quote).collect(Collectors.joining(" "))
             + " \"%s\"".formatted(doubleQuoted);
     StringBuilder script = new StringBuilder();
     StringBuilder expected = new StringBuilder();

@@ -1,0 +1,186 @@
+package dev.glomers.maelstrom;
+
+import dev.glomers.maelstrom.MaelstromLog.Phase;
+import dev.glomers.output.report.ResultTable;
+import dev.glomers.output.terminal.CommandLayout;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Part;
+import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.startup.NodeLauncher;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.text.ShellWords;
+import dev.glomers.sweep.ResultRow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** One execution of {@code glomers maelstrom}, which runs official tests and judges the results. */
+public final class MaelstromSession {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+
+  /** The result of one test on Maelstrom, with its label in the table and its exit status. */
+  private enum Verdict {
+    VALID("valid", ExitStatus.OK),
+    VALID_WITHOUT_PARTITION_EFFECT("valid, partitions had no effect", ExitStatus.OK),
+    OVER_GOAL("over the goal", ExitStatus.TEST_FAILED),
+    OVER_LIMIT("over the limit", ExitStatus.TEST_FAILED),
+    INVALID("invalid", ExitStatus.TEST_FAILED),
+    UNKNOWN("unknown", ExitStatus.ERROR),
+    NO_RESULT("no result", ExitStatus.ERROR);
+
+    private final String label;
+    private final ExitStatus status;
+
+    Verdict(String label, ExitStatus status) {
+      this.label = label;
+      this.status = status;
+    }
+  }
+
+  /**
+   * Everything that the command reports about one test.
+   *
+   * @param faults a description of the partitions and their effects; empty if there were none
+   * @param notes the explanations to print below the table
+   */
+  private record Outcome(
+      TestCase testCase, Verdict verdict, Figures figures, String faults, List<String> notes) {
+    ResultRow toRow() {
+      return new ResultRow(
+          testCase, verdict.label, verdict.status == ExitStatus.OK, figures, faults);
+    }
+  }
+
+  private final Maelstrom maelstrom;
+  private final List<String> extraFlags;
+  private final boolean enforceGoals;
+  private final int maxAttempts;
+
+  /**
+   * Creates a session.
+   *
+   * @param extraFlags the flags for {@code maelstrom test} that override the official test's
+   * @param enforceGoals whether a run fails if it misses this project's own performance goals
+   * @param maxAttempts how often a valid test may run in total until its partitions have an effect
+   */
+  public MaelstromSession(
+      Maelstrom maelstrom, List<String> extraFlags, boolean enforceGoals, int maxAttempts) {
+    this.maelstrom = maelstrom;
+    this.extraFlags = extraFlags;
+    this.enforceGoals = enforceGoals;
+    this.maxAttempts = maxAttempts;
+  }
+
+  /** Runs all official tests of the parts, prints the results, and returns the worst status. */
+  public ExitStatus run(List<Part> parts) throws IOException, InterruptedException {
+    List<Outcome> outcomes = new ArrayList<>();
+    for (Part part : parts) {
+      Path launcher = NodeLauncher.findOrCreate(part);
+      for (TestCase testCase : TestCase.allOf(TestSpec.of(part.name()).build(), part)) {
+        Outcome outcome = runTest(testCase, launcher);
+        outcomes.add(outcome);
+        if (parts.size() > 1) {
+          // The table has to wait, because Maelstrom's command lines would separate its rows.
+          System.err.println("glomers: " + testCase.name() + ": " + outcome.verdict.label);
+        }
+      }
+    }
+    List<ResultRow> rows = outcomes.stream().map(Outcome::toRow).toList();
+    ResultTable.print(rows, /* showsGoals= */ true, Console.stdout());
+    for (Outcome outcome : outcomes) {
+      for (String note : outcome.notes) {
+        System.err.println("glomers: " + outcome.testCase.name() + ": " + note);
+      }
+    }
+    return outcomes.stream()
+        .map(outcome -> outcome.verdict.status)
+        .max(Comparator.comparingInt(ExitStatus::code))
+        .orElse(ExitStatus.OK);
+  }
+
+  /** Runs a test, and repeats it while it is valid only in a run whose partitions had no effect. */
+  private Outcome runTest(TestCase testCase, Path launcher)
+      throws IOException, InterruptedException {
+    List<String> arguments = new ArrayList<>(List.of("--bin", launcher.toString()));
+    arguments.addAll(testCase.test().flags());
+    arguments.addAll(extraFlags);
+    boolean partitioned = arguments.contains("--nemesis");
+    for (int attempt = 1; ; attempt++) {
+      printCommand(arguments);
+      MaelstromRun run = maelstrom.startTest(arguments);
+      awaitWithProgress(run, testCase);
+      Optional<MaelstromResults> results = run.readResults();
+      if (results.isEmpty()) {
+        run.lastLines().forEach(line -> Layout.current().item(line).forEach(System.err::println));
+        return new Outcome(testCase, Verdict.NO_RESULT, Figures.NONE, "", List.of());
+      }
+      boolean inconclusive =
+          partitioned && results.get().valid() && !results.get().partitionsHadEffect();
+      if (!inconclusive || attempt >= maxAttempts) {
+        return evaluate(testCase, results.get(), partitioned);
+      }
+      System.err.println("glomers: the partitions had no effect, so the test runs again");
+    }
+  }
+
+  private static void printCommand(List<String> arguments) {
+    CommandLayout.wrap("", "maelstrom test " + ShellWords.join(arguments), Layout.current())
+        .forEach(System.err::println);
+  }
+
+  /** Waits for Maelstrom to exit, and kills it if the wait ends with an exception. */
+  private static void awaitWithProgress(MaelstromRun run, TestCase testCase)
+      throws IOException, InterruptedException {
+    try (Progress progress = Progress.start(testCase.name())) {
+      Duration workloadTime = Duration.ZERO;
+      while (!run.await(POLL_INTERVAL)) {
+        if (run.phase() == Phase.RUNNING) {
+          workloadTime = workloadTime.plus(POLL_INTERVAL);
+        }
+        progress.show(
+            Progress.Position.of(
+                run.phase().toString(), workloadTime.toSeconds(), testCase.test().timeLimit()));
+      }
+    } finally {
+      run.kill();
+    }
+  }
+
+  private Outcome evaluate(TestCase testCase, MaelstromResults results, boolean partitioned) {
+    Figures figures = results.figures();
+    List<String> overLimit = figures.overLimit(testCase.part().limit());
+    List<String> overGoal = figures.overGoal(testCase.part().goal());
+    Verdict verdict;
+    if (results.unknown()) {
+      verdict = Verdict.UNKNOWN;
+    } else if (!results.valid()) {
+      verdict = Verdict.INVALID;
+    } else if (!overLimit.isEmpty()) {
+      verdict = Verdict.OVER_LIMIT;
+    } else if (enforceGoals && !overGoal.isEmpty()) {
+      verdict = Verdict.OVER_GOAL;
+    } else if (partitioned && !results.partitionsHadEffect()) {
+      verdict = Verdict.VALID_WITHOUT_PARTITION_EFFECT;
+    } else {
+      verdict = Verdict.VALID;
+    }
+
+    List<String> notes = new ArrayList<>(results.failedCheckers());
+    notes.addAll(overLimit);
+    notes.addAll(overGoal);
+    if (!results.valid()) {
+      notes.add("see " + results.store());
+    }
+    String faults = partitioned ? new FaultEffects().add(results.faultEffects()).describe() : "";
+    return new Outcome(testCase, verdict, figures, faults, notes);
+  }
+}

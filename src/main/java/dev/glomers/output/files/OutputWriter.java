@@ -1,0 +1,210 @@
+package dev.glomers.output.files;
+
+import dev.glomers.guest.process.ProcessPlatform;
+import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.output.page.Recording;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.store.JepsenHistory;
+import dev.glomers.output.store.RunWriter;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.network.JsonLinesTrace;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.spec.TestCase;
+import dev.glomers.sweep.Sweep;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the report, trace and history files that the {@link OutputFiles} name. An I/O error is
+ * printed and remembered but not thrown, so that the command can still print its verdict. A run of
+ * real processes is also added to a {@link RunArchive}.
+ */
+public final class OutputWriter {
+  /**
+   * The size of the messages in a report that the user has not asked for, in characters. Every run
+   * pays for that report with time and disk space.
+   */
+  private static final long MAX_STORED_REPORT_LENGTH = 16_000_000;
+
+  private final OutputFiles files;
+  private final RunArchive archive;
+  private boolean failed;
+
+  /** For each sweep that has failed, the action that replaces its diagram wherever it is shown. */
+  private final Map<Sweep, BiConsumer<SequenceDiagram, Boolean>> diagramUpdaters = new HashMap<>();
+
+  public OutputWriter(OutputFiles files) {
+    this(files, new RunArchive(Optional.empty()));
+  }
+
+  public OutputWriter(OutputFiles files, RunArchive archive) {
+    this.files = files;
+    this.archive = archive;
+  }
+
+  /** Returns whether any requested file could not be written. */
+  public boolean hasFailed() {
+    return failed;
+  }
+
+  /** Creates an empty recording, in which the run of a seed can be kept for the visualizer. */
+  public static Recording newRecording(TestCase testCase, long seed) {
+    return new Recording(testCase.part(), testCase.test(), seed, testCase.replayCommand(seed));
+  }
+
+  /**
+   * Runs a test once, and writes the requested files for that run.
+   *
+   * @param suffix the text to insert into each file name, before the extension
+   * @param test runs the test, and sends its events to the given trace
+   */
+  public Run runAndWrite(Sweep sweep, long seed, String suffix, Function<Trace, Run> test) {
+    Recording recording = newRecording(sweep.testCase(), seed);
+    Trace reportTrace = files.report() == null ? Trace.NONE : recording.trace();
+    Run run = runAndWriteTrace(suffix, reportTrace, test);
+    if (files.report() != null) {
+      writeReport(suffix, recording.finish(run, sweep.isOfficial()).toHtmlReport());
+      updateIfFailed(sweep, run, recording, () -> writeReport(suffix, recording.toHtmlReport()));
+    }
+    writeHistory(suffix, run);
+    return run;
+  }
+
+  /**
+   * Does the same as {@link #runAndWrite} for a run of real processes, and also stores the run.
+   *
+   * @param platform the platform that the test runs on, which has not started any node yet
+   */
+  public Run runAndStore(
+      Sweep sweep, long seed, String suffix, ProcessPlatform platform, Function<Trace, Run> test) {
+    Optional<RunWriter> storing = archive.begin(sweep.testCase().test());
+    if (storing.isEmpty()) {
+      return runAndWrite(sweep, seed, suffix, test);
+    }
+    try (RunWriter stored = storing.get()) {
+      platform.filterStderr(stored::logStderr);
+      Recording recording = newRecording(sweep.testCase(), seed);
+      if (files.report() == null) {
+        recording.limitMessagesTo(MAX_STORED_REPORT_LENGTH);
+      }
+      Run run = runAndWriteTrace(suffix, Trace.all(recording.trace(), stored.trace()), test);
+      String report = recording.finish(run, sweep.isOfficial()).toHtmlReport();
+      writeReport(suffix, report);
+      writeHistory(suffix, run);
+      archive.finish(stored, run, report);
+      recording.diagram().ifPresent(stored::writeDiagram);
+      updateIfFailed(
+          sweep,
+          run,
+          recording,
+          () -> {
+            String updated = recording.toHtmlReport();
+            writeReport(suffix, updated);
+            stored.replaceReport(updated);
+            recording.diagram().ifPresent(stored::writeDiagram);
+          });
+      return run;
+    }
+  }
+
+  /**
+   * If a run has failed, makes {@link #replaceExplanation} update a recording of that run.
+   *
+   * @param rewriteFiles writes the files that were made from the recording again
+   */
+  public void updateIfFailed(Sweep sweep, Run run, Recording recording, Runnable rewriteFiles) {
+    if (!sweep.passes(run)) {
+      diagramUpdaters.merge(
+          sweep,
+          (diagram, isOfAnotherRun) -> {
+            recording.explain(diagram, isOfAnotherRun);
+            rewriteFiles.run();
+          },
+          BiConsumer::andThen);
+    }
+  }
+
+  /**
+   * Gives the reports of a sweep's failed run the explanation that the terminal shows. A report is
+   * first written as soon as its run ends, so that it survives a Ctrl-C during shrinking.
+   */
+  public void replaceExplanation(Sweep sweep, FailureReport report) {
+    SequenceDiagram diagram = new SequenceDiagram(report.title(), report.explanation());
+
+    Optional.ofNullable(diagramUpdaters.remove(sweep))
+        .ifPresent(updater -> updater.accept(diagram, report.isOfAnotherRun()));
+  }
+
+  /** Streams the trace file during the run, because it can be too large to keep in memory. */
+  private Run runAndWriteTrace(String suffix, Trace listener, Function<Trace, Run> test) {
+    try (OutputFile file = new OutputFile(files.trace(), suffix)) {
+      return test.apply(
+          file.writer()
+              .map(out -> Trace.all(listener, new JsonLinesTrace(out::println)))
+              .orElse(listener));
+    }
+  }
+
+  private void writeReport(String suffix, String html) {
+    try (OutputFile file = new OutputFile(files.report(), suffix)) {
+      file.writer().ifPresent(out -> out.print(html));
+    }
+  }
+
+  private void writeHistory(String suffix, Run run) {
+    try (OutputFile file = new OutputFile(files.history(), suffix)) {
+      file.writer().ifPresent(out -> JepsenHistory.write(run.history().orElseThrow(), out));
+    }
+  }
+
+  /** An output file that the user may not have requested, and that reports its own I/O errors. */
+  private final class OutputFile implements AutoCloseable {
+    private @Nullable Path path;
+    private @Nullable PrintWriter writer;
+
+    OutputFile(@Nullable Path requested, String suffix) {
+      if (requested == null) {
+        return;
+      }
+      String name = requested.getFileName().toString();
+      int dot = name.lastIndexOf('.');
+      int stemLength = dot < 0 ? name.length() : dot;
+      path =
+          requested.resolveSibling(
+              name.substring(0, stemLength) + suffix + name.substring(stemLength));
+      try {
+        writer = new PrintWriter(Files.newBufferedWriter(path));
+      } catch (IOException e) {
+        reportFailure(e.toString());
+      }
+    }
+
+    /** Returns the writer, or empty if the file was not requested or could not be opened. */
+    Optional<PrintWriter> writer() {
+      return Optional.ofNullable(writer);
+    }
+
+    @Override
+    public void close() {
+      if (writer != null) {
+        writer.close();
+        if (writer.checkError()) {
+          reportFailure("an I/O error left the file incomplete");
+        }
+      }
+    }
+
+    private void reportFailure(String reason) {
+      System.err.println("glomers: cannot write " + path + ": " + reason);
+      failed = true;
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.glomers.output.report;
+
+import dev.glomers.simulation.workload.SkippedCheck;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.sweep.InvalidSeeds;
+import dev.glomers.sweep.Sweep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The facts about a sweep that the table has no column for, such as the skipped checks. */
+final class SweepNotes {
+  private SweepNotes() {}
+
+  /**
+   * Returns the notes, each as one phrase.
+   *
+   * @param singlePart whether the command tests only one part, which leaves room for details
+   * @param soughtCoverage whether the sweep was meant to reach every coverage point
+   */
+  static List<String> of(Sweep sweep, boolean singlePart, boolean soughtCoverage) {
+    List<String> notes = sweep.invalidCount() > 0 ? ofInvalid(sweep) : ofValid(sweep, singlePart);
+    if (soughtCoverage || sweep.testCase().spec().has(TestSpec.Mode.SWARM)) {
+      for (String point : sweep.unreachedCoveragePoints()) {
+        notes.add("coverage point never reached: " + point);
+      }
+    }
+    return notes;
+  }
+
+  private static List<String> ofInvalid(Sweep sweep) {
+    List<String> notes = new ArrayList<>();
+    List<InvalidSeeds.Group> groups = sweep.invalidGroups();
+    if (sweep.invalidCount() > 1) {
+      notes.add(
+          groups.stream().map(InvalidSeeds.Group::describe).collect(Collectors.joining("; ")));
+    }
+    // The explanation is about an anomaly, so it does not mention the limits.
+    notes.addAll(sweep.exceededLimits(sweep.worstFigures()));
+    if (sweep.failsOnlyOurChecks()) {
+      notes.add("Maelstrom would pass this, but our checks are stricter");
+    } else if (groups.stream().allMatch(group -> group.anomaly().beyondMaelstrom())) {
+      addMaelstromsObjection(sweep, notes);
+    }
+    return notes;
+  }
+
+  private static List<String> ofValid(Sweep sweep, boolean singlePart) {
+    List<String> notes = new ArrayList<>();
+    if (!sweep.isOfficial()) {
+      sweep
+          .worstFigures()
+          .remarkOnUnenforcedLimits(sweep.testCase().part().limit())
+          .ifPresent(notes::add);
+    }
+    addMaelstromsObjection(sweep, notes);
+    if (singlePart && sweep.runCount() == 1) {
+      sweep.firstRun().log().stream()
+          .findFirst()
+          .ifPresent(line -> notes.add("logged at " + line + " (--log-stderr prints all lines)"));
+    }
+    for (SkippedCheck check : sweep.skippedChecks()) {
+      // A reader cannot act on the lack of invariants.
+      if (check != SkippedCheck.Simple.NO_INVARIANTS) {
+        notes.add("not checked: " + check.description());
+      }
+    }
+    return notes;
+  }
+
+  /** One reason for which Maelstrom would reject a run is enough. */
+  private static void addMaelstromsObjection(Sweep sweep, List<String> notes) {
+    sweep.maelstromObjections().stream().findFirst().ifPresent(notes::add);
+  }
+}

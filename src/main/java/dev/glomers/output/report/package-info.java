@@ -1,0 +1,10 @@
+/**
+ * Prints the results of tests for people.
+ *
+ * <p>Begin with {@link dev.glomers.output.report.SweepReport}, through which {@code simulate},
+ * {@code test} and {@code merge} all report. It prints a {@link
+ * dev.glomers.output.report.ResultTable} and the {@link dev.glomers.output.report.SweepNotes} below
+ * it. A {@link dev.glomers.output.report.FailureReport} follows for each test that did not pass,
+ * and {@link dev.glomers.output.report.ExplanationPrinter} lays out the explanation in it.
+ */
+package dev.glomers.output.report;

@@ -1,0 +1,11 @@
+package dev.glomers.session;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.network.Trace;
+import java.io.IOException;
+
+/** Runs tests against one node implementation. Implementations must be thread-safe. */
+public interface TestRunner {
+  Run run(OfficialTest test, long seed, Trace trace) throws IOException;
+}

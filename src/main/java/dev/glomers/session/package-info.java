@@ -1,0 +1,18 @@
+/**
+ * Carries out the commands. A <em>session</em> takes a {@link dev.glomers.spec.TestSpec}, runs it,
+ * explains its failures, and prints the results. Sessions know nothing of picocli, so one command
+ * can compose several of them. Each has a subpackage:
+ *
+ * <ul>
+ *   <li>{@code simulate} runs tests in the simulator; begin reading there;
+ *   <li>{@code process} runs tests as real processes;
+ *   <li>{@code watch} serves simulated runs to the visualizer;
+ *   <li>{@code merge} combines the results that other sessions have printed as JSON.
+ * </ul>
+ *
+ * <p>This package holds what simulated and real runs share. {@link
+ * dev.glomers.session.WorkloadDetector} finds out which workloads a user's program implements, by
+ * running short tests in a {@link dev.glomers.session.TestPool}. {@link
+ * dev.glomers.session.RunProgress} estimates how far a run has come.
+ */
+package dev.glomers.session;

@@ -1,0 +1,252 @@
+package dev.glomers.session.process;
+
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.SourceFiles;
+import dev.glomers.explanation.Transcript;
+import dev.glomers.guest.go.GoExecutable;
+import dev.glomers.guest.process.ProcessPlatform;
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.output.files.OutputFiles;
+import dev.glomers.output.files.OutputWriter;
+import dev.glomers.output.files.RunArchive;
+import dev.glomers.output.page.LiveRun;
+import dev.glomers.output.page.Recording;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.report.SweepReport;
+import dev.glomers.output.store.ResultStore;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.part.Part;
+import dev.glomers.session.RunProgress;
+import dev.glomers.session.WorkloadDetector;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.sweep.Sweep;
+import dev.glomers.sweep.SweepLine;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of {@code glomers test}. It selects the tests, runs them on real processes one run
+ * at a time, reports the results, and explains each failure.
+ */
+public final class ProcessSession {
+  private static final long RANDOM_SEED_BOUND = 1_000_000;
+
+  /**
+   * The options that do not change what a seed runs, and so are not part of the {@link TestSpec}.
+   *
+   * @param runsPerTest how many consecutive seeds each test runs, unless a run fails
+   * @param store where to keep every run, or empty to keep none
+   * @param json whether to print a line of JSON for each run instead of a table
+   * @param shrinkBudget roughly how long to search for a smaller test that fails in the same way
+   */
+  public record Settings(
+      int runsPerTest,
+      OutputFiles files,
+      Optional<ResultStore> store,
+      boolean json,
+      Observers observers,
+      Duration shrinkBudget) {}
+
+  private final TestSpec spec;
+  private final Settings settings;
+  private final SweepReport report;
+  private final RunArchive archive;
+  private final OutputWriter writer;
+
+  /** The user's program, or null if each part is tested with our own solution. */
+  private final @Nullable Executable usersExecutable;
+
+  /** The failed run of each sweep that did not pass. */
+  private final Map<Sweep, ShrinkableFailure> failures = new LinkedHashMap<>();
+
+  private ProcessSession(TestSpec spec, Settings settings) throws IOException {
+    this.spec = spec;
+    this.settings = settings;
+    report = SweepReport.onStdout(settings.json());
+    archive = new RunArchive(settings.store());
+    writer = new OutputWriter(settings.files(), archive);
+    UserProgram program = spec.program();
+    usersExecutable = program == null ? null : Executable.findOrBuild(program);
+  }
+
+  /** Builds the user's program if it is a Go package, tests it, and prints the results. */
+  public static ExitStatus run(TestSpec spec, Settings settings)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Part> challenge = PartSelector.selectChallenge(spec);
+    boolean isChallenge = !challenge.isEmpty();
+    // A mistyped part should not wait for the build.
+    List<Part> parts = isChallenge ? challenge : PartSelector.select(spec);
+    return new ProcessSession(spec, settings).run(parts, isChallenge);
+  }
+
+  /** Runs the tests in order. The tests of a challenge stop at the first failure. */
+  private ExitStatus run(List<Part> parts, boolean isChallenge)
+      throws IOException, InterruptedException, ExecutionException {
+    List<TestCase> testCases = planTests(parts);
+    report.expect(testCases, settings.runsPerTest());
+    for (TestCase testCase : testCases) {
+      Sweep sweep = runTest(testCase, testCase.fileSuffix(isChallenge || selectsAllParts()));
+      report.add(sweep);
+      if (isChallenge && !sweep.passed()) {
+        break;
+      }
+    }
+
+    report.printSummary(/* soughtCoverage= */ false);
+    explainFailures();
+    if (isChallenge && !settings.json()) {
+      ChallengeGuide.printProgress(parts, report.sweeps(), report.console());
+    }
+    suggestGoOption();
+    archive.printLocation();
+    boolean hadError =
+        writer.hasFailed() || failures.values().stream().anyMatch(ShrinkableFailure::neverStarted);
+    return hadError ? ExitStatus.ERROR : report.exitStatus(/* isComplete= */ true);
+  }
+
+  private boolean selectsAllParts() {
+    return spec.part().equals(PartSelector.ALL);
+  }
+
+  private List<TestCase> planTests(List<Part> selected)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Part> parts = selected;
+    UserProgram program = spec.program();
+    if (selectsAllParts() && program != null && usersExecutable != null) {
+      parts = WorkloadDetector.selectAndAnnounce(program.path().toString(), usersExecutable, parts);
+    }
+    return parts.stream().flatMap(part -> TestCase.allOf(spec, part).stream()).toList();
+  }
+
+  /**
+   * Runs a test with consecutive seeds, until a run fails or enough runs have passed.
+   *
+   * @param fileSuffix the text to add to the names of the output files
+   */
+  private Sweep runTest(TestCase testCase, String fileSuffix) throws IOException {
+    Executable executable =
+        usersExecutable == null ? Executable.ofSolution(testCase.part()) : usersExecutable;
+    SizeLimits.requireFeasible(testCase.test());
+    long firstSeed =
+        spec.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(RANDOM_SEED_BOUND));
+    Sweep sweep = new Sweep(testCase);
+    while (sweep.runCount() < settings.runsPerTest() && sweep.passed()) {
+      Transcript transcript = new Transcript();
+      Run run = runSeed(sweep, executable, firstSeed + sweep.runCount(), transcript, fileSuffix);
+      sweep.add(run.withoutHistory());
+      sweep.recordPeerTraffic(transcript);
+      Explainer.explain(run, transcript, sweep.limits())
+          .map(explanation -> ShrinkableFailure.of(testCase, executable, run, explanation))
+          .ifPresent(failure -> failures.put(sweep, failure));
+      report.addRun(() -> SweepLine.of(sweep, run));
+    }
+    return sweep;
+  }
+
+  private Run runSeed(
+      Sweep sweep, Executable executable, long seed, Transcript transcript, String fileSuffix)
+      throws IOException {
+    TestCase testCase = sweep.testCase();
+    Observers observers = settings.observers();
+    RunProgress progress = new RunProgress(testCase.test(), System::nanoTime);
+    try (ProcessPlatform platform = executable.newPlatform(observers.logStderr());
+        Progress display = Progress.start(testCase.name())) {
+      display.follow(progress::describe);
+      Simulation simulation = Simulation.of(testCase.test(), platform);
+      Trace listeners = Trace.all(progress, observers.messageLog(), transcript);
+      return writer.runAndStore(
+          sweep,
+          seed,
+          fileSuffix,
+          platform,
+          files -> execute(sweep, simulation, seed, Trace.all(listeners, files)));
+    }
+  }
+
+  /** Carries out a run, and shows it in the visualizer if the user is watching. */
+  private Run execute(Sweep sweep, Simulation simulation, long seed, Trace trace) {
+    LiveRun liveRun = settings.observers().liveRun();
+    if (liveRun == null) {
+      boolean endsEarly = !spec.has(TestSpec.Mode.RUN_TO_END);
+      return (endsEarly ? simulation.endingEarly(kind -> true) : simulation).run(seed, trace);
+    }
+    Recording recording = OutputWriter.newRecording(sweep.testCase(), seed);
+    liveRun.switchTo(recording);
+    Run run =
+        simulation
+            .directed(liveRun::setInterventionHandler)
+            .run(seed, Trace.all(trace, recording.trace()));
+    recording.finish(run, sweep.isOfficial());
+    writer.updateIfFailed(sweep, run, recording, /* rewriteFiles= */ () -> {});
+    return run;
+  }
+
+  /**
+   * Prints one explanation for each failed test. Shrinking real processes is slow, so only one test
+   * is shrunk that way.
+   */
+  private void explainFailures() throws IOException, InterruptedException, ExecutionException {
+    Duration budget = settings.shrinkBudget();
+    boolean mayShrink = !budget.isZero() && !spec.isShrunk();
+    for (Sweep sweep : report.sweepsToExplain()) {
+      ShrinkableFailure failure = Objects.requireNonNull(failures.get(sweep));
+      Optional<FailureReport> shrunk =
+          reproduceInSimulator(failure, budget.dividedBy(failures.size()));
+      if (shrunk.isEmpty() && mayShrink && failure.isWorthShrinking()) {
+        shrunk = failure.shrink(budget);
+        mayShrink = false;
+      }
+      Explanation whole = failure.explanation().withSourceText(SourceFiles::read);
+      FailureReport explained = shrunk.orElse(FailureReport.of(sweep, whole));
+      explained.print(report.console());
+      writer.replaceExplanation(sweep, explained);
+    }
+  }
+
+  /** With {@code --go}, looks for an anomaly in the simulator, and says why if that fails. */
+  private Optional<FailureReport> reproduceInSimulator(ShrinkableFailure failure, Duration budget)
+      throws IOException {
+    UserProgram program = spec.program();
+    if (program == null || !program.isGoPackage() || budget.isZero() || failure.run().valid()) {
+      return Optional.empty();
+    }
+    Console console = report.console();
+    return SimulatorSearch.reproduce(
+        program,
+        failure,
+        budget,
+        why -> console.printParagraph("The native run is explained below, because " + why + "."));
+  }
+
+  /** If a Go executable has failed, names the option that would have explained it better. */
+  private void suggestGoOption() throws IOException {
+    UserProgram program = spec.program();
+    if (program == null || program.isGoPackage() || usersExecutable == null) {
+      return;
+    }
+    if (report.sweeps().stream().anyMatch(sweep -> sweep.invalidCount() > 0)
+        && GoExecutable.isGoExecutable(usersExecutable.file())) {
+      report
+          .console()
+          .printParagraph(
+              "With --go <package> instead of --bin, each message shows its source line.");
+    }
+  }
+}

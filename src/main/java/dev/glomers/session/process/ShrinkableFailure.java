@@ -1,0 +1,84 @@
+package dev.glomers.session.process;
+
+import dev.glomers.explanation.Explanation;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.report.TestText;
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.session.TestRunner;
+import dev.glomers.session.process.ProcessShrinker.Reproduction;
+import dev.glomers.simulation.Run;
+import dev.glomers.spec.ReplayCommand;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+
+/**
+ * A failed run of a user's program, with the means to look for a smaller test that fails too.
+ *
+ * @param run the failed run, with its history and its plan
+ * @param explanation the anomaly and the facts that a smaller test must reproduce
+ */
+record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explanation explanation) {
+
+  /**
+   * Keeps a failed run of an executable. The shrinker compares explanations, so its runs end as
+   * this run did. They go on past other kinds of anomalies, which may appear before the kind that
+   * the shrinker looks for.
+   */
+  static ShrinkableFailure of(
+      TestCase testCase, Executable executable, Run run, Explanation explanation) {
+    TestRunner program =
+        run.endedEarlyAt().isPresent()
+            ? executable.endingEarlyOn(explanation.headline().kind())
+            : executable;
+    return new ShrinkableFailure(testCase, program, run, explanation);
+  }
+
+  /** Returns whether the run was invalid without a single operation, because no node started. */
+  boolean neverStarted() {
+    return run.operations() == 0 && !run.valid();
+  }
+
+  /**
+   * Returns whether a smaller test could make the explanation clearer. A crash or a violation of
+   * the protocol is clear at once, and the limits apply only to the whole test.
+   */
+  boolean isWorthShrinking() {
+    return !run.valid() && !explanation.headline().isCause();
+  }
+
+  /** Searches for a smaller test that fails in the same way, and returns the report on it. */
+  Optional<FailureReport> shrink(Duration budget) throws InterruptedException, ExecutionException {
+    List<Reproduction> reproductions;
+    try (Progress progress = Progress.start(testCase.name())) {
+      progress.show(
+          "shrinking for about %d s (--shrink 0s skips this)".formatted(budget.toSeconds()));
+      reproductions =
+          ProcessShrinker.shrink(program, testCase.test(), run.seed(), explanation, budget);
+    }
+    if (reproductions.isEmpty()) {
+      return Optional.empty();
+    }
+    Reproduction shrunk = reproductions.get(0);
+    String title =
+        "%s, %s; fails %d of %d runs"
+            .formatted(
+                testCase.name(),
+                TestText.describeShrunk(shrunk.test(), shrunk.run()),
+                reproductions.size(),
+                ProcessShrinker.CONFIRMATION_RUNS);
+    TestSpec spec =
+        testCase
+            .spec()
+            .but()
+            .optionsOf(shrunk.test(), testCase.part().tests())
+            .seed(shrunk.run().seed())
+            .build();
+    String command = ReplayCommand.format(spec, "--shrink", "0s");
+    return Optional.of(
+        new FailureReport(title, /* isOfAnotherRun= */ true, shrunk.explanation(), command, ""));
+  }
+}

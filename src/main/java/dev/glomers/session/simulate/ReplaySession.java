@@ -1,0 +1,72 @@
+package dev.glomers.session.simulate;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.SavedFailure;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.ExitStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.ToIntFunction;
+
+/**
+ * One execution of {@code glomers simulate --replay}. It runs the saved test in a {@link
+ * SimulateSession}, and then tells the user how the result relates to the saved failure.
+ */
+public final class ReplaySession {
+  private ReplaySession() {}
+
+  /**
+   * Replays a failure and prints the results.
+   *
+   * @param file the file from which the failure was read
+   * @param spec the {@linkplain SavedFailure#toSpec saved test}, with the user's changes
+   */
+  public static ExitStatus run(
+      Path file, SavedFailure saved, TestSpec spec, SimulateSession.Settings settings)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Part> parts = PartSelector.select(spec);
+    UserProgram program = spec.program();
+    if (program == null) {
+      SimulateSession session = new SimulateSession(spec, settings, new SimulatedNodes.Solutions());
+      try {
+        return StuckNodeGuard.run(() -> session.run(parts));
+      } finally {
+        warnAboutVersion(saved, session);
+      }
+    }
+    try (UserModule module = new UserModule(program)) {
+      // A sweep tries other seeds instead of other timings.
+      boolean isSweep = settings.plan().isSweep();
+      Optional<ModuleReplay> inexact =
+          ModuleReplay.ifInexact(saved, module).filter(unused -> !isSweep);
+      ToIntFunction<OfficialTest> variation =
+          test -> inexact.map(replay -> replay.findFailingVariation(test)).orElse(0);
+      // Only a replay finds the timing with which a changed module still fails, so the suggested
+      // command has to name the file.
+      TestSpec replayed = isSweep ? spec : spec.but().savedIn(file).build();
+      SimulateSession session =
+          new SimulateSession(replayed, settings, new SimulatedNodes.OwnModule(module, variation));
+      ExitStatus status = session.run(parts);
+      if (status != ExitStatus.ERROR) {
+        inexact
+            .filter(ModuleReplay::hasModuleChanged)
+            .map(replay -> replay.conclusion(session.lastAnomalies()))
+            .ifPresent(session.console()::printParagraph);
+      }
+      warnAboutVersion(saved, session);
+      return status;
+    }
+  }
+
+  private static void warnAboutVersion(SavedFailure saved, SimulateSession session) {
+    saved
+        .versionWarning(session.lastAnomalies())
+        .ifPresent(warning -> System.err.println("glomers: " + warning));
+  }
+}

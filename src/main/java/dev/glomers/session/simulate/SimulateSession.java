@@ -1,0 +1,271 @@
+package dev.glomers.session.simulate;
+
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.output.files.OutputFiles;
+import dev.glomers.output.files.OutputWriter;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.report.SweepReport;
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.search.Swarm;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.TestCase;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.TestSpec.Mode;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.ExitStatus;
+import dev.glomers.sweep.SeedRange;
+import dev.glomers.sweep.Sweep;
+import dev.glomers.sweep.SweepLine;
+import dev.glomers.sweep.SweepPlan;
+import io.smallrye.config.ConfigValidationException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One execution of {@code glomers simulate}. It plans the tests, runs them one after another,
+ * reports the results, and shrinks and explains the failures.
+ */
+public final class SimulateSession {
+  /** The number of seeds for which the table leaves room if a sweep has no fixed number. */
+  private static final long MAX_EXPECTED_SEEDS = 99_999;
+
+  /**
+   * The options that do not change what a seed runs, and so are not part of the {@link TestSpec}.
+   *
+   * @param json whether to print a line of JSON for each run instead of a table
+   * @param logStderr whether to print the nodes' log of one seed
+   * @param shrinkBudget the time for shrinking all failures together
+   * @param saveFile the file for the first shrunk failure, or null for a temporary file
+   */
+  public record Settings(
+      SweepPlan plan,
+      OutputFiles files,
+      boolean json,
+      boolean logStderr,
+      Duration shrinkBudget,
+      @Nullable Path saveFile) {}
+
+  private final TestSpec spec;
+  private final Settings settings;
+  private final SimulatedNodes nodes;
+  private final SweepReport report;
+  private final OutputWriter writer;
+  private final StopCondition stopCondition;
+
+  private final List<TestCase> plannedTests = new ArrayList<>();
+
+  /** The tests that have finished at least one run, in the order in which they ran. */
+  private final List<SimulatedTest> finishedTests = new ArrayList<>();
+
+  /** The number of parts and tests that could not run because their configuration is invalid. */
+  private int misconfiguredCount;
+
+  private List<Anomaly> lastAnomalies = List.of();
+
+  /** The reason why a run has ended without a verdict, which stops the command. */
+  private @Nullable CannotSimulateException missingVerdict;
+
+  SimulateSession(TestSpec spec, Settings settings, SimulatedNodes nodes) {
+    this.spec = spec;
+    this.settings = settings;
+    this.nodes = nodes;
+    report = SweepReport.onStdout(settings.json());
+    writer = new OutputWriter(settings.files());
+    stopCondition = new StopCondition(settings.plan().budget(), settings.plan().maxFailedRuns());
+  }
+
+  /**
+   * Builds the user's program if the test names one, simulates the test, and prints the results.
+   */
+  public static ExitStatus run(TestSpec spec, Settings settings)
+      throws IOException, InterruptedException, ExecutionException {
+    List<Part> parts = PartSelector.select(spec); // A mistyped part should not wait for the build.
+    UserProgram program = spec.program();
+    if (program == null) {
+      SimulateSession session = new SimulateSession(spec, settings, new SimulatedNodes.Solutions());
+      return StuckNodeGuard.run(() -> session.run(parts));
+    }
+    try (UserModule module = new UserModule(program)) {
+      SimulateSession session =
+          new SimulateSession(spec, settings, new SimulatedNodes.OwnModule(module, test -> 0));
+      boolean selectsAll = spec.part().equals(PartSelector.ALL);
+      return session.run(selectsAll ? module.selectImplemented(parts) : parts);
+    }
+  }
+
+  /** Runs the tests of some parts. May be called only once. */
+  ExitStatus run(List<Part> parts) throws IOException {
+    long startNanos = System.nanoTime();
+    SeedRange seeds = settings.plan().seedsFrom(spec.seed().orElse(1));
+    planTests(parts);
+    int testCount = plannedTests.size() + misconfiguredCount;
+    report.expect(plannedTests, settings.plan().isUnbounded() ? MAX_EXPECTED_SEEDS : seeds.count());
+
+    runTests(seeds, testCount);
+
+    report.printSummary(settings.plan().untilCovered());
+    explainFailures();
+    if (parts.size() > 1 && !settings.json()) {
+      printTotal(testCount, Duration.ofNanos(System.nanoTime() - startNanos));
+    }
+    if (missingVerdict != null) {
+      throw missingVerdict;
+    }
+    boolean isComplete = misconfiguredCount == 0 && !stopCondition.wasInterrupted();
+    return writer.hasFailed() ? ExitStatus.ERROR : report.exitStatus(isComplete);
+  }
+
+  /** Returns the anomalies of the run that finished last; empty if no run has finished. */
+  List<Anomaly> lastAnomalies() {
+    return lastAnomalies;
+  }
+
+  /** Returns the console on which this session explains its failures. */
+  Console console() {
+    return report.console();
+  }
+
+  private void planTests(List<Part> parts) {
+    for (Part part : parts) {
+      skipIfMisconfigured(part, () -> plannedTests.addAll(TestCase.allOf(spec, part)));
+    }
+    // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
+    if (!spec.has(Mode.SWARM)) {
+      plannedTests.forEach(nodes::requireFeasible);
+    }
+  }
+
+  /** Runs a step. A configuration error is printed and counted, so that other parts still run. */
+  private void skipIfMisconfigured(Part part, Runnable step) {
+    try {
+      step.run();
+    } catch (NoSuchElementException | ConfigValidationException e) {
+      String message = ErrorReport.userMessage(e).orElseThrow(() -> e);
+      System.err.println("glomers: " + part + " cannot run: " + message);
+      misconfiguredCount++;
+    }
+  }
+
+  private void runTests(SeedRange seeds, int testCount) {
+    SweepRunner runner =
+        new SweepRunner(
+            settings.plan(), seeds, stopCondition, !settings.json(), this::onRunFinished);
+    List<TestCase> remaining = new ArrayList<>(plannedTests);
+    while (!remaining.isEmpty() && stopCondition.commandStopReason().isEmpty()) {
+      stopCondition.startTest(remaining.size());
+      TestCase testCase = remaining.remove(0);
+      String number = " (%d of %d)".formatted(testCount - remaining.size(), testCount);
+      try (Progress progress = Progress.start(testCase.name() + (testCount > 1 ? number : ""))) {
+        skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, progress));
+      }
+    }
+    if (!remaining.isEmpty()) {
+      System.err.printf(
+          "glomers: %s, so these tests did not run: %s%n",
+          stopCondition.commandStopReason().orElseThrow().description(),
+          remaining.stream().map(TestCase::name).collect(Collectors.joining("; ")));
+    }
+  }
+
+  private void runTest(TestCase testCase, SweepRunner runner, Progress progress) {
+    SimulatedTest test = new SimulatedTest(new Sweep(testCase), simulationOfSeed(testCase));
+    SizeLimits.warning(testCase.part(), testCase.test())
+        .ifPresent(warning -> System.err.println("glomers: " + warning));
+    try {
+      runner.run(test, progress);
+    } catch (CannotSimulateException e) {
+      missingVerdict = e; // The results of the earlier seeds are still worth a report.
+      stopCondition.stopCommand(StopCondition.Reason.NO_VERDICT);
+    }
+    if (test.sweep().runCount() == 0) {
+      return;
+    }
+    if (!settings.json()) {
+      test.explainFaultsWithoutEffect();
+    }
+    finishedTests.add(test);
+    report.add(test.sweep());
+    progress.show("repeating a run for its log or files");
+    if (settings.logStderr()) {
+      test.log().forEach(System.err::println);
+    }
+    if (!settings.files().equals(OutputFiles.NONE)) {
+      test.writeFiles(writer, testCase.fileSuffix(spec.part().equals(PartSelector.ALL)));
+    }
+  }
+
+  private LongFunction<Simulation> simulationOfSeed(TestCase testCase) {
+    Simulation plain = nodes.simulation(testCase);
+    // Only a sweep tracks coverage points; a single run cannot be expected to reach them all.
+    Simulation simulation = settings.plan().isSweep() ? plain.marking() : plain;
+    if (!spec.has(Mode.SWARM)) {
+      return seed -> simulation;
+    }
+    List<String> faults =
+        spec.options().containsKey(TestOption.NEMESIS)
+            ? testCase.test().nemesis()
+            : nodes.toleratedFaults(testCase.part());
+    return new Swarm(simulation, faults)::of;
+  }
+
+  private void onRunFinished(Sweep sweep, Run run) {
+    lastAnomalies = run.anomalies();
+    report.addRun(() -> SweepLine.of(sweep, run, settings.plan(), plannedTests, nodes.toSaved()));
+    if (settings.json() && System.out.checkError()) {
+      stopCondition.stopCommand(StopCondition.Reason.STDOUT_CLOSED);
+    }
+  }
+
+  /**
+   * Prints one explanation for each test that did not pass. The tests share the time for shrinking,
+   * and only the first is saved in the file that the user has named.
+   */
+  private void explainFailures() throws IOException {
+    long deadlineNanos = System.nanoTime() + settings.shrinkBudget().toNanos();
+    BooleanSupplier mayShrink = () -> !spec.isShrunk() && System.nanoTime() - deadlineNanos < 0;
+    Path saveFile = settings.saveFile();
+    List<Sweep> failed = report.sweepsToExplain();
+    for (SimulatedTest test : finishedTests) {
+      Sweep sweep = test.sweep();
+      if (!failed.contains(sweep)) {
+        continue;
+      }
+      FailureReport failure =
+          stopCondition.wasInterrupted()
+              ? FailureReport.of(sweep, sweep.explainWithoutMessages())
+              : test.shrinkAndExplain(mayShrink, saveFile, nodes.toSaved());
+      if (failure.isOfAnotherRun()) {
+        saveFile = null;
+      }
+      failure.print(report.console());
+      writer.replaceExplanation(sweep, failure);
+    }
+  }
+
+  private void printTotal(int testCount, Duration elapsed) {
+    long inconclusiveCount = report.sweeps().stream().filter(Sweep::isInconclusive).count();
+    long validCount = report.sweeps().stream().filter(Sweep::passed).count() - inconclusiveCount;
+    String inconclusive = inconclusiveCount == 0 ? "" : ", " + inconclusiveCount + " inconclusive";
+    console()
+        .printParagraph(
+            "%d of %d valid%s, in %.0f s"
+                .formatted(validCount, testCount, inconclusive, elapsed.toMillis() / 1e3));
+  }
+}

@@ -1,0 +1,79 @@
+package dev.glomers.session.simulate;
+
+import dev.glomers.limits.SizeLimits;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.spec.SavedModule;
+import dev.glomers.spec.TestCase;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+
+/**
+ * The nodes that {@code glomers simulate} tests: each part's Java solution, or the user's module.
+ */
+sealed interface SimulatedNodes {
+  /** Throws if a test is too large for these nodes. */
+  void requireFeasible(TestCase testCase);
+
+  Simulation simulation(TestCase testCase);
+
+  /** Returns the faults from which swarm testing draws unless the user names the faults. */
+  List<String> toleratedFaults(Part part);
+
+  /** Returns the module that a saved failure has to record, or empty for a Java solution. */
+  Optional<SavedModule> toSaved();
+
+  /** The challenges that the configuration of each part selects. */
+  record Solutions() implements SimulatedNodes {
+    @Override
+    public void requireFeasible(TestCase testCase) {
+      SizeLimits.requireFeasible(testCase.part(), testCase.test());
+    }
+
+    @Override
+    public Simulation simulation(TestCase testCase) {
+      return Simulation.of(testCase.part(), testCase.test());
+    }
+
+    @Override
+    public List<String> toleratedFaults(Part part) {
+      return part.toleratedFaults();
+    }
+
+    @Override
+    public Optional<SavedModule> toSaved() {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The user's WebAssembly module.
+   *
+   * @param variationOf chooses the timing of the nodes for a test
+   */
+  record OwnModule(UserModule module, ToIntFunction<OfficialTest> variationOf)
+      implements SimulatedNodes {
+    @Override
+    public void requireFeasible(TestCase testCase) {
+      SizeLimits.requireFeasible(testCase.test());
+    }
+
+    @Override
+    public Simulation simulation(TestCase testCase) {
+      return module.simulation(testCase.test(), variationOf.applyAsInt(testCase.test()));
+    }
+
+    /** A correct solution need not tolerate more than the faults of the official tests. */
+    @Override
+    public List<String> toleratedFaults(Part part) {
+      return part.tests().stream().flatMap(test -> test.nemesis().stream()).distinct().toList();
+    }
+
+    @Override
+    public Optional<SavedModule> toSaved() {
+      return Optional.of(module.toSaved());
+    }
+  }
+}

@@ -1,0 +1,200 @@
+package dev.glomers.session.simulate;
+
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
+import dev.glomers.explanation.SourceFiles;
+import dev.glomers.explanation.Transcript;
+import dev.glomers.output.files.OutputWriter;
+import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.report.TestText;
+import dev.glomers.output.terminal.Progress;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.FaultEffects;
+import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.search.DeterminismCheck;
+import dev.glomers.simulation.search.Shrinker;
+import dev.glomers.simulation.world.CannotSimulateException;
+import dev.glomers.spec.ReplayCommand;
+import dev.glomers.spec.SavedFailure;
+import dev.glomers.spec.SavedModule;
+import dev.glomers.spec.TestSpec.Mode;
+import dev.glomers.sweep.Sweep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One test of {@code glomers simulate}, with the means to run any of its seeds.
+ *
+ * <p>During a sweep, runs keep neither their messages nor their history, which would slow down
+ * every seed. Simulations are deterministic, so the methods that explain, shrink or write a run
+ * simply run the sweep's {@linkplain Sweep#representativeSeed representative seed} again.
+ *
+ * @param sweep the results of the seeds that have run so far
+ * @param simulationOfSeed maps a seed to its simulation. Only swarm testing varies the simulation.
+ */
+public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSeed) {
+  /** The last seed that is tried in search of a run whose faults have an effect. */
+  private static final int MAX_SEED_TO_TRY = 20;
+
+  /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
+  public Run run(long seed) {
+    return runAndCheck(seed, simulation -> simulation.runWithoutHistory(seed));
+  }
+
+  /** Does the same as {@link #run(long)}, and reports the run's events to a trace. */
+  Run run(long seed, Trace trace) {
+    return runAndCheck(seed, simulation -> simulation.run(seed, trace).withoutHistory());
+  }
+
+  private Run runAndCheck(long seed, Function<Simulation, Run> runSeed) {
+    Simulation simulation = simulationOfSeed.apply(seed);
+    Run run;
+    try {
+      run = runSeed.apply(simulation);
+    } catch (CannotSimulateException e) {
+      throw new CannotSimulateException(
+          "%s, seed %d: %s".formatted(sweep.testCase().name(), seed, e.getMessage()));
+    }
+    if (!sweep.testCase().spec().has(Mode.CHECK_DETERMINISM)) {
+      return run;
+    }
+    return DeterminismCheck.findDivergence(simulation, seed)
+        .map(divergence -> run.with(CommonAnomalies.INDETERMINATE.toAnomaly(divergence)))
+        .orElse(run);
+  }
+
+  /**
+   * Tries the seeds from 1 upward, and returns the first run that does not pass or whose faults had
+   * an effect. Returns the run of seed 1 if no such run is found.
+   */
+  Run runUntilFaultsHaveEffect(Trace trace) {
+    Run first = run(1, trace);
+    boolean onlyPartitions =
+        sweep.testCase().test().nemesis().equals(List.of(Fault.PARTITION.id()));
+    if (onlyPartitions && first.serverMessages() == 0) {
+      return first; // The nodes never communicate, so no seed's partitions could drop a message.
+    }
+    Run run = first;
+    while (sweep.passes(run) && new FaultEffects().add(run.effects()).provesNothing()) {
+      if (run.seed() == MAX_SEED_TO_TRY) {
+        return first;
+      }
+      run = run(run.seed() + 1, trace);
+    }
+    if (run.seed() > 1) {
+      System.err.printf(
+          "glomers: %s: seed %d was used, because the faults of earlier seeds had no effect%n",
+          sweep.testCase().name(), run.seed());
+    }
+    return run;
+  }
+
+  /**
+   * Reruns the representative seed, and writes the requested files with a suffix in their names.
+   */
+  void writeFiles(OutputWriter writer, String suffix) {
+    long seed = sweep.representativeSeed();
+    Simulation simulation = simulationOfSeed.apply(seed);
+    writer.runAndWrite(sweep, seed, suffix, trace -> simulation.run(seed, trace));
+  }
+
+  /** Reruns the representative seed, and returns all lines that the nodes logged, in order. */
+  List<String> log() {
+    List<String> lines = new ArrayList<>();
+    Trace collector =
+        new Trace() {
+          @Override
+          public void logged(long timeNanos, String node, String line) {
+            lines.add("%.3f s: %s".formatted(timeNanos / 1e9, line));
+          }
+        };
+    long seed = sweep.representativeSeed();
+    simulationOfSeed.apply(seed).run(seed, collector);
+    return lines;
+  }
+
+  /** If no fault had an effect, reruns a seed to learn whether the nodes need each other at all. */
+  void explainFaultsWithoutEffect() {
+    if (sweep.passed() && sweep.faultsHadNoEffect()) {
+      long seed = sweep.representativeSeed();
+      Transcript transcript = new Transcript();
+      simulationOfSeed.apply(seed).run(seed, transcript);
+      sweep.recordPeerTraffic(transcript);
+    }
+  }
+
+  /**
+   * Explains the representative seed of a sweep that did not pass. If that seed can be shrunk, this
+   * method explains the small run, and saves it for {@code --replay}.
+   *
+   * @param mayShrink says whether there is still time for shrinking
+   * @param saveFile the file to write, or null for a new temporary file
+   * @param module the module that the nodes run, if any
+   */
+  public FailureReport shrinkAndExplain(
+      BooleanSupplier mayShrink, @Nullable Path saveFile, Optional<SavedModule> module)
+      throws IOException {
+    Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
+    Optional<Shrinker.Failure> result =
+        isWorthShrinking(saveFile != null) && mayShrink.getAsBoolean()
+            ? shrink(simulation, mayShrink)
+            : Optional.empty();
+    if (result.isEmpty()) {
+      return FailureReport.of(sweep, explain(simulation));
+    }
+    Shrinker.Failure shrunk = result.get();
+    Path file = save(SavedFailure.of(sweep.testCase(), shrunk, module), saveFile);
+    return new FailureReport(
+        sweep.describeSeed() + ", " + TestText.describeShrunk(shrunk.test(), shrunk.run()),
+        /* isOfAnotherRun= */ true,
+        explain(simulation.testing(shrunk.test())),
+        ReplayCommand.formatSavedFailure("simulate", file),
+        ReplayCommand.formatSavedFailure("watch", file));
+  }
+
+  /** A blocked node's anomaly already names the line, and each further run may wait for seconds. */
+  private boolean isWorthShrinking(boolean userWantsFile) {
+    return sweep
+        .gravestAnomaly()
+        .filter(anomaly -> userWantsFile || !anomaly.kind().equals(CommonAnomalies.BLOCKED.name()))
+        .isPresent();
+  }
+
+  private Optional<Shrinker.Failure> shrink(Simulation simulation, BooleanSupplier shouldContinue) {
+    long seed = sweep.representativeSeed();
+    try (Progress progress = Progress.start(sweep.testCase().name())) {
+      progress.show("shrinking seed " + seed + " (--shrink 0s skips this)");
+      return Shrinker.shrink(simulation, seed, shouldContinue);
+    }
+  }
+
+  private Explanation explain(Simulation simulation) {
+    long seed = sweep.representativeSeed();
+    try (Progress progress = Progress.start(sweep.testCase().name())) {
+      progress.show("explaining seed " + seed);
+      // A seed that failed only the determinism check passes when it runs alone.
+      return Explainer.explain(simulation, seed, sweep.limits())
+          .orElseGet(sweep::explainWithoutMessages)
+          .withSourceText(SourceFiles::read);
+    }
+  }
+
+  private static Path save(SavedFailure failure, @Nullable Path saveFile) throws IOException {
+    Path file =
+        saveFile == null
+            ? Files.createTempFile("glomers-" + failure.part() + "-", ".json")
+            : saveFile;
+    return Files.writeString(file, failure.toJson() + "\n");
+  }
+}

@@ -1,0 +1,86 @@
+package dev.glomers.session.watch;
+
+import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.SourceFiles;
+import dev.glomers.output.diagram.SequenceDiagram;
+import dev.glomers.output.page.EventSink;
+import dev.glomers.output.page.SimulatedRun;
+import dev.glomers.output.report.TestText;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.search.Shrinker;
+import dev.glomers.spec.TestSpec;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A run that {@code glomers watch} streams to one browser. If the run fails, the stream ends with
+ * the explanation that {@code glomers simulate} prints: that of the shrunk run, with source lines.
+ * The simulator inside the browser cannot do this, because it has no threads, stacks or files.
+ */
+final class ServedRun {
+  /** Equals the default of {@code --shrink}, so that both commands arrive at the same small run. */
+  private static final Duration SHRINK_BUDGET = Duration.ofSeconds(60);
+
+  private final SimulatedRun simulated;
+  private final EventSink sink;
+
+  ServedRun(SimulatedRun simulated, EventSink sink) {
+    this.simulated = simulated;
+    this.sink = sink;
+  }
+
+  /** Streams the run and its explanation. Shrinking stops as soon as the browser disconnects. */
+  void stream() {
+    // Each further run of a blocked node may wait for seconds, and its anomaly names the line.
+    simulated
+        .streamTo(sink)
+        .filter(
+            failed -> failed.valid() || !CommonAnomalies.BLOCKED.matches(failed.gravestAnomaly()))
+        .ifPresent(this::explain);
+  }
+
+  private void explain(Run failed) {
+    sink.announceDiagram();
+    Optional<Shrinker.Failure> shrunk =
+        isConnected() && mayShrink(failed) ? shrink() : Optional.empty();
+    if (!isConnected()) {
+      return;
+    }
+    Simulation whole = simulated.simulation();
+    Simulation explained = shrunk.map(small -> whole.testing(small.test())).orElse(whole);
+    String title =
+        simulated.title()
+            + shrunk
+                .map(small -> ", " + TestText.describeShrunk(small.test(), small.run()))
+                .orElse("");
+    Explainer.explain(explained, simulated.seed(), simulated.limits())
+        .map(
+            explanation ->
+                new SequenceDiagram(title, explanation.withSourceText(SourceFiles::read)))
+        .ifPresent(diagram -> sink.sendDiagram(diagram, shrunk.isPresent()));
+  }
+
+  /**
+   * A test with {@code --faults} is itself the result of shrinking, and the shrinker cannot remove
+   * or adapt the user's interventions.
+   */
+  private boolean mayShrink(Run run) {
+    TestSpec spec = simulated.spec();
+    return !run.valid() && !spec.isShrunk() && spec.interventions().isEmpty();
+  }
+
+  private Optional<Shrinker.Failure> shrink() {
+    long deadlineNanos = System.nanoTime() + SHRINK_BUDGET.toNanos();
+    return Shrinker.shrink(
+        simulated.simulation(),
+        simulated.seed(),
+        () -> System.nanoTime() - deadlineNanos < 0 && isConnected());
+  }
+
+  /** The shrinker asks from several threads, and a sink is not thread-safe. */
+  private synchronized boolean isConnected() {
+    return sink.keepAlive();
+  }
+}

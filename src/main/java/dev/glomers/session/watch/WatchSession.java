@@ -1,0 +1,87 @@
+package dev.glomers.session.watch;
+
+import dev.glomers.output.page.ListenAddress;
+import dev.glomers.output.page.ModuleView;
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
+import dev.glomers.output.page.VisualizerHtml;
+import dev.glomers.output.page.VisualizerServer;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Parts;
+import dev.glomers.session.simulate.ModuleReplay;
+import dev.glomers.session.simulate.UserModule;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.SavedFailure;
+import dev.glomers.spec.UserProgram;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One execution of {@code glomers watch}: a web server that simulates runs for the visualizer. */
+public final class WatchSession {
+  private WatchSession() {}
+
+  /**
+   * Builds the user's program if there is one, starts the server, and prints the URL of a run.
+   *
+   * @param address the run that the URL shows; this method adds the module and the properties
+   * @param saved the failure from which the address was made, if any
+   * @param waitForExit returns when the server should stop
+   */
+  public static void run(
+      RunAddress address,
+      @Nullable UserProgram program,
+      @Nullable SavedFailure saved,
+      ListenAddress listenAddress,
+      Runnable waitForExit)
+      throws IOException {
+    try (UserModule module = program == null ? null : new UserModule(program)) {
+      ModuleView view = module == null ? null : module.toView();
+      if (module != null) {
+        selectModule(address, module, saved);
+      }
+      // Build the run now, so that an invalid option is reported in the terminal, not the browser.
+      SimulatedRun run = toRun(address, view);
+      // Copy overridden properties into the URL, so that it shows the same run in any environment.
+      run.part().overridden().forEach(address::setProperty);
+      try (VisualizerServer server = serve(listenAddress, view)) {
+        System.out.println(server.url() + "#" + address);
+        waitForExit.run();
+      }
+    }
+  }
+
+  /** Makes an address ask for a module, with the timing that reproduces a saved failure. */
+  private static void selectModule(
+      RunAddress address, UserModule module, @Nullable SavedFailure saved) {
+    if (!address.acceptsModule(module.sha256())) {
+      System.err.println("glomers: the module has changed since this URL was made");
+    }
+    address.setModule(module.sha256());
+    Optional<ModuleReplay> inexact =
+        saved == null ? Optional.empty() : ModuleReplay.ifInexact(saved, module);
+    if (inexact.isPresent()) {
+      OfficialTest test = toRun(address, module.toView()).simulation().test();
+      address.setVariation(inexact.get().findFailingVariation(test));
+    }
+  }
+
+  /**
+   * Starts a server that simulates whichever run the visualizer requests.
+   *
+   * @param module the only module that an address can ask for, or null if there is none
+   */
+  public static VisualizerServer serve(ListenAddress listenAddress, @Nullable ModuleView module) {
+    // The command's own --solution is in the URL that it prints. It must not apply to other links.
+    return listenAddress.listen(
+        VisualizerHtml.forServer(Parts.find().matching(PartSelector.ALL)),
+        address -> {
+          SimulatedRun run = toRun(address.withTunedAsDefault(), module);
+          return sink -> new ServedRun(run, sink).stream();
+        });
+  }
+
+  private static SimulatedRun toRun(RunAddress address, @Nullable ModuleView module) {
+    return SimulatedRun.of(address, PartSelector::lookUpOne, module);
+  }
+}

@@ -1,0 +1,122 @@
+package dev.glomers.spec;
+
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.part.Solution;
+import dev.glomers.simulation.Wiring;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Spelling;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** Finds the parts that a name selects, and suggests a correction for a name that selects none. */
+public final class PartSelector {
+  /** The name that selects every part. */
+  public static final String ALL = "all";
+
+  private PartSelector() {}
+
+  /**
+   * Returns the parts that a test selects, with the test's properties. With the textbook solution,
+   * {@code all} means the parts that have a textbook solution.
+   *
+   * @throws UserError if the part or the selected solution does not exist
+   */
+  public static List<Part> select(TestSpec spec) {
+    if (spec.isWorkload()) {
+      return List.of(configure(Parts.find().ofWorkload(spec.part()), spec));
+    }
+    List<Part> parts = lookUp(spec.part()).stream().map(part -> configure(part, spec)).toList();
+    if (spec.part().equals(ALL) && !parts.stream().allMatch(Part::lacksSelectedSolution)) {
+      parts = parts.stream().filter(part -> !part.lacksSelectedSolution()).toList();
+    }
+    parts.forEach(PartSelector::requireSolution);
+    return parts;
+  }
+
+  /**
+   * Returns the parts of the challenge that a test names, such as 3a to 3e for {@code 3}. Returns
+   * an empty list if the name is not a number, or if it names a single part, as {@code 4} does.
+   */
+  public static List<Part> selectChallenge(TestSpec spec) {
+    Parts parts = Parts.find();
+    String number = spec.part();
+    if (spec.isWorkload() || !number.matches("\\d+") || parts.resolveName(number).isPresent()) {
+      return List.of();
+    }
+    return parts.names().stream()
+        .filter(name -> name.matches(number + "[a-z]-.*"))
+        .flatMap(name -> select(spec.but().part(name).build()).stream())
+        .toList();
+  }
+
+  /**
+   * Applies a test's properties. Those from this command's own {@code -D} options are in force
+   * already, with the priority and the source that error messages should name.
+   */
+  private static Part configure(Part part, TestSpec spec) {
+    Map<String, String> properties = new HashMap<>(spec.properties());
+    properties.entrySet().removeAll(CommandLineProperties.get().entrySet());
+    return properties.isEmpty() ? part : part.with(properties);
+  }
+
+  /** Returns the one part with this name or number, without checking its solution. */
+  public static Part lookUpOne(String name) {
+    List<Part> parts = lookUp(name);
+    UserError.throwUnless(parts.size() == 1, "only one part can be shown at a time");
+    return parts.get(0);
+  }
+
+  private static List<Part> lookUp(String name) {
+    Parts parts = Parts.find();
+    List<Part> selected = parts.matching(name);
+    if (!selected.isEmpty()) {
+      return selected;
+    }
+    List<String> suggestions = suggestions(name, parts.names());
+    throw new UserError(
+        suggestions.isEmpty()
+            ? parts.describeUnknown(name)
+            : "unknown part: %s; did you mean %s?"
+                .formatted(name, String.join(" or ", suggestions)));
+  }
+
+  /** Returns the names that begin or end with the given name, or else the most similar name. */
+  private static List<String> suggestions(String given, List<String> names) {
+    String lowerCase = given.toLowerCase(Locale.ROOT);
+    List<String> partialMatches =
+        names.stream()
+            .filter(name -> name.startsWith(lowerCase) || name.endsWith("-" + lowerCase))
+            .toList();
+    return partialMatches.isEmpty()
+        ? Spelling.closestMatch(given, names).stream().toList()
+        : partialMatches;
+  }
+
+  /** Throws a {@link UserError} if the solution that is selected for a part does not exist. */
+  public static void requireSolution(Part part) {
+    Solution solution = part.solution();
+    UserError.throwUnless(
+        !part.lacksSelectedSolution(),
+        "--solution: %s has no textbook solution, because it does not set %s"
+            .formatted(part.name(), Solution.TEXTBOOK_PROPERTY));
+    if (solution.equals(Solution.TUNED) || solution.equals(Solution.TEXTBOOK)) {
+      return;
+    }
+    String given = solution.name();
+    List<String> names = new ArrayList<>(List.of(Solution.TUNED.name(), Solution.TEXTBOOK.name()));
+    names.addAll(Wiring.challengeNames());
+    if (!names.contains(given)) {
+      String advice =
+          Spelling.closestMatch(given, names)
+              .or(() -> names.stream().filter(name -> name.endsWith("-" + given)).findFirst())
+              .map(name -> "did you mean " + name + "?")
+              .orElse("the solutions are " + String.join(" ", names));
+      throw new UserError("--solution: unknown solution: %s; %s".formatted(given, advice));
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package dev.glomers.spec;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.simulation.network.LatencyDistribution;
+import dev.glomers.simulation.search.Shrinker;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.BuildVersion;
+import dev.glomers.support.text.TextFiles;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.io.IOException;
+import java.io.Reader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON file that describes a failed run, so that {@code --replay} can reproduce the run. The
+ * field names are a published format.
+ *
+ * @param options the options of {@code glomers simulate} that define the test, with their values.
+ *     An option without a value maps to an empty string.
+ * @param properties the configuration properties that were overridden from outside, for example by
+ *     environment variables
+ * @param anomaly the description of the anomaly that the run was shrunk for, which begins with the
+ *     anomaly's kind
+ * @param version the version of the program that saved the failure
+ * @param format the version of the file format. Only a failure with a module needs format 3, so
+ *     earlier versions can still read all other failures.
+ * @param module the WebAssembly module that the nodes ran, or null if they ran a Java solution
+ */
+@RegisterForReflection
+public record SavedFailure(
+    String part,
+    long seed,
+    Map<String, String> options,
+    Map<String, String> properties,
+    String anomaly,
+    String version,
+    int format,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+        @Nullable SavedModule module) {
+  private static final int FORMAT = 2;
+  private static final int FORMAT_WITH_MODULE = 3;
+
+  /** Migrates a file of format 1, which used other names for the latency distributions. */
+  public SavedFailure {
+    if (format < FORMAT) {
+      options = new LinkedHashMap<>(options);
+      options.computeIfPresent(
+          "--latency-dist", (name, kind) -> LatencyDistribution.nameFromVersion1(kind));
+      format = FORMAT;
+    }
+  }
+
+  /**
+   * Describes the shrunk run of a test.
+   *
+   * @param module the module that the nodes ran, if any
+   */
+  public static SavedFailure of(
+      TestCase testCase, Shrinker.Failure failure, Optional<SavedModule> module) {
+    // A challenge can also read a property that it does not declare, through Config.
+    Map<String, String> properties = new TreeMap<>(testCase.spec().properties());
+    properties
+        .keySet()
+        .removeIf(name -> name.startsWith("quarkus.") || name.startsWith("glomers."));
+    properties.putAll(testCase.part().overridden());
+    return new SavedFailure(
+        testCase.part().name(),
+        failure.run().seed(),
+        failure.test().options(),
+        properties,
+        failure.anomaly().toString(),
+        BuildVersion.text(),
+        module.isPresent() ? FORMAT_WITH_MODULE : FORMAT,
+        module.orElse(null));
+  }
+
+  /** Reads a saved failure. Any text after the JSON object, such as a user's notes, is ignored. */
+  public static SavedFailure read(Path file) {
+    try (Reader text = TextFiles.open(file)) {
+      JsonNode json = StoredJson.MAPPER.readTree(text);
+      return StoredJson.toRecord(
+          json, SavedFailure.class, FORMAT_WITH_MODULE, List.of("part", "seed", "options"));
+    } catch (UserError e) {
+      throw new UserError("--replay: " + file + ": " + e.getMessage());
+    } catch (JsonProcessingException e) {
+      throw new UserError("--replay: " + file + ": " + StoredJson.describe(e));
+    } catch (IOException e) {
+      throw new UserError("--replay: cannot read " + e.getMessage());
+    }
+  }
+
+  /** Returns whether the running version of Glomers saved this failure. */
+  @JsonIgnore
+  public boolean isFromThisVersion() {
+    return version.equals(BuildVersion.text());
+  }
+
+  /**
+   * Returns a warning if another version saved this failure and the replay did not reproduce it.
+   * The same seed may produce a different run in another version.
+   *
+   * @param found the anomalies that the replay found
+   */
+  public Optional<String> versionWarning(List<Anomaly> found) {
+    if (isFromThisVersion() || recursIn(found)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("version %s saved this failure; in version %s its seed may produce a different run."
+                + " The saved anomaly was: %s")
+            .formatted(version.isEmpty() ? "unknown" : version, BuildVersion.text(), anomaly));
+  }
+
+  /**
+   * Returns whether some anomaly has the saved kind, which is the first word of the saved text. The
+   * rest of that text is for people, and other versions may word it differently.
+   */
+  public boolean recursIn(List<Anomaly> found) {
+    String savedKind = anomaly.split("[ :]", 2)[0];
+    return found.stream().anyMatch(each -> each.kind().equals(savedKind));
+  }
+
+  /**
+   * Returns the test that reproduces this failure.
+   *
+   * @param replacement the user's program to test instead of the saved nodes, or null. It gets the
+   *     saved module's arguments unless it has arguments of its own.
+   * @throws UserError if an option is unknown, or if the saved module is needed but is missing
+   */
+  public TestSpec toSpec(@Nullable UserProgram replacement) {
+    List<String> arguments = new ArrayList<>(List.of(part));
+    options.forEach(
+        (name, value) -> arguments.addAll(value.isEmpty() ? List.of(name) : List.of(name, value)));
+    return ReplayCommand.parseArguments(arguments)
+        .program(programToReplay(replacement))
+        .properties(properties)
+        .seed(seed)
+        .build();
+  }
+
+  private @Nullable UserProgram programToReplay(@Nullable UserProgram replacement) {
+    if (module == null || (replacement != null && !replacement.arguments().isEmpty())) {
+      return replacement;
+    }
+    return replacement == null
+        ? module.toProgram()
+        : new UserProgram(replacement.path(), replacement.isGoPackage(), module.arguments());
+  }
+
+  /** Returns the content of the file, as indented JSON. */
+  public String toJson() {
+    return StoredJson.MAPPER.valueToTree(this).toPrettyString();
+  }
+}

@@ -1,0 +1,39 @@
+package dev.glomers.spec;
+
+import dev.glomers.support.error.UserError;
+import io.quarkus.runtime.annotations.RegisterForReflection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * The WebAssembly module that the nodes of a {@link SavedFailure} ran. The field names are a
+ * published format.
+ *
+ * @param path the absolute path of the module, or of the Go package from which it was built
+ * @param go whether the path was given to {@code --go}, rather than to {@code --bin}
+ * @param arguments the module's command-line arguments
+ * @param sha256 the hash of the module, in hexadecimal
+ */
+@RegisterForReflection
+public record SavedModule(String path, boolean go, List<String> arguments, String sha256) {
+  /** Describes a program whose module has this hash. */
+  public static SavedModule of(UserProgram program, String sha256) {
+    String path = program.path().toAbsolutePath().normalize().toString();
+    return new SavedModule(path, program.isGoPackage(), program.arguments(), sha256);
+  }
+
+  /**
+   * Returns the program from which this module was read or built.
+   *
+   * @throws UserError if the program does not exist on this machine
+   */
+  UserProgram toProgram() {
+    UserProgram program = new UserProgram(Path.of(path), go, arguments);
+    UserError.throwUnless(
+        !path.isEmpty() && Files.exists(program.path()),
+        "--replay: the failure was found with %s, which does not exist here; name the node with %s"
+            .formatted(path, program.option()));
+    return program;
+  }
+}

@@ -1,0 +1,269 @@
+package dev.glomers.spec;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Solution;
+import dev.glomers.part.TestOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test as one value: everything that is needed to run the test again. Command lines, saved
+ * failures, sweep lines and the visualizer's addresses are all read into this record and written
+ * from it.
+ *
+ * <pre>{@code
+ * TestSpec spec = TestSpec.of("3d").option(TestOption.NEMESIS, "kill").seed(7).build();
+ * TestSpec again = spec.but().seed(8).build();
+ * }</pre>
+ *
+ * @param part the name or number of a part. A session also accepts the names that select several
+ *     parts, such as {@code all}.
+ * @param isWorkload whether {@code part} instead names a workload, which is tested with Maelstrom's
+ *     default options
+ * @param program the user's own node, or null to test one of this project's solutions
+ * @param options the options that override the part's official test, in their textual form. They
+ *     include the plan of a shrunk run, as {@code faults} and {@code operations}. A flag that is
+ *     switched on maps to the empty string.
+ * @param properties the configuration properties that override the part's files. They include the
+ *     choice of a {@link Solution}.
+ * @param seed the seed, or the first seed of a sweep; empty to let the session choose
+ * @param interventions the faults and requests that the user has injected in the visualizer, such
+ *     as {@code 2.5 kill n1}
+ * @param savedIn the saved failure that a command has to name in order to repeat this test, or null
+ *     if the options and the seed suffice
+ */
+public record TestSpec(
+    Runner runner,
+    String part,
+    boolean isWorkload,
+    @Nullable UserProgram program,
+    Map<TestOption<?>, String> options,
+    Map<String, String> properties,
+    Set<Mode> modes,
+    OptionalLong seed,
+    List<String> interventions,
+    @Nullable Path savedIn) {
+
+  /** Where the nodes run. */
+  public enum Runner {
+    /** In the deterministic simulator, on a virtual clock. */
+    SIMULATOR("simulate"),
+
+    /** As real processes, on the real clock. */
+    PROCESSES("test");
+
+    final String command;
+
+    Runner(String command) {
+      this.command = command;
+    }
+  }
+
+  /** A switch that changes what a seed runs or how its run is judged, but is no test option. */
+  public enum Mode {
+    /** Each seed also picks the size of the test and a subset of the faults. */
+    SWARM("--swarm"),
+
+    /** Each seed runs twice more, and fails if the runs differ. */
+    CHECK_DETERMINISM("--reconcile"),
+
+    /** A run of real processes continues even after it is certain to fail. */
+    RUN_TO_END("--run-to-end");
+
+    final String option;
+
+    Mode(String option) {
+      this.option = option;
+    }
+  }
+
+  /** Returns a builder that starts with the unchanged official test of a part, in the simulator. */
+  public static Builder of(String part) {
+    return new Builder(part);
+  }
+
+  /** Returns a builder that starts with the default test of a workload. */
+  public static Builder ofWorkload(String workload) {
+    Builder builder = new Builder(workload);
+    builder.isWorkload = true;
+    return builder;
+  }
+
+  /** Returns a builder that starts with this test, for making a modified copy. */
+  public Builder but() {
+    return new Builder(this);
+  }
+
+  public boolean has(Mode mode) {
+    return modes.contains(mode);
+  }
+
+  /** Returns whether the official test is unchanged, so that the part's limits apply. */
+  public boolean isOfficial() {
+    return options.isEmpty() && !has(Mode.SWARM) && interventions.isEmpty();
+  }
+
+  /** Returns whether this test lists its faults and operations, as the result of shrinking does. */
+  public boolean isShrunk() {
+    return options.containsKey(TestOption.FAULTS);
+  }
+
+  /**
+   * Returns a copy of a part's official test with this test's options applied.
+   *
+   * @throws IllegalArgumentException if an option has an invalid value; the message names it
+   */
+  public OfficialTest applyTo(OfficialTest official) {
+    OfficialTest.Builder test = official.but();
+    options.forEach((option, text) -> test.read(option, text));
+    return test.build();
+  }
+
+  /** Builds a {@link TestSpec}. */
+  public static final class Builder {
+    private Runner runner = Runner.SIMULATOR;
+    private String part;
+    private boolean isWorkload;
+    private @Nullable UserProgram program;
+    private final Map<TestOption<?>, String> options = new LinkedHashMap<>();
+    private final Map<String, String> properties = new TreeMap<>();
+    private final Set<Mode> modes = new TreeSet<>();
+    private OptionalLong seed = OptionalLong.empty();
+    private final List<String> interventions = new ArrayList<>();
+    private @Nullable Path savedIn;
+
+    private Builder(String part) {
+      this.part = part;
+    }
+
+    private Builder(TestSpec original) {
+      runner = original.runner;
+      part = original.part;
+      isWorkload = original.isWorkload;
+      program = original.program;
+      options.putAll(original.options);
+      properties.putAll(original.properties);
+      modes.addAll(original.modes);
+      seed = original.seed;
+      interventions.addAll(original.interventions);
+      savedIn = original.savedIn;
+    }
+
+    public Builder runner(Runner value) {
+      runner = value;
+      return this;
+    }
+
+    public Builder part(String name) {
+      part = name;
+      isWorkload = false;
+      return this;
+    }
+
+    public Builder program(@Nullable UserProgram value) {
+      program = value;
+      return this;
+    }
+
+    /**
+     * Sets an option. If the option takes a list and already has elements, the new elements are
+     * appended, as they are when the option is repeated on a command line.
+     */
+    public Builder option(TestOption<?> option, String text) {
+      String earlier = options.getOrDefault(option, "none");
+      if (isList(option) && !earlier.equals("none")) {
+        options.put(option, earlier + "," + text);
+      } else {
+        options.put(option, isFlag(option) && text.equals("true") ? "" : text);
+      }
+      return this;
+    }
+
+    /**
+     * Replaces all options with those that turn each of a part's official tests into a given test.
+     *
+     * @param officialTests the part's tests, or an empty list to spell out every option
+     */
+    public Builder optionsOf(OfficialTest test, List<OfficialTest> officialTests) {
+      options.clear();
+      for (Map.Entry<String, String> option : test.options().entrySet()) {
+        boolean isImplied =
+            !officialTests.isEmpty()
+                && officialTests.stream()
+                    .allMatch(official -> official.options().entrySet().contains(option));
+        if (!isImplied) {
+          option(TestOption.named(option.getKey().substring("--".length())), option.getValue());
+        }
+      }
+      return this;
+    }
+
+    /** Adds properties, which override earlier properties of the same names. */
+    public Builder properties(Map<String, String> values) {
+      properties.putAll(values);
+      return this;
+    }
+
+    /** Switches a mode on if the condition is true. */
+    public Builder modeIf(boolean condition, Mode mode) {
+      if (condition) {
+        modes.add(mode);
+      }
+      return this;
+    }
+
+    public Builder seed(long value) {
+      seed = OptionalLong.of(value);
+      return this;
+    }
+
+    /** Appends interventions. */
+    public Builder interventions(List<String> actions) {
+      interventions.addAll(actions);
+      return this;
+    }
+
+    public Builder savedIn(@Nullable Path file) {
+      savedIn = file;
+      return this;
+    }
+
+    /** Returns the test. The values of its options are checked only by {@link #applyTo}. */
+    public TestSpec build() {
+      Map<TestOption<?>, String> effective = new LinkedHashMap<>(options);
+      if (effective.containsKey(TestOption.NODE_COUNT)) {
+        effective.remove(TestOption.NODES); // The count overrides the names, as in Maelstrom.
+      }
+      return new TestSpec(
+          runner,
+          part,
+          isWorkload,
+          program,
+          Collections.unmodifiableMap(effective),
+          Collections.unmodifiableMap(new TreeMap<>(properties)),
+          Collections.unmodifiableSet(new TreeSet<>(modes)),
+          seed,
+          List.copyOf(interventions),
+          savedIn);
+    }
+  }
+
+  /** Returns whether an option takes no value. */
+  public static boolean isFlag(TestOption<?> option) {
+    return option.placeholder().isEmpty();
+  }
+
+  /** Returns whether an option takes several values, which are separated by commas. */
+  public static boolean isList(TestOption<?> option) {
+    return option.parser() instanceof TestOption.ListOf;
+  }
+}

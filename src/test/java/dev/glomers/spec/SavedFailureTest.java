@@ -1,0 +1,120 @@
+package dev.glomers.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Handlers;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.search.Shrinker;
+import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.installation.BuildVersion;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SavedFailureTest {
+  @TempDir Path directory;
+
+  @Test
+  void savedFailureRoundTripsEvenWithNotesAppendedToTheFile() throws IOException {
+    SavedFailure saved =
+        new SavedFailure(
+            "4-g-counter",
+            7,
+            Map.of("--no-wrap-around", ""),
+            Map.of("glomers.durability", "disk"),
+            "wrong: 3",
+            "1.0",
+            2,
+            null);
+    assertThat(read(saved.toJson() + "\n")).isEqualTo(saved);
+    assertThat(read(saved.toJson() + "\nseen on the slow machine only\n")).isEqualTo(saved);
+    assertThat(commandOf(saved))
+        .isEqualTo(
+            "glomers simulate 4-g-counter --no-wrap-around -Dglomers.durability=disk --seed 7");
+  }
+
+  @Test
+  void formatOneIsMigratedSoThatItKeepsItsLatencyDistribution() throws IOException {
+    String text = "{\"part\":\"3c\",\"seed\":7,\"options\":{\"--latency-dist\":\"exponential\"}";
+    assertThat(commandOf(read(text + "}"))).contains("--latency-dist jdk-exponential");
+    assertThat(commandOf(read(text + ",\"format\":2}"))).contains("--latency-dist exponential");
+  }
+
+  @Test
+  void errorForAnInvalidFileNamesTheFile() {
+    assertThatThrownBy(() -> read("{}"))
+        .isInstanceOf(UserError.class)
+        .hasMessageContaining("--replay: " + directory.resolve("failure.json"));
+  }
+
+  @Test
+  void utf16FileWithUnknownAndMissingFieldsIsAccepted() throws IOException {
+    String text = "{\"part\": \"1-echo\", \"seed\": 7, \"options\": {}, \"later\": [1]}\r\n\r\n";
+    Path file = Files.writeString(directory.resolve("failure.json"), text, StandardCharsets.UTF_16);
+    assertThat(commandOf(SavedFailure.read(file))).isEqualTo("glomers simulate 1-echo --seed 7");
+    assertThat(SavedFailure.read(file).properties()).isEmpty();
+  }
+
+  @Test
+  void warnsOnlyIfAnotherVersionSavedTheFailureAndItsAnomalyKindDoesNotRecur() throws IOException {
+    String text =
+        """
+        {"part": "3c", "seed": 7, "options": {}, "anomaly": "lost: 9", "version": "0.9"}
+        """;
+    assertThat(read(text).versionWarning(List.of(new Anomaly("lost", "9")))).isEmpty();
+    assertThat(read(text).versionWarning(List.of(new Anomaly("lost", "reworded", true)))).isEmpty();
+    assertThat(read(text).versionWarning(List.of(new Anomaly("lost-write", "9"))).orElseThrow())
+        .contains("version 0.9", BuildVersion.text(), "lost: 9");
+    assertThat(read(text.replace("0.9", BuildVersion.text())).versionWarning(List.of())).isEmpty();
+  }
+
+  @Test
+  void failureIsNotShrunkIntoARunWithAGraverAnomaly() {
+    Simulation simulation =
+        Simulation.of(
+            OfficialTest.of("echo").nodeCount(2).timeLimit(1).build(), node -> new BrokenEcho());
+    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+
+    SavedFailure saved = SavedFailure.of(TestCases.official("1-echo"), shrunk, Optional.empty());
+
+    assertThat(shrunk.test().nodeCount()).isEqualTo(2);
+    assertThat(saved.recursIn(List.of(new Anomaly("wrong-echo", "again")))).isTrue();
+    assertThat(saved.recursIn(List.of(new Anomaly("malformed-reply", "another bug")))).isFalse();
+  }
+
+  /** Always echoes wrongly. Without peers, it also gives its first reply the wrong type. */
+  private static final class BrokenEcho implements Challenge {
+    record Echo(String echo) {}
+
+    record EchoOk(String echo) {}
+
+    private int requestCount;
+
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      on.request(
+          Echo.class,
+          request ->
+              cluster.peers().isEmpty() && requestCount++ == 0 ? request : new EchoOk("wrong"));
+    }
+  }
+
+  private SavedFailure read(String text) throws IOException {
+    return SavedFailure.read(Files.writeString(directory.resolve("failure.json"), text));
+  }
+
+  private static String commandOf(SavedFailure saved) {
+    return ReplayCommand.format(saved.toSpec(null));
+  }
+}
