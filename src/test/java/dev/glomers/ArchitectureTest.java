@@ -191,7 +191,7 @@ public class ArchitectureTest {
               })
           .should()
           .beFreeOfCycles()
-          .ignoreDependency(nameMatching(".*[.]Binding.*"), nameMatching(".*[.]Json"))
+          .ignoreDependency(nameMatching(".*[.]protocol[.]\\w*"), nameMatching(".*[.]Json"))
           .ignoreDependency(alwaysTrue(), nameMatching(".*[.](MapperFallback|StableOrder)"));
 
   @ArchTest

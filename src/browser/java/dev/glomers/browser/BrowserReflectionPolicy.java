@@ -3,7 +3,6 @@ package dev.glomers.browser;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Tuple;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.JepsenForm;
@@ -59,9 +58,7 @@ public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {
     if (!isProjectClass(type)) {
       return !type.name().matches("java.(time|util.function|util.concurrent).*");
     }
-    return type.isRecord()
-        || type.name().equals(Json.class.getName())
-        || type.name().equals(JsonWriter.Writable.class.getName());
+    return type.isRecord() || type.name().equals(Json.class.getName());
   }
 
   /**

@@ -2,8 +2,6 @@ package dev.glomers.browser;
 
 import com.fasterxml.jackson.core.base.ParserBase;
 import com.fasterxml.jackson.core.io.NumberInput;
-import dev.glomers.protocol.Json;
-import dev.glomers.simulation.workload.JepsenForm;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
@@ -13,15 +11,6 @@ import java.math.BigInteger;
  */
 public final class JacksonPatches {
   private JacksonPatches() {}
-
-  /**
-   * Skips the conversion of a value for a Jepsen history, because the browser never writes a
-   * history.
-   */
-  @Patch(JepsenForm.class)
-  public static Object toPlainValue(Json json) {
-    return json;
-  }
 
   @Patch(NumberInput.class)
   public static BigInteger parseBigInteger(String text, boolean useFastParser) {

@@ -1,15 +1,13 @@
 package dev.glomers.browser;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.glomers.protocol.ApplicationMapper;
-import dev.glomers.protocol.JsonReader.ValueReader;
-import dev.glomers.protocol.JsonWriter;
+import dev.glomers.protocol.BindingChoice;
 import dev.glomers.protocol.MapperFallback;
-import dev.glomers.protocol.StableOrder;
+import dev.glomers.protocol.mapper.ApplicationMapper;
+import dev.glomers.protocol.mapper.MessageMapper;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import java.util.Collection;
-import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +20,6 @@ import org.jspecify.annotations.Nullable;
 // Only TeaVM calls a patch, so a @DoNotCall annotation would protect no caller.
 @SuppressWarnings("DoNotCallSuggester")
 public final class MapperPatches {
-  private static final ClassValue<Boolean> TAKEN_OVER =
-      new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-          // BrowserReflectionPolicy drops the metadata of a record that holds an enum or a time.
-          return takenOverClassNames().contains(" " + type.getName() + " ")
-              || (type.isRecord() && type.getDeclaredConstructors().length == 0);
-        }
-      };
-
   /** The reason why the current run cannot be simulated in the browser, or null if it can. */
   private static @Nullable String refusal;
 
@@ -66,52 +54,25 @@ public final class MapperPatches {
     return "";
   }
 
-  @Patch(MapperFallback.class)
-  public static boolean takesOver(Class<?> type) {
-    return TAKEN_OVER.get(type);
+  @Patch(BindingChoice.class)
+  public static Optional<String> findReasonToTakeOver(Class<?> type) {
+    // BrowserReflectionPolicy drops the metadata of a record that holds an enum or a time.
+    boolean isTakenOver =
+        takenOverClassNames().contains(" " + type.getName() + " ")
+            || (type.isRecord() && type.getDeclaredConstructors().length == 0);
+    return isTakenOver ? Optional.of("the browser build") : Optional.empty();
   }
 
   @Patch(MapperFallback.class)
   public static void requireReadable(Class<?> bodyClass) {}
 
   @Patch(MapperFallback.class)
-  public static ValueReader<?> reader(Type type) {
+  public static MessageMapper mapperFor(Type type) {
     throw refuse(type);
-  }
-
-  @Patch(MapperFallback.class)
-  public static ValueReader<?> bodyReader(Class<?> bodyClass) {
-    throw refuse(bodyClass);
-  }
-
-  @Patch(MapperFallback.class)
-  public static byte[] write(Object value) {
-    throw refuse(value.getClass());
-  }
-
-  @Patch(MapperFallback.class)
-  public static void writeBodyFields(JsonWriter out, String messageType, Object body) {
-    throw refuse(body.getClass());
-  }
-
-  @Patch(MapperFallback.class)
-  public static String fieldName(Object key) {
-    return key.toString();
   }
 
   @Patch(ApplicationMapper.class)
   public static ObjectMapper get() {
     throw refuse(ApplicationMapper.class);
-  }
-
-  /** TeaVM's collections have the same order in every run. */
-  @Patch(StableOrder.class)
-  public static Collection<?> of(Collection<?> elements) {
-    return elements;
-  }
-
-  @Patch(StableOrder.class)
-  public static Map<?, ?> of(Map<?, ?> map) {
-    return map;
   }
 }

@@ -4,8 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.glomers.protocol.JsonWriter;
-import dev.glomers.protocol.MapperFallback;
+import dev.glomers.protocol.BindingChoice;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Arrays;
@@ -39,7 +38,7 @@ final class MapperUsage {
   List<String> takenOverClassNames() {
     return classes.stream()
         .map(JavaClass::reflect)
-        .filter(MapperFallback::takesOver)
+        .filter(BindingChoice::mapperTakesOver)
         .map(Class::getName)
         .sorted()
         .toList();
@@ -53,15 +52,15 @@ final class MapperUsage {
           .filter(literal -> !literal.getValue().equals(type))
           .map(literal -> literal.getValue().reflect())
           .filter(Class::isRecord)
-          .flatMap(record -> MapperFallback.usesOfMapper(record).entrySet().stream())
+          .flatMap(record -> BindingChoice.usesOfMapper(record).entrySet().stream())
           .forEach(use -> found.add(describe(use)));
       if (type.isRecord() && type.getSimpleName().endsWith("Ok")) {
-        MapperFallback.usesOfMapper(type.reflect()).entrySet().stream()
+        BindingChoice.usesOfMapper(type.reflect()).entrySet().stream()
             .filter(use -> !isWrittenWithoutMapper(use.getValue()))
             .forEach(use -> found.add(describe(use)));
       }
       if (type.reflect().getSuperclass() == TypeReference.class) {
-        MapperFallback.usesOfMapper(type.getName(), TypeReferences.typeOf(type.reflect()))
+        BindingChoice.usesOfMapper(type.getName(), TypeReferences.typeOf(type.reflect()))
             .entrySet()
             .forEach(use -> found.add(describe(use)));
       }
@@ -72,7 +71,7 @@ final class MapperUsage {
   private static String describe(Map.Entry<String, Type> use) {
     Optional<String> reason =
         use.getValue() instanceof Class<?> plain
-            ? MapperFallback.reasonToTakeOver(plain)
+            ? BindingChoice.reasonToTakeOver(plain)
             : Optional.empty();
     return use.getKey() + " (" + reason.orElse(use.getValue().getTypeName()) + ")";
   }
@@ -87,13 +86,12 @@ final class MapperUsage {
     if (!(type instanceof Class<?> plain)) {
       return true;
     }
-    return !MapperFallback.takesOver(plain)
+    return !BindingChoice.mapperTakesOver(plain)
         && (plain.isInterface()
             || plain.isRecord()
             || List.of(Object.class, Optional.class, int[].class).contains(plain)
             || Collection.class.isAssignableFrom(plain)
             || Map.class.isAssignableFrom(plain)
-            || JsonWriter.Writable.class.isAssignableFrom(plain)
-            || MapperFallback.usesOfMapper(plain).isEmpty());
+            || BindingChoice.usesOfMapper(plain).isEmpty());
   }
 }

@@ -1,6 +1,5 @@
 package dev.glomers.browser;
 
-import dev.glomers.protocol.MapperFallback;
 import dev.glomers.simulation.injection.WiringCompiler;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -24,7 +23,6 @@ public final class Patcher implements ClassHolderTransformer {
       Stream.of(
               JacksonPatches.class,
               MapperPatches.class,
-              StringJsonParser.class,
               PartTable.class,
               JdkPatches.class,
               MonitoringPatches.class,
@@ -38,10 +36,6 @@ public final class Patcher implements ClassHolderTransformer {
   public void transformClass(ClassHolder target, ClassHolderTransformerContext context) {
     if (target.getName().equals(BrowserWiring.class.getName())) {
       WiringCompiler.generateMethods(target, context.getHierarchy());
-    }
-    if (target.getName().equals(MapperFallback.class.getName())) {
-      // The static caches lead to the mapper, and the patched methods do not use them.
-      target.removeMethod(target.getMethod(new MethodDescriptor("<clinit>", void.class)));
     }
     if (target.getName().equals(MapperPatches.class.getName())) {
       hardCodeTakenOverClasses(target, context);

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import dev.glomers.protocol.DataBinding;
 import dev.glomers.simulation.evidence.LineDefect;
 import dev.glomers.simulation.evidence.LineDefect.Kind;
 import java.io.IOException;

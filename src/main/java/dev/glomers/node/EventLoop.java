@@ -65,7 +65,6 @@ final class EventLoop {
    * @throws StorageException if the journal fails. Buffered output is not flushed in that case.
    */
   void run(Duration drainTimeout) {
-    inbox.setBodyTypes(node::bodyTypeOf);
     Thread writerThread =
         startDaemon(
             "writer", () -> writer.writeUntilEnd(this::onOutputClosed, this::warnIfStalled));

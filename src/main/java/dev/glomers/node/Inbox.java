@@ -1,7 +1,6 @@
 package dev.glomers.node;
 
 import dev.glomers.node.LineReader.MessageBatch;
-import dev.glomers.protocol.Codec.BodyTypes;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
@@ -29,7 +28,6 @@ final class Inbox {
   private final LongSupplier processStartNanos;
   private final BlockingQueue<MessageBatch> batches = new ArrayBlockingQueue<>(MAX_BATCHES);
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-  private volatile BodyTypes bodyTypes = BodyTypes.UNKNOWN;
   private volatile boolean inputEnded;
 
   /**
@@ -47,7 +45,7 @@ final class Inbox {
   /** Reads messages into the queue until the input ends or fails. The reader thread runs this. */
   void readUntilEnd() {
     try {
-      MessageBatch batch = reader.readBatch(bodyTypes);
+      MessageBatch batch = reader.readBatch();
       // The first batch may have been waiting in the pipe since the process was created. Usually it
       // holds only init, whose age does not matter, so the slow query for that time is skipped.
       if (batch != null && batch.messages().size() > 1) {
@@ -55,7 +53,7 @@ final class Inbox {
       }
       while (batch != null) {
         batches.put(batch);
-        batch = reader.readBatch(bodyTypes);
+        batch = reader.readBatch();
       }
     } catch (IOException e) {
       log.accept("cannot read: " + e);
@@ -69,14 +67,6 @@ final class Inbox {
   /** Returns whether the input has ended and the event loop has taken every batch. */
   boolean isInputExhausted() {
     return inputEnded && batches.isEmpty();
-  }
-
-  /**
-   * Sets the mapping from message types to record classes. With that mapping the reader thread can
-   * convert message bodies to records, which saves the event loop that work.
-   */
-  void setBodyTypes(BodyTypes bodyTypes) {
-    this.bodyTypes = bodyTypes;
   }
 
   /** Queues a task for the event loop to run. */

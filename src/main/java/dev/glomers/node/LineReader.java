@@ -1,8 +1,7 @@
 package dev.glomers.node;
 
-import dev.glomers.protocol.Codec;
-import dev.glomers.protocol.Codec.BodyTypes;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.wire.Codec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -53,7 +52,7 @@ final class LineReader {
    * Blocks until at least one line is complete, and returns the decoded lines. Returns null at the
    * end of the input. The last line of the input needs no line break.
    */
-  @Nullable MessageBatch readBatch(BodyTypes bodyTypes) throws IOException {
+  @Nullable MessageBatch readBatch() throws IOException {
     while (true) {
       if (bufferedLength > maxLineLength) {
         bufferedLength = 0;
@@ -70,12 +69,12 @@ final class LineReader {
       int byteCount = in.read(buffer, newBytesStart, buffer.length - newBytesStart);
       if (byteCount < 0) {
         byte[] lastLine = takeUnterminatedLine();
-        return lastLine.length == 0 ? null : decode(lastLine, bodyTypes);
+        return lastLine.length == 0 ? null : decode(lastLine);
       }
       bufferedLength += byteCount;
       byte[] lines = takeCompleteLines(newBytesStart);
       if (lines.length > 0) {
-        return decode(lines, bodyTypes);
+        return decode(lines);
       }
     }
   }
@@ -123,13 +122,13 @@ final class LineReader {
     System.arraycopy(source, byteCount, buffer, 0, bufferedLength);
   }
 
-  private static MessageBatch decode(byte[] lines, BodyTypes bodyTypes) {
+  private static MessageBatch decode(byte[] lines) {
     long arrivalNanos = System.nanoTime();
     List<Message> messages = new ArrayList<>();
     int start = 0;
     while (start < lines.length) {
       int end = endOfLine(lines, start);
-      messages.add(Codec.decode(lines, start, end - start, bodyTypes));
+      messages.add(Codec.decode(lines, start, end - start));
       start = end + 1;
     }
     return new MessageBatch(messages, arrivalNanos);

@@ -1,7 +1,9 @@
 package dev.glomers.protocol;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import dev.glomers.protocol.JsonReader.ValueReader;
+import dev.glomers.protocol.text.JsonReader;
+import dev.glomers.protocol.text.JsonReader.ValueReader;
+import dev.glomers.protocol.text.JsonTypeException;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -14,12 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses, for a Java type, the function that reads that type from JSON.
- *
- * <p>The fast binding reads {@link Json}, {@code String}, {@code int}, {@code long}, {@code
- * boolean} and their boxes, {@code BigInteger}, {@code List}, {@code Map} with string keys, {@code
- * Optional}, records, and classes with a static {@code @JsonCreator} method. Any other type goes to
- * {@link MapperFallback}.
+ * The reading half of the fast binding: builds the function that reads a Java type from JSON. A
+ * type that {@link BindingChoice} leaves to the mapper goes to {@link MapperFallback}.
  *
  * <p>JSON's {@code null} is a value only for {@link Json}. For an {@code Optional} of any other
  * type it means that the field is absent, and everywhere else it is an error.
@@ -33,10 +31,23 @@ final class Bindings {
 
   private Bindings() {}
 
+  /**
+   * Reads a value from a UTF-8 text.
+   *
+   * @throws RpcException with {@link ErrorCode#MALFORMED_REQUEST} if the text does not fit
+   */
+  static <T> T read(byte[] text, int offset, int length, ValueReader<T> valueReader) {
+    try {
+      return JsonReader.read(text, offset, length, valueReader);
+    } catch (IOException e) {
+      throw new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
+    }
+  }
+
   /** Returns the reader for the body of a message. */
   @SuppressWarnings("unchecked") // The mapper returns an instance of the class.
   static <T> ValueReader<T> forBody(Class<T> bodyClass) {
-    return MapperFallback.takesOver(bodyClass)
+    return BindingChoice.mapperTakesOver(bodyClass)
         ? (ValueReader<T>) MapperFallback.bodyReader(bodyClass)
         : of(bodyClass);
   }
@@ -53,50 +64,12 @@ final class Bindings {
 
   /** Returns the reader for a type that may be generic, such as {@code List<Long>}. */
   static ValueReader<?> forType(Type type) {
-    if (needsMapper(type)) {
+    if (BindingChoice.mapperReads(type)) {
       return MapperFallback.reader(type);
     }
     return type instanceof ParameterizedType generic
         ? forGenericType(generic.getRawType(), generic.getActualTypeArguments())
         : forClass((Class<?>) type);
-  }
-
-  /**
-   * Returns whether the mapper reads a type as a whole. For a record the answer may be false
-   * although the mapper reads some of its components.
-   */
-  static boolean needsMapper(Type type) {
-    if (type instanceof ParameterizedType generic) {
-      Type rawType = generic.getRawType();
-      Type[] arguments = generic.getActualTypeArguments();
-      boolean isKnownContainer =
-          rawType == Optional.class
-              || rawType == List.class
-              || (rawType == Map.class && arguments[0] == String.class);
-      return !isKnownContainer || needsMapper(arguments[arguments.length - 1]);
-    } else if (type instanceof Class<?> plain) {
-      return !isScalar(plain)
-          && (MapperFallback.takesOver(plain)
-              || !(plain.isRecord() || creatorOf(plain).isPresent()));
-    }
-    return true;
-  }
-
-  /** Returns whether a class is one of those that {@link #forClass} reads in a single step. */
-  static boolean isScalar(Class<?> type) {
-    return type == Json.class
-        || type == String.class
-        || type == long.class
-        || type == Long.class
-        || type == int.class
-        || type == Integer.class
-        || type == BigInteger.class
-        || type == boolean.class
-        || type == Boolean.class;
-  }
-
-  static Optional<Method> creatorOf(Class<?> type) {
-    return Reflection.findAnnotatedMethod(type, JsonCreator.class);
   }
 
   private static ValueReader<?> forGenericType(Type rawType, Type[] typeArguments) {
@@ -122,7 +95,7 @@ final class Bindings {
     } else if (type == boolean.class || type == Boolean.class) {
       return reader -> reader.requireNotNull().readBoolean();
     }
-    Optional<Method> creator = creatorOf(type);
+    Optional<Method> creator = Reflection.jsonCreatorMethod(type);
     return creator.isPresent() ? creatorReader(creator.get()) : forRecord(type);
   }
 

@@ -3,6 +3,7 @@ package dev.glomers.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonToken;
+import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -24,20 +25,6 @@ final class CanonicalJson {
 
   /** Longer decimals keep their original text, because normalizing one takes quadratic time. */
   private static final int MAX_DECIMAL_LENGTH = 1000;
-
-  /** JSON text that is written as it is. */
-  private static final class RawText extends JsonWriter.Writable {
-    private final String text;
-
-    RawText(String text) {
-      this.text = text;
-    }
-
-    @Override
-    protected void writeTo(JsonWriter out) {
-      out.writeRaw(text.getBytes(UTF_8));
-    }
-  }
 
   private CanonicalJson() {}
 
@@ -90,9 +77,9 @@ final class CanonicalJson {
     }
     String text = new String(reader.readRawValue(), UTF_8);
     if (token == JsonToken.VALUE_NUMBER_FLOAT && text.length() <= MAX_DECIMAL_LENGTH) {
-      return new RawText(normalizeDecimal(text));
+      return Json.ofTrustedText(normalizeDecimal(text));
     }
-    return new RawText(text.equals("-0") ? "0" : text);
+    return Json.ofTrustedText(text.equals("-0") ? "0" : text);
   }
 
   private static String normalizeDecimal(String text) {

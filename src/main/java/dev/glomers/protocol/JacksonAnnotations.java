@@ -84,8 +84,7 @@ final class JacksonAnnotations {
           && property.index() == JsonProperty.INDEX_UNKNOWN
           && isOnComponent(property, element, type);
     } else if (annotation instanceof JsonValue value) {
-      return value.value()
-          && element.equals(Reflection.findAnnotatedMethod(type, JsonValue.class).orElse(null));
+      return value.value() && element.equals(Reflection.jsonValueMethod(type).orElse(null));
     } else if (annotation instanceof JsonCreator creator) {
       return element instanceof Method method && isDelegatingFactory(creator, method, type);
     } else if (annotation instanceof JsonFormat format) {
@@ -119,7 +118,7 @@ final class JacksonAnnotations {
         && method.getParameterCount() == 1
         && (creator.mode() == JsonCreator.Mode.DEFAULT
             || creator.mode() == JsonCreator.Mode.DELEGATING)
-        && method.equals(Reflection.findAnnotatedMethod(type, JsonCreator.class).orElse(null));
+        && method.equals(Reflection.jsonCreatorMethod(type).orElse(null));
   }
 
   private static String nameOf(AnnotatedElement element) {

@@ -3,6 +3,7 @@ package dev.glomers.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *       an exponent beyond 32 bits, and values nested more than 500 levels deep.
  * </ul>
  */
-public final class Json extends JsonWriter.Writable {
+public final class Json {
   /** JSON's {@code null}. */
   public static final Json NULL = ofTrustedText("null");
 
@@ -125,7 +126,7 @@ public final class Json extends JsonWriter.Writable {
     if (smallInteger != NOT_SMALL && type == Integer.class) {
       return type.cast(smallInteger);
     }
-    return JsonReader.readRequest(text, 0, text.length, Bindings.of(type));
+    return Bindings.read(text, 0, text.length, Bindings.of(type));
   }
 
   /**
@@ -137,7 +138,7 @@ public final class Json extends JsonWriter.Writable {
    */
   @SuppressWarnings("unchecked") // The reader for a type returns an instance of that type.
   public <T> T as(TypeReference<T> type) {
-    return (T) JsonReader.readRequest(text, 0, text.length, Bindings.forType(type.getType()));
+    return (T) Bindings.read(text, 0, text.length, Bindings.forType(type.getType()));
   }
 
   /**
@@ -176,9 +177,9 @@ public final class Json extends JsonWriter.Writable {
     System.arraycopy(text, 0, target, offset, text.length);
   }
 
-  @Override
+  @SuppressWarnings("ProtectedMembersInFinalClass") // The released API lists it as protected.
   protected void writeTo(JsonWriter out) {
-    out.writeRaw(text);
+    out.raw(text);
   }
 
   @Override

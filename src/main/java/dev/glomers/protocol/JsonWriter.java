@@ -2,10 +2,8 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.annotation.JsonValue;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import dev.glomers.protocol.RecordLayout.Component;
+import dev.glomers.protocol.text.JsonBuffer;
 import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -15,44 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A growable byte buffer that appends Java values as compact UTF-8 JSON.
- *
- * <p>Jackson formats the numbers and escapes the strings, but its {@code JsonGenerator} is not
- * used. With a reused generator, simulating part 6c takes 9 % more CPU time.
- */
-public final class JsonWriter {
-  private static final int INITIAL_CAPACITY = 80;
-
-  /** The length of {@code Long.MIN_VALUE} in decimal, including its sign. */
-  private static final int MAX_LONG_LENGTH = 20;
-
-  private static final ClassValue<Optional<Method>> JSON_VALUE_METHODS =
-      Reflection.cachePerClass(type -> Reflection.findAnnotatedMethod(type, JsonValue.class));
-
-  private byte[] bytes = new byte[INITIAL_CAPACITY];
-  private int length;
-
-  /** A value that writes its own JSON text, such as {@link Json}. */
-  public abstract static class Writable {
-    protected abstract void writeTo(JsonWriter out);
-  }
-
-  /** Returns the internal buffer, of which only the first {@link #length()} bytes are valid. */
-  public byte[] bytes() {
-    return bytes;
-  }
-
-  /** Returns the number of bytes written since the last {@link #clear()}. */
-  public int length() {
-    return length;
-  }
-
-  /** Empties the buffer, so that it can be reused for another text. */
-  public void clear() {
-    length = 0;
-  }
-
+/** The writing half of the fast binding: a buffer that also appends whole Java values as JSON. */
+public final class JsonWriter extends JsonBuffer {
   /**
    * Appends any value that Jackson can map. This class itself writes null, {@link Json}, strings,
    * integers, booleans, {@code Optional}s, collections, {@code int[]}, maps, records, and objects
@@ -65,12 +27,12 @@ public final class JsonWriter {
       number(number);
     } else if (value instanceof Long number) {
       number(number);
-    } else if (value instanceof Writable writable) {
-      writable.writeTo(this);
+    } else if (value instanceof Json json) {
+      json.writeTo(this);
     } else if (value instanceof String string) {
       string(string);
     } else if (value == null || value instanceof Boolean || value instanceof BigInteger) {
-      writeRaw(String.valueOf(value).getBytes(UTF_8));
+      raw(String.valueOf(value).getBytes(UTF_8));
     } else if (value instanceof Record) {
       writeCustomType(value);
     } else if (value instanceof Optional<?> optional) {
@@ -90,7 +52,7 @@ public final class JsonWriter {
   private void writeArray(Collection<?> elements) {
     put('[');
     for (Object element : elements.toArray()) {
-      writeCommaUnlessFirst();
+      commaUnlessFirst();
       value(element);
     }
     put(']');
@@ -99,7 +61,7 @@ public final class JsonWriter {
   private void writeObject(Map<?, ?> fields) {
     put('{');
     for (Map.Entry<?, ?> field : fields.entrySet()) {
-      writeCommaUnlessFirst();
+      commaUnlessFirst();
       if (field.getKey() instanceof Integer key) {
         put('"').number(key).put('"');
       } else if (field.getKey() instanceof String key) {
@@ -107,20 +69,17 @@ public final class JsonWriter {
       } else {
         string(MapperFallback.fieldName(field.getKey()));
       }
-      put(':').value(field.getValue());
+      put(':');
+      value(field.getValue());
     }
     put('}');
   }
 
-  static Optional<Method> jsonValueMethod(Class<?> type) {
-    return JSON_VALUE_METHODS.get(type);
-  }
-
   private void writeCustomType(Object value) {
-    Optional<Method> jsonValueMethod = jsonValueMethod(value.getClass());
+    Optional<Method> jsonValueMethod = Reflection.jsonValueMethod(value.getClass());
     boolean hasKnownShape = jsonValueMethod.isPresent() || value instanceof Record;
-    if (!hasKnownShape || MapperFallback.takesOver(value.getClass())) {
-      writeRaw(MapperFallback.write(value));
+    if (!hasKnownShape || BindingChoice.mapperTakesOver(value.getClass())) {
+      raw(MapperFallback.write(value));
     } else if (jsonValueMethod.isPresent()) {
       value(Reflection.callGetter(jsonValueMethod.get(), value));
     } else {
@@ -135,9 +94,17 @@ public final class JsonWriter {
     put(layout.isArray() ? ']' : '}');
   }
 
-  /** Appends a record's components as fields of the object that is being written. */
-  void writeFields(RecordLayout layout, Object record) {
-    writeComponents(layout, record, /* asElements= */ false);
+  /**
+   * Appends the components of a message's body to the object that holds the reserved fields.
+   *
+   * @throws IllegalArgumentException if the body is not a record, or Jackson cannot write it
+   */
+  public void bodyFields(Object body) {
+    if (body instanceof Record && BindingChoice.mapperTakesOver(body.getClass())) {
+      MapperFallback.writeBodyFields(this, body);
+    } else {
+      writeComponents(RecordLayout.of(body.getClass()), body, /* asElements= */ false);
+    }
   }
 
   /** Appends a record's components, except empty {@code Optional}s, without enclosing brackets. */
@@ -149,88 +116,11 @@ public final class JsonWriter {
       if (value instanceof Optional<?> optional && optional.isEmpty()) {
         continue;
       }
-      writeCommaUnlessFirst();
+      commaUnlessFirst();
       if (!asElements) {
-        writeRaw(component.encodedName());
+        raw(component.encodedName());
       }
       value(value);
     }
-  }
-
-  /** No JSON value ends with an opening bracket, so such a bracket means an empty container. */
-  void writeCommaUnlessFirst() {
-    byte previous = bytes[length - 1];
-    if (previous != '[' && previous != '{') {
-      put(',');
-    }
-  }
-
-  /** Appends an integer. */
-  public JsonWriter number(long value) {
-    ensureSpace(MAX_LONG_LENGTH);
-    length = NumberOutput.outputLong(value, bytes, length);
-    return this;
-  }
-
-  /** Appends a string in quotes, with the escapes that it needs. */
-  public JsonWriter string(String value) {
-    ensureSpace(value.length() + 2);
-    int end = length;
-    bytes[end++] = '"';
-    for (int i = 0; i < value.length(); i++) {
-      char character = value.charAt(i);
-      if (character < ' ' || character > '~' || character == '"' || character == '\\') {
-        // The character needs an escape or several bytes. Start over, which overwrites the bytes
-        // copied so far.
-        return put('"').writeRaw(escape(value).getBytes(UTF_8)).put('"');
-      }
-      bytes[end++] = (byte) character;
-    }
-    bytes[end++] = '"';
-    length = end;
-    return this;
-  }
-
-  /** Applies JSON's escapes, and also escapes unpaired surrogates, which have no UTF-8 form. */
-  private static String escape(String value) {
-    String quoted = new String(JsonStringEncoder.getInstance().quoteAsString(value));
-    StringBuilder escaped = new StringBuilder(quoted.length());
-    int index = 0;
-    while (index < quoted.length()) {
-      int codePoint = quoted.codePointAt(index);
-      if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
-        escaped.append("\\u").append(Integer.toHexString(codePoint));
-      } else {
-        escaped.appendCodePoint(codePoint);
-      }
-      index += Character.charCount(codePoint);
-    }
-    return escaped.toString();
-  }
-
-  /** Appends one ASCII character as it is, such as a bracket or a comma. */
-  public JsonWriter put(char ascii) {
-    ensureSpace(1);
-    bytes[length++] = (byte) ascii;
-    return this;
-  }
-
-  /** Appends bytes as they are. */
-  JsonWriter writeRaw(byte[] utf8) {
-    ensureSpace(utf8.length);
-    System.arraycopy(utf8, 0, bytes, length, utf8.length);
-    length += utf8.length;
-    return this;
-  }
-
-  private void ensureSpace(int byteCount) {
-    if (bytes.length - length < byteCount) {
-      bytes = Arrays.copyOf(bytes, Math.max(bytes.length * 2, length + byteCount));
-    }
-  }
-
-  @Override
-  public String toString() {
-    return new String(bytes, 0, length, UTF_8);
   }
 }

@@ -2,9 +2,13 @@ package dev.glomers.protocol;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.protocol.JsonReader.ValueReader;
-import dev.glomers.protocol.JsonTypeException.Problem;
+import dev.glomers.protocol.text.JsonReader;
+import dev.glomers.protocol.text.JsonReader.ValueReader;
+import dev.glomers.protocol.text.JsonTypeException;
+import dev.glomers.protocol.text.JsonTypeException.Problem;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param line the array that contains the message's line, and possibly other lines
  * @param bodyOffset the index in {@code line} at which the body's JSON text starts
  * @param bodyLength the length of the body's JSON text, in bytes
- * @param parsedBody the body as a record, if decoding has already built that record
  * @param problem a description of what is wrong with the line; null if the message is deliverable
  */
 // The array is shared to avoid copying each line. No code relies on comparing its contents.
@@ -33,12 +36,11 @@ public record Message(
     byte[] line,
     int bodyOffset,
     int bodyLength,
-    @Nullable Object parsedBody,
     @Nullable String problem) {
 
   /** Returns a placeholder for a line that was discarded without being parsed. */
   public static Message unreadable(String problem) {
-    return new Message(null, null, null, null, null, new byte[0], 0, 0, null, problem);
+    return new Message(null, null, null, null, null, new byte[0], 0, 0, problem);
   }
 
   /**
@@ -48,9 +50,7 @@ public record Message(
    *     the body does not fit the record
    */
   public <T> T body(Class<T> bodyClass) {
-    return bodyClass.isInstance(parsedBody)
-        ? bodyClass.cast(parsedBody)
-        : JsonReader.readRequest(line, bodyOffset, bodyLength, Bindings.forBody(bodyClass));
+    return Bindings.read(line, bodyOffset, bodyLength, Bindings.forBody(bodyClass));
   }
 
   /**
@@ -83,7 +83,24 @@ public record Message(
    *     does
    */
   public <R> R closedBody(String fieldName, ValueReader<R> valueReader) {
-    return readClosedBody(reader -> readSingleField(fieldName, valueReader, reader));
+    Map<String, R> fields = new HashMap<>();
+    return readClosedBody(
+        reader -> {
+          reader.forEachField(
+              name -> {
+                if (name.equals(fieldName)) {
+                  fields.put(name, valueReader.read(reader));
+                } else {
+                  requireReservedField(name, reader);
+                }
+              });
+          requireEnd(reader);
+          R value = fields.get(fieldName);
+          if (value == null) {
+            throw JsonTypeException.missingField(fieldName);
+          }
+          return value;
+        });
   }
 
   private <R> R readClosedBody(ValueReader<R> bodyReader) {
@@ -92,28 +109,6 @@ public record Message(
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-  }
-
-  private static <R> R readSingleField(
-      String fieldName, ValueReader<R> valueReader, JsonReader reader) throws IOException {
-    R value = null;
-    reader.startObject();
-    for (String name = reader.nextField(); name != null; name = reader.nextField()) {
-      try {
-        if (name.equals(fieldName)) {
-          value = valueReader.read(reader);
-        } else {
-          requireReservedField(name, reader);
-        }
-      } catch (JsonTypeException e) {
-        throw e.inField(name);
-      }
-    }
-    requireEnd(reader);
-    if (value == null) {
-      throw JsonTypeException.missingField(fieldName);
-    }
-    return value;
   }
 
   /** Throws unless the field is {@code type}, {@code in_reply_to} or an integer {@code msg_id}. */

@@ -1,6 +1,7 @@
 package dev.glomers.protocol;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import dev.glomers.protocol.text.SnakeCase;
 
 /**
  * Derives a message's {@code type} field from the record class of its body.
@@ -23,7 +24,7 @@ public final class MessageType {
   private static String derive(Class<?> bodyClass) {
     JsonTypeName name = bodyClass.getAnnotation(JsonTypeName.class);
     return name == null || name.value().isEmpty()
-        ? Reflection.snakeCase(bodyClass.getSimpleName().replaceFirst("Body$", ""))
+        ? SnakeCase.of(bodyClass.getSimpleName().replaceFirst("Body$", ""))
         : name.value();
   }
 }

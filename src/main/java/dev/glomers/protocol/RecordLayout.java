@@ -2,6 +2,7 @@ package dev.glomers.protocol;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.glomers.protocol.text.SnakeCase;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -82,7 +83,7 @@ record RecordLayout(boolean isArray, List<Component> components, Constructor<?> 
   private static String jsonName(RecordComponent component) {
     JsonProperty property = component.getAccessor().getAnnotation(JsonProperty.class);
     return property == null || property.value().isEmpty()
-        ? Reflection.snakeCase(component.getName())
+        ? SnakeCase.of(component.getName())
         : property.value();
   }
 }

@@ -1,7 +1,9 @@
 package dev.glomers.protocol;
 
-import dev.glomers.protocol.JsonReader.ValueReader;
 import dev.glomers.protocol.RecordLayout.Component;
+import dev.glomers.protocol.text.JsonReader;
+import dev.glomers.protocol.text.JsonReader.ValueReader;
+import dev.glomers.protocol.text.JsonTypeException;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.HashMap;

@@ -1,9 +1,10 @@
 package dev.glomers.protocol;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -11,6 +12,9 @@ import java.util.stream.Stream;
 /** Helpers for the reflection that maps Java classes to JSON. */
 final class Reflection {
   private static final Object[] NO_ARGUMENTS = {};
+
+  private static final ClassValue<Optional<Method>> JSON_VALUE_METHODS =
+      cachePerClass(type -> findAnnotatedMethod(type, JsonValue.class));
 
   private Reflection() {}
 
@@ -24,13 +28,18 @@ final class Reflection {
     };
   }
 
-  /** Converts a Java name such as {@code nodeIds} or {@code ReadOk} to snake case. */
-  static String snakeCase(String javaName) {
-    return javaName.replaceAll("(?<!^)\\p{Lu}", "_$0").toLowerCase(Locale.ROOT);
+  /** Returns the method whose result is written in the place of an instance of a class. */
+  static Optional<Method> jsonValueMethod(Class<?> type) {
+    return JSON_VALUE_METHODS.get(type);
+  }
+
+  /** Returns the factory method that creates an instance of a class from a JSON value. */
+  static Optional<Method> jsonCreatorMethod(Class<?> type) {
+    return findAnnotatedMethod(type, JsonCreator.class);
   }
 
   /** Finds a method with an annotation in a class or its direct interfaces, even a private one. */
-  static Optional<Method> findAnnotatedMethod(
+  private static Optional<Method> findAnnotatedMethod(
       Class<?> type, Class<? extends Annotation> annotation) {
     Optional<Method> found =
         Stream.concat(Stream.of(type), Arrays.stream(type.getInterfaces()))

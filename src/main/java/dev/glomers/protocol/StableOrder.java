@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * always produces the same messages. {@code Set.of} and {@code Map.of} shuffle their elements on
  * purpose, and the order of a hash table of enums depends on identity hash codes. Every other
  * collection keeps its order.
- *
- * <p>This class is public only so that the browser build can replace its methods.
  */
-public final class StableOrder {
-  private static final String IMMUTABLE_COLLECTIONS = "java.util.ImmutableCollections";
+final class StableOrder {
+  /** The classes of the results of {@code Set.of} and {@code Map.of} with two or more entries. */
+  private static final List<Class<?>> SHUFFLING_CLASSES =
+      List.of(Set.of(1, 2).getClass(), Set.of(1, 2, 3).getClass(), Map.of(1, 1, 2, 2).getClass());
 
   private StableOrder() {}
 
   /** Returns the collection itself if its order is the same in every run, or else a sorted copy. */
-  public static Collection<?> of(Collection<?> elements) {
+  static Collection<?> of(Collection<?> elements) {
     if (!(elements instanceof Set<?> set) || !orderVaries(set.getClass(), set)) {
       return elements;
     }
@@ -36,7 +36,7 @@ public final class StableOrder {
   }
 
   /** Returns the map itself if its order is the same in every run, or else a sorted copy. */
-  public static Map<?, ?> of(Map<?, ?> map) {
+  static Map<?, ?> of(Map<?, ?> map) {
     if (map instanceof LinkedHashMap || !orderVaries(map.getClass(), map.keySet())) {
       return map;
     }
@@ -47,13 +47,18 @@ public final class StableOrder {
     return copy;
   }
 
+  /** Orders a container that is either a map or a collection. */
+  static Object ofContainer(Object container) {
+    return container instanceof Map<?, ?> map ? of(map) : of((Collection<?>) container);
+  }
+
   private static boolean orderVaries(Class<?> container, Set<?> keys) {
     if (keys.size() < 2) {
       return false;
     } else if (container == HashMap.class || container == HashSet.class) {
       return anyHashCodeVaries(keys);
     }
-    return container.getName().startsWith(IMMUTABLE_COLLECTIONS);
+    return SHUFFLING_CLASSES.contains(container);
   }
 
   private static boolean anyHashCodeVaries(Collection<?> values) {
@@ -67,7 +72,7 @@ public final class StableOrder {
 
   /** Returns false only if the value's hash code is known to depend on nothing but its content. */
   private static boolean hashCodeVaries(@Nullable Object value) {
-    if (value == null || value instanceof String || value instanceof JsonWriter.Writable) {
+    if (value == null || value instanceof String || value instanceof Json) {
       return false;
     } else if (value instanceof Optional<?> optional) {
       return hashCodeVaries(optional.orElse(null));

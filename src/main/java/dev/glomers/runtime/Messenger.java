@@ -1,11 +1,11 @@
 package dev.glomers.runtime;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

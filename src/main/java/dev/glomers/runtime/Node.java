@@ -82,15 +82,6 @@ public final class Node {
     this.logSink = logSink;
   }
 
-  /**
-   * Returns the record class that the handler for a message type expects, or null if the type has
-   * no handler. This method may be called on any thread.
-   */
-  public @Nullable Class<?> bodyTypeOf(String type) {
-    Handler<?> handler = handlers.find(type);
-    return handler == null ? null : handler.bodyType();
-  }
-
   /** Passes the challenge's invariants to a checker. Does nothing before the challenge starts. */
   public void checkInvariants(Invariants checker) {
     handlers.checkInvariants(checker);

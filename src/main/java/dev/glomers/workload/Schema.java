@@ -1,7 +1,7 @@
 package dev.glomers.workload;
 
-import dev.glomers.protocol.JsonReader;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
 
 /**

@@ -1,9 +1,9 @@
 package dev.glomers.benchmark;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

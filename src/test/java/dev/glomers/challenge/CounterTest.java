@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.GossipConfig.Acknowledge;
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
 import dev.glomers.simulation.Collaborators;

@@ -2,8 +2,8 @@ package dev.glomers.challenge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
 import dev.glomers.runtime.TestScheduler;

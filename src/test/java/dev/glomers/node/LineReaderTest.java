@@ -1,6 +1,5 @@
 package dev.glomers.node;
 
-import static dev.glomers.protocol.Codec.BodyTypes.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.node.LineReader.MessageBatch;
@@ -38,13 +37,11 @@ class LineReaderTest {
   private static List<Message> readAll(InputStream in, int maxLineLength) throws IOException {
     LineReader reader = new LineReader(in, maxLineLength);
     List<Message> messages = new ArrayList<>();
-    for (MessageBatch batch = reader.readBatch(UNKNOWN);
-        batch != null;
-        batch = reader.readBatch(UNKNOWN)) {
+    for (MessageBatch batch = reader.readBatch(); batch != null; batch = reader.readBatch()) {
       assertThat(batch.messages()).isNotEmpty();
       messages.addAll(batch.messages());
     }
-    assertThat(reader.readBatch(UNKNOWN)).isNull();
+    assertThat(reader.readBatch()).isNull();
     return messages;
   }
 

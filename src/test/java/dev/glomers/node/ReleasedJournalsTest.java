@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
 import dev.glomers.runtime.NonBlockingFuture;

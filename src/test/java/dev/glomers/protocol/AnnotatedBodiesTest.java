@@ -25,6 +25,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import dev.glomers.protocol.wire.Codec;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
@@ -160,7 +161,7 @@ class AnnotatedBodiesTest {
   @ParameterizedTest
   @ValueSource(classes = {Renamed.class, Inner.class})
   void commonAnnotationsNeedNoMapper(Class<?> bodyClass) {
-    assertThat(MapperFallback.usesOfMapper(bodyClass)).isEmpty();
+    assertThat(BindingChoice.usesOfMapper(bodyClass)).isEmpty();
   }
 
   @Test
@@ -182,7 +183,7 @@ class AnnotatedBodiesTest {
 
   private static Object decode(Class<?> bodyClass, String fields) {
     byte[] line = line(bodyClass, fields).getBytes(UTF_8);
-    return Codec.decode(line, 0, line.length, type -> bodyClass).body(bodyClass);
+    return Codec.decode(line, 0, line.length).body(bodyClass);
   }
 
   private static String encode(Object body) {

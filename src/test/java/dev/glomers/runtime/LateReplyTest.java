@@ -2,9 +2,9 @@ package dev.glomers.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -4,9 +4,9 @@ import static dev.glomers.runtime.EchoProtocol.INIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.EchoProtocol.Echo;
 import dev.glomers.runtime.EchoProtocol.EchoOk;
 import java.time.Duration;

@@ -2,9 +2,9 @@ package dev.glomers.guest.go;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.glomers.guest.DataBinding;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.Observations;
-import dev.glomers.protocol.DataBinding;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.ThreadDump;

@@ -1,6 +1,6 @@
 package dev.glomers.simulation.evidence;
 
-import dev.glomers.protocol.JsonTypeException;
+import dev.glomers.protocol.text.JsonTypeException;
 import dev.glomers.workload.Schema;
 
 /** The failure of a client's request whose reply does not fit the schema for that reply. */

@@ -1,6 +1,6 @@
 package dev.glomers.simulation.injection;
 
-import dev.glomers.protocol.ApplicationMapper;
+import dev.glomers.protocol.mapper.ApplicationMapper;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.LinKv;
 import dev.glomers.runtime.LwwKv;

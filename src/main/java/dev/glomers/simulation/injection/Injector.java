@@ -2,7 +2,7 @@ package dev.glomers.simulation.injection;
 
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.Part;
-import dev.glomers.protocol.ApplicationMapper;
+import dev.glomers.protocol.mapper.ApplicationMapper;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;

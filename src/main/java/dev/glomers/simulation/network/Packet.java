@@ -1,10 +1,9 @@
 package dev.glomers.simulation.network;
 
 import dev.glomers.part.NodeNames;
-import dev.glomers.protocol.Codec;
-import dev.glomers.protocol.Codec.BodyTypes;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +51,7 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
 
   /** Decodes the message. Its body is parsed only when the caller requests it. */
   public Message message() {
-    return message(BodyTypes.UNKNOWN);
-  }
-
-  /** Decodes the message, and parses its body at once if the record for its type is known. */
-  public Message message(BodyTypes bodyTypes) {
-    return Codec.decode(src, dest, line, bodyTypes);
+    return Codec.decode(src, dest, line);
   }
 
   /** Returns the JSON text of the message's body, which must be the last field of the line. */

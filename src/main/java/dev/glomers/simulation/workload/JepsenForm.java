@@ -1,7 +1,6 @@
 package dev.glomers.simulation.workload;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.PlainJson;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.JsonWriter;
@@ -140,8 +139,7 @@ public final class ClientConnection implements Connection {
     if (call == null || !awaitingReply) {
       return;
     }
-    Message message =
-        Codec.decodeExpectedReply(packet.line(), node, id, call.replyType, lastMsgId, writer);
+    Message message = packet.message();
     if (message.inReplyTo() != null && message.inReplyTo() == lastMsgId) {
       awaitingReply = false;
       call.timeoutEvent.cancel();

@@ -1,7 +1,7 @@
 package dev.glomers.simulation.world;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.runtime.NodeStack;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.Origin;

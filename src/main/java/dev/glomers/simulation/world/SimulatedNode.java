@@ -187,7 +187,7 @@ public final class SimulatedNode extends ServerNode {
     Incarnation receiver = Objects.requireNonNull(incarnation);
     receiver.runEvent(
         () -> {
-          Message message = packet.message(runtime()::bodyTypeOf);
+          Message message = packet.message();
           if (receiver.origins != null) {
             receiver.origins.beginHandling(packet.id(), message);
           }

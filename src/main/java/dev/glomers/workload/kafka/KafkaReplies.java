@@ -1,7 +1,7 @@
 package dev.glomers.workload.kafka;
 
-import dev.glomers.protocol.JsonReader;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.text.JsonReader;
 import dev.glomers.workload.Schema;
 import dev.glomers.workload.kafka.KafkaWorkload.SendOk;
 import dev.glomers.workload.kafka.PollReply.Batch;

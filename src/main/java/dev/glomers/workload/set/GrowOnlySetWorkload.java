@@ -84,10 +84,9 @@ abstract class GrowOnlySetWorkload implements Workload {
 
   @Override
   public final Client openClient(Connection connection) {
-    ReadParser parser = new ReadParser(elementsField);
     return operation ->
         operation instanceof ReadRequest
-            ? connection.call(operation, "read_ok", parser::parse)
+            ? connection.call(operation, "read_ok", reply -> ReadResult.parse(reply, elementsField))
             : connection.call(operation, addReplyType);
   }
 

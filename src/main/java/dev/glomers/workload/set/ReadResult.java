@@ -1,7 +1,8 @@
 package dev.glomers.workload.set;
 
 import dev.glomers.protocol.Json;
-import dev.glomers.protocol.JsonReader;
+import dev.glomers.protocol.Message;
+import dev.glomers.protocol.text.JsonReader;
 import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.workload.Schema;
 import java.io.IOException;
@@ -11,8 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that one read of a set returned. Successive reads may share an instance, so the
- * components must not be modified.
+ * The values that one read of a set returned. The components must not be modified.
  *
  * @param elements the returned integers from 0 to {@link #MAX_ELEMENT}
  * @param invalidValues all other returned values, which no client can have added
@@ -22,14 +22,20 @@ record ReadResult(BitSet elements, List<Json> invalidValues, @Nullable Integer f
   /** Exceeds every element that a run adds, and so bounds the memory that a bit set can take. */
   static final int MAX_ELEMENT = (1 << 20) - 1;
 
-  static final ReadResult EMPTY = new ReadResult(new BitSet(), List.of(), null);
-
   /** The number of elements above which {@link #toString} prints a count instead of a list. */
   private static final int MAX_PRINTED_ELEMENTS = 10;
 
-  /** Reads the JSON list of a {@code read_ok}. */
-  static ReadResult read(JsonReader in) throws IOException {
-    Builder builder = new Builder(EMPTY);
+  /**
+   * Returns the values that a {@code read_ok} lists in the given field.
+   *
+   * @throws IllegalArgumentException if the reply is malformed
+   */
+  static ReadResult parse(Message reply, String field) {
+    return Schema.readPayload(reply, field, ReadResult::read);
+  }
+
+  private static ReadResult read(JsonReader in) throws IOException {
+    Builder builder = new Builder();
     Schema.readList(
         in,
         index -> {
@@ -73,16 +79,9 @@ record ReadResult(BitSet elements, List<Json> invalidValues, @Nullable Integer f
 
   /** Collects the values of one reply. A builder must not be used after {@link #build}. */
   static final class Builder {
-    private final BitSet elements;
-    private final List<Json> invalidValues;
+    private final BitSet elements = new BitSet();
+    private final List<Json> invalidValues = new ArrayList<>();
     private @Nullable Integer firstDuplicate;
-
-    /** Creates a builder that starts with the values of an existing result. */
-    Builder(ReadResult prefix) {
-      elements = (BitSet) prefix.elements().clone();
-      invalidValues = new ArrayList<>(prefix.invalidValues());
-      firstDuplicate = prefix.firstDuplicate();
-    }
 
     void add(int value) {
       if (value < 0 || value > MAX_ELEMENT) {

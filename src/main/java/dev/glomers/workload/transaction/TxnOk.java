@@ -1,7 +1,7 @@
 package dev.glomers.workload.transaction;
 
-import dev.glomers.protocol.JsonReader;
 import dev.glomers.protocol.Message;
+import dev.glomers.protocol.text.JsonReader;
 import dev.glomers.workload.Schema;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.glomers.output.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.wire.Codec;
 import dev.glomers.simulation.network.RegisterVersion;
 import java.util.HashMap;
 import java.util.List;

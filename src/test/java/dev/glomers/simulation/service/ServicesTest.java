@@ -3,10 +3,10 @@ package dev.glomers.simulation.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.protocol.Codec;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.protocol.wire.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;

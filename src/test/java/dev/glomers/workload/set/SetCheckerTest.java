@@ -261,7 +261,7 @@ class SetCheckerTest {
   }
 
   private static ReadResult parseRead(String values) {
-    ReadResult.Builder builder = new ReadResult.Builder(ReadResult.EMPTY);
+    ReadResult.Builder builder = new ReadResult.Builder();
     for (String value : values.isEmpty() ? new String[0] : values.split(",", -1)) {
       if (value.equals("x")) {
         builder.addInvalid(Json.of(value));

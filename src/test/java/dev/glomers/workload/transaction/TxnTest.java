@@ -35,7 +35,7 @@ class TxnTest {
             .formatted(txnField)
             .replace('\'', '"')
             .getBytes(StandardCharsets.UTF_8);
-    Message reply = new Message("n0", "c0", "txn_ok", null, 1L, text, 0, text.length, null, null);
+    Message reply = new Message("n0", "c0", "txn_ok", null, 1L, text, 0, text.length, null);
     return TxnOk.parse(request, reply);
   }
 

@@ -1,0 +1,185 @@
+package dev.glomers.protocol.mapper;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.jsontype.TypeDeserializer;
+import dev.glomers.protocol.text.JsonBuffer;
+import dev.glomers.protocol.text.JsonReader;
+import dev.glomers.protocol.text.JsonTypeException;
+import java.io.IOException;
+import java.lang.reflect.Type;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and writes the types that the fast binding does not handle, with Jackson's mapper. */
+public final class MessageMapper {
+  private static final Set<String> RESERVED_FIELDS = Set.of("type", "msg_id", "in_reply_to");
+  private static final byte[] BEFORE_ROOT_VALUE = "{\"value\":".getBytes(UTF_8);
+
+  private static volatile @Nullable MessageMapper latest;
+
+  private final ObjectMapper applicationMapper;
+  private final ObjectMapper mapper;
+
+  // These caches belong to one mapper, so they do not outlive a restart of the application.
+  private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Set<String>> hiddenFields = new ConcurrentHashMap<>();
+  private final Set<Type> readableTypes = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Every value is read as the component of this record, so that the rules about null are the same
+   * for the value itself as for the components of the records inside it.
+   */
+  record Root<T>(@JsonProperty(value = "value", required = true) T value) {}
+
+  MessageMapper(ObjectMapper applicationMapper, ProtocolTypes<?> types) {
+    this.applicationMapper = applicationMapper;
+    mapper = ProtocolConventions.applyToCopyOf(applicationMapper, types);
+  }
+
+  /**
+   * Returns the instance for the running application. Dev mode and tests restart Quarkus without
+   * reloading this class, and each start has a mapper of its own.
+   */
+  public static MessageMapper current(ProtocolTypes<?> types) {
+    ObjectMapper applicationMapper = ApplicationMapper.get();
+    MessageMapper result = latest;
+    if (result == null || !result.applicationMapper.equals(applicationMapper)) {
+      result = new MessageMapper(applicationMapper, types);
+      latest = result;
+    }
+    return result;
+  }
+
+  /**
+   * Converts the text of one well-formed JSON value.
+   *
+   * @throws JsonTypeException if the value does not fit the type
+   * @throws IllegalArgumentException if Jackson cannot create the type
+   */
+  public Object read(byte[] text, Type type) throws IOException {
+    JsonBuffer root = new JsonBuffer().raw(BEFORE_ROOT_VALUE).raw(text).put('}');
+    ObjectReader reader = readers.computeIfAbsent(type, this::createReader);
+    try {
+      Root<?> result = reader.readValue(root.bytes(), 0, root.length());
+      if (result.value() == null) {
+        // A custom deserializer may return null.
+        throw new JsonTypeException("null");
+      }
+      return result.value();
+    } catch (JsonProcessingException e) {
+      throw MappingErrors.translate(e, type);
+    }
+  }
+
+  private ObjectReader createReader(Type type) {
+    JavaType valueType = mapper.constructType(type);
+    return mapper.readerFor(mapper.getTypeFactory().constructParametricType(Root.class, valueType));
+  }
+
+  /** Reads a body. The reserved fields are left out, or a {@code @JsonAnySetter} would get them. */
+  public Object readBody(JsonReader reader, Class<?> bodyClass) throws IOException {
+    Set<String> hidden = hiddenFields.computeIfAbsent(bodyClass, this::undeclaredReservedFields);
+    JsonBuffer fields = new JsonBuffer().put('{');
+    reader.forEachField(
+        name -> {
+          if (!hidden.contains(name)) {
+            copyField(name, reader, fields);
+          }
+        });
+    fields.put('}');
+    return read(Arrays.copyOf(fields.bytes(), fields.length()), bodyClass);
+  }
+
+  private Set<String> undeclaredReservedFields(Class<?> bodyClass) {
+    DeserializationConfig config = mapper.getDeserializationConfig();
+    JavaType type = mapper.constructType(bodyClass);
+    Set<String> names = new HashSet<>(RESERVED_FIELDS);
+    config.introspect(type).findProperties().forEach(property -> names.remove(property.getName()));
+    try {
+      TypeDeserializer subtypes = config.findTypeDeserializer(type);
+      if (subtypes != null) {
+        names.remove(subtypes.getPropertyName());
+      }
+    } catch (JsonMappingException e) {
+      throw MappingErrors.unreadable(bodyClass, e);
+    }
+    return names;
+  }
+
+  /** Returns the JSON text of a value, on one line. */
+  public byte[] write(Object value) {
+    byte[] text;
+    try {
+      text = mapper.writeValueAsBytes(value);
+    } catch (JsonProcessingException e) {
+      throw MappingErrors.unwritable(value, e);
+    }
+    // A raw value may contain line breaks, which would end the message. They can only be
+    // whitespace, because a JSON string has its line breaks escaped.
+    for (int i = 0; i < text.length; i++) {
+      if (text[i] == '\n' || text[i] == '\r') {
+        text[i] = ' ';
+      }
+    }
+    return text;
+  }
+
+  /** Appends the fields of a body to an object that already has the reserved fields. */
+  public void writeBodyFields(JsonBuffer out, String messageType, Object body) {
+    byte[] text = write(body);
+    try {
+      JsonReader.read(text, 0, text.length, reader -> copyBodyFields(reader, messageType, out));
+    } catch (IOException e) {
+      throw new IllegalArgumentException(
+          "cannot send " + body.getClass().getName() + " as a message: " + e.getMessage(), e);
+    }
+  }
+
+  private static JsonBuffer copyBodyFields(JsonReader body, String messageType, JsonBuffer out)
+      throws IOException {
+    body.forEachField(
+        name -> {
+          if (!name.equals("type")) {
+            copyField(name, body, out);
+          } else if (!body.readString().equals(messageType)) {
+            // A @JsonTypeInfo may write this field too, but it must agree with the message's type.
+            throw new JsonTypeException("differs from the message's type, " + messageType);
+          }
+        });
+    return out;
+  }
+
+  private static void copyField(String name, JsonReader reader, JsonBuffer out) throws IOException {
+    out.commaUnlessFirst().string(name).put(':').raw(reader.readRawValue());
+  }
+
+  /** Returns the field name that the mapper gives a key of a map. */
+  public String fieldName(Object key) {
+    return mapper.valueToTree(Map.of(key, 0)).fieldNames().next();
+  }
+
+  /**
+   * Checks that Jackson can create a type and everything in it.
+   *
+   * @param place the class or component that has the type, for the error message
+   * @throws IllegalStateException if it cannot
+   */
+  public void requireReadable(String place, Type type) {
+    if (!readableTypes.contains(type)) {
+      new ReadabilityCheck(mapper).require(place, mapper.constructType(type));
+      readableTypes.add(type);
+    }
+  }
+}

@@ -1,0 +1,144 @@
+package dev.glomers.protocol.mapper;
+
+import com.fasterxml.jackson.annotation.JacksonInject;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonBackReference;
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.databind.AnnotationIntrospector;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import dev.glomers.protocol.text.SnakeCase;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the mapper the protocol's rules for records, as if they were annotations: a {@code Tuple}
+ * is an array, and a component is required and must not be null. A component is exempt if it is
+ * optional, or if its annotations say that JSON may lack it.
+ */
+final class RecordRules extends NopAnnotationIntrospector {
+  private static final long serialVersionUID = 1L;
+
+  /** The application's settings for writing, which decide whether a component may be omitted. */
+  private final SerializationConfig writing;
+
+  private final List<Class<?>> optionalTypes;
+  private final ProtocolTypes<?> types;
+
+  RecordRules(SerializationConfig writing, List<Class<?>> optionalTypes, ProtocolTypes<?> types) {
+    this.types = types;
+    this.writing = writing;
+    this.optionalTypes = optionalTypes;
+  }
+
+  @Override
+  public JsonFormat.@Nullable Value findFormat(Annotated annotated) {
+    return annotated instanceof AnnotatedClass
+            && types.tuple().isAssignableFrom(annotated.getRawType())
+        ? JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)
+        : null;
+  }
+
+  @Override
+  public @Nullable Boolean hasRequiredMarker(AnnotatedMember member) {
+    // Null leaves the decision to the real annotations.
+    return (isComponent(member) && isRequired(member)) ? true : null;
+  }
+
+  @Override
+  public JsonSetter.Value findSetterInfo(Annotated annotated) {
+    if (!(annotated instanceof AnnotatedMember member) || !isComponent(member)) {
+      return JsonSetter.Value.empty();
+    }
+    JavaType type = member.getType();
+    JavaType elementType = type;
+    while (elementType.getContentType() != null && !elementType.isReferenceType()) {
+      elementType = elementType.getContentType();
+    }
+    JsonSetter explicit = member.getAnnotation(JsonSetter.class);
+    boolean rejectsNull = isRequired(member) && !representsNull(type);
+    boolean rejectsNullElements =
+        type.isContainerType()
+            && !representsNull(elementType)
+            && !elementType.isJavaLangObject()
+            && (explicit == null || explicit.contentNulls() == Nulls.DEFAULT);
+    return JsonSetter.Value.construct(
+        rejectsNull ? Nulls.FAIL : Nulls.DEFAULT, rejectsNullElements ? Nulls.FAIL : Nulls.DEFAULT);
+  }
+
+  private static boolean isComponent(AnnotatedMember member) {
+    return member instanceof AnnotatedParameter && member.getDeclaringClass().isRecord();
+  }
+
+  /** Returns whether a type has a value of its own for JSON's {@code null}. */
+  private boolean representsNull(JavaType type) {
+    return type.hasRawClass(types.json())
+        || type.hasRawClass(JsonNode.class)
+        || optionalTypes.contains(type.getRawClass());
+  }
+
+  private boolean isRequired(AnnotatedMember component) {
+    JsonSetter setter = component.getAnnotation(JsonSetter.class);
+    JsonProperty property = component.getAnnotation(JsonProperty.class);
+    if (property != null && property.required()) {
+      return setter == null || setter.nulls() == Nulls.DEFAULT;
+    }
+    boolean isExempt =
+        optionalTypes.contains(component.getRawType())
+            || (setter != null && setter.nulls() != Nulls.DEFAULT && setter.nulls() != Nulls.FAIL)
+            || (property != null && property.access() != JsonProperty.Access.AUTO)
+            || component.hasAnnotation(JsonAnySetter.class)
+            || component.hasAnnotation(JsonUnwrapped.class)
+            || component.hasAnnotation(JsonBackReference.class)
+            || component.hasAnnotation(JacksonInject.class);
+    return !isExempt && !mayBeOmitted(component);
+  }
+
+  /** Returns whether the mapper itself may leave the component out when it writes the record. */
+  private boolean mayBeOmitted(AnnotatedMember component) {
+    Class<?> recordType = component.getDeclaringClass();
+    BeanDescription description = writing.introspectClassAnnotations(recordType);
+    if (isIgnored(component, description.getClassInfo())) {
+      return true;
+    }
+    Include inclusion =
+        description
+            .findPropertyInclusion(writing.getDefaultPropertyInclusion(recordType))
+            .withOverrides(JsonInclude.Value.from(component.getAnnotation(JsonInclude.class)))
+            .getValueInclusion();
+    return switch (inclusion) {
+      case ALWAYS, USE_DEFAULTS -> false;
+      case NON_NULL, NON_ABSENT -> !component.getRawType().isPrimitive();
+      default -> true;
+    };
+  }
+
+  /** Returns whether {@code @JsonIgnore} or {@code @JsonIgnoreProperties} names the component. */
+  private boolean isIgnored(AnnotatedMember component, AnnotatedClass record) {
+    AnnotationIntrospector annotations = writing.getAnnotationIntrospector();
+    String name = annotations.findImplicitPropertyName(component);
+    if (name == null) {
+      return false;
+    }
+    // A parameter cannot have @JsonIgnore, so the compiler copies it only to the accessor.
+    AnnotatedMember accessor = record.findMethod(name, new Class<?>[0]);
+    Set<String> ignoredNames = annotations.findPropertyIgnoralByName(writing, record).getIgnored();
+    return (accessor != null && annotations.hasIgnoreMarker(accessor))
+        || ignoredNames.contains(name)
+        || ignoredNames.contains(SnakeCase.of(name));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.glomers.protocol.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.protocol.JsonWriter;
+import dev.glomers.protocol.Message;
+import dev.glomers.protocol.MessageType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Converts between messages and lines of JSON in Maelstrom's format. A line looks like this:
+ *
+ * <pre>{@code
+ * {"src":"n1","dest":"c1","body":{"type":"echo_ok","in_reply_to":7,"echo":"hello"}}
+ * }</pre>
+ */
+public final class Codec {
+  // The fixed text between the values of an encoded line.
+  private static final byte[] BEFORE_SRC = "{\"src\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_DEST = ",\"dest\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_TYPE = ",\"body\":{\"type\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_MSG_ID = ",\"msg_id\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_IN_REPLY_TO = ",\"in_reply_to\":".getBytes(UTF_8);
+  private static final byte[] END_OF_LINE = "}}\n".getBytes(UTF_8);
+
+  private Codec() {}
+
+  /**
+   * Decodes one line, which must not include its line break. Bad input never causes an exception:
+   * the returned message reports it in {@link Message#problem}.
+   */
+  public static Message decode(byte[] line, int offset, int length) {
+    return MessageParser.parse(line, offset, length);
+  }
+
+  /**
+   * Decodes a line of the simulated network. Such a line fills its array, is well-formed JSON with
+   * the body as its last field, and has known addresses, so it need not be validated.
+   */
+  public static Message decode(String src, String dest, byte[] line) {
+    Message message = HeaderScanner.scan(src, dest, line);
+    return message != null ? message : decode(line, 0, line.length);
+  }
+
+  /**
+   * Appends a message as one line, including the line break. {@link MessageType} derives the
+   * message's type from the class of the body.
+   *
+   * @param msgId the ID of this request, or null if the sender wants no reply
+   * @param inReplyTo the {@code msg_id} of the request that this message answers, or null if the
+   *     message is not a reply. Any JSON value is allowed, because a service returns the ID exactly
+   *     as it received it.
+   * @param body a record whose components become the remaining fields of the body
+   */
+  public static void encode(
+      JsonWriter out,
+      String src,
+      String dest,
+      @Nullable Long msgId,
+      @Nullable Object inReplyTo,
+      Object body) {
+    out.raw(BEFORE_SRC).string(src);
+    out.raw(BEFORE_DEST).string(dest);
+    out.raw(BEFORE_TYPE).string(MessageType.of(body.getClass()));
+    if (msgId != null) {
+      out.raw(BEFORE_MSG_ID).number(msgId);
+    }
+    if (inReplyTo != null) {
+      out.raw(BEFORE_IN_REPLY_TO);
+      out.value(inReplyTo);
+    }
+    out.bodyFields(body);
+    out.raw(END_OF_LINE);
+  }
+}
