@@ -27,6 +27,12 @@ public final class JdkPatches {
     return self.getSuperclass() == Record.class;
   }
 
+  /** Returns a heap size that browsers allow a page. They do not reveal their real limit. */
+  @Patch(Runtime.class)
+  public static long maxMemory(Runtime self) {
+    return 2_000_000_000;
+  }
+
   /**
    * Returns a crude text, because users never see an {@code Instant}. TeaVM's version would add
    * calendars and time zones to the build.

@@ -68,6 +68,11 @@ public record PartTable(Map<String, Map<String, String>> parts) {
   }
 
   @Patch(Part.class)
+  public static Object property(Part self, String name, Type type, String defaultValue) {
+    return optionalProperty(self, name, (Class<?>) type, defaultValue).orElseThrow();
+  }
+
+  @Patch(Part.class)
   public static boolean declares(Part self, String property) {
     return Objects.requireNonNull(installed.parts.get(self.name())).containsKey(property);
   }

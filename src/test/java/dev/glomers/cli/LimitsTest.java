@@ -23,10 +23,10 @@ class LimitsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "simulate 3b --node-count 2000                 | --node-count   | 1500",
-        "simulate all --node-count 2000                | --node-count   | 1500",
-        "watch http://x/#part=3b&node-count=100000     | --node-count   | 1500",
-        "test 1 --bin true --rate 1000000 --time-limit 999 | --rate     | 200000000",
+        "simulate 3d --node-count 50000                | --node-count   | -Xmx",
+        "simulate all --node-count 20000               | --node-count   | -Xmx",
+        "watch http://x/#part=3b&node-count=100000     | --node-count   | -Xmx",
+        "test 1 --bin true --rate 1000000 --time-limit 999999 | --rate  | -Xmx",
         "simulate 1 --rate 10000000                    | rate           | 1/86400 to 1000000",
         "simulate 1 --node-count 0                     | node-count     | 1 to 2147483647",
         "simulate 1 --time-limit 99999999999           | time-limit     | 1 to 2147483647",

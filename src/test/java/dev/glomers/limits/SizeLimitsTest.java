@@ -1,80 +1,64 @@
 package dev.glomers.limits;
 
+import static dev.glomers.limits.LargestTests.officialTestWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.part.TestOption;
+import dev.glomers.support.error.UserError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SizeLimitsTest {
-  @ParameterizedTest
-  @CsvSource({
-    "3b-broadcast, node-count, 200",
-    "3d-broadcast, node-count, 2000",
-    "lin-kv, node-count, 200",
-    "3d-broadcast, rate, 10000",
-    "5c-kafka, rate, 100000",
-    "3d-broadcast, recovery, 19980",
-    "6c-txn, concurrency, 2500",
-    "6c-txn, max-txn-length, 400",
-    "6c-txn, max-writes-per-key, 1600"
-  })
-  void warningStartsJustAboveTheWarningLimitAndNamesTheOption(
-      String partName, String option, int limit) {
-    Part part = Parts.find().get(partName);
-    assertThat(SizeLimits.warning(part, officialTestWith(part, option, limit))).isEmpty();
-    assertThat(SizeLimits.warning(part, officialTestWith(part, option, limit + 1)).orElseThrow())
-        .contains("--" + option, partName);
-  }
+  private static final long GIGABYTE = 1_000_000_000;
 
   @ParameterizedTest
   @CsvSource({
-    "3b-broadcast, node-count, 1500, 1500",
-    "3d-broadcast, node-count, 50000, 50000",
-    "1-echo, node-count, 50000, 50000",
-    "3d-broadcast, rate, 500000, 10000000",
-    "5c-kafka, time-limit, 200000, 200000000",
-    "6c-txn, concurrency, 10000000, 10000000",
-    "6c-txn, max-txn-length, 50000, 1000000000",
+    "1-echo, node-count, 10000",
+    "3b-broadcast, node-count, 400",
+    "3d-broadcast, node-count, 2000",
+    "3d-broadcast, rate, 20000",
+    "5c-kafka, time-limit, 2000",
+    "5c-kafka, concurrency, 5000",
+    "6c-txn, max-txn-length, 1000",
   })
-  void sizeAtTheHardLimitIsAcceptedAndOneMoreIsRejected(
-      String partName, String option, int maxValue, String limitInMessage) {
+  void largeTestIsRefusedInASmallHeapAndOnlyWarnedOfInALargeHeap(
+      String partName, String option, int value) {
     Part part = Parts.find().get(partName);
-    assertThatCode(() -> SizeLimits.requireFeasible(part, officialTestWith(part, option, maxValue)))
+    OfficialTest test = officialTestWith(part, option, value);
+    MemoryEstimate memory = MemoryEstimate.ofTesterAndNodes(part, test);
+    assertThatExceptionOfType(UserError.class)
+        .isThrownBy(() -> SizeLimits.requireFeasible(test, memory, GIGABYTE))
+        .withMessageContainingAll("--" + option, "1000 MB", "-Xmx");
+    assertThatCode(() -> SizeLimits.requireFeasible(test, memory, 20 * GIGABYTE))
         .doesNotThrowAnyException();
-    assertThatIllegalArgumentException()
-        .isThrownBy(
-            () -> SizeLimits.requireFeasible(part, officialTestWith(part, option, maxValue + 1)))
-        .withMessageContaining("--" + option)
-        .withMessageEndingWith(" " + limitInMessage);
+    assertThat(SizeLimits.warning(part, test).orElseThrow()).contains("--" + option, partName);
   }
 
   @Test
-  void extremelyLongTestIsRejectedEvenWithoutClientOperations() {
+  void noOfficialTestGetsAWarning() {
+    Parts parts = Parts.find();
+    assertThat(parts.names().stream().map(parts::get))
+        .isNotEmpty()
+        .allSatisfy(part -> assertThat(SizeLimits.warning(part, part.tests().get(0))).isEmpty());
+  }
+
+  @Test
+  void nodesOutsideOfThisProcessNeedNoHeap() {
+    Part part = Parts.find().get("3b-broadcast");
+    OfficialTest test = officialTestWith(part, "node-count", 400);
+    assertThat(MemoryEstimate.ofTester(test).bytes()).isLessThan(GIGABYTE / 10);
+  }
+
+  @Test
+  void extremelyLongTestIsRefusedEvenWithoutClientOperations() {
     OfficialTest test = OfficialTest.of("echo").rate(0).timeLimit(Integer.MAX_VALUE).build();
-    assertThatIllegalArgumentException()
+    assertThatExceptionOfType(UserError.class)
         .isThrownBy(() -> SizeLimits.requireFeasible(test))
-        .withMessageEndingWith(" 10000000000");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"3b-broadcast, max-txn-length", "6c-txn, max-writes-per-key"})
-  void optionThatDoesNotAffectTheCostOfARunHasNoHardLimit(String partName, String option) {
-    Part part = Parts.find().get(partName);
-    assertThatCode(
-            () ->
-                SizeLimits.requireFeasible(part, officialTestWith(part, option, Integer.MAX_VALUE)))
-        .doesNotThrowAnyException();
-  }
-
-  /** Returns the part's official test with one option changed. */
-  private static OfficialTest officialTestWith(Part part, String option, int value) {
-    return part.tests().get(0).but().read(TestOption.named(option), "" + value).build();
+        .withMessageContainingAll("days", "--time-limit");
   }
 }

@@ -1,0 +1,118 @@
+package dev.glomers.limits;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * An estimate of the Java heap that one run needs, as a sum of costs. Each cost is a number of
+ * things that stay in memory, times the bytes that one of them takes.
+ *
+ * <p>The bytes are measured as the peak of live memory in a run that makes one cost large, and are
+ * rounded up. {@code SizeLimitsIT} checks them, by running the largest tests that they allow in a
+ * small heap.
+ */
+public final class MemoryEstimate {
+  /** The heap that the tester needs for the smallest run. */
+  private static final double BASE_BYTES = 24e6;
+
+  /** The garbage collector needs free space in proportion to the live objects. */
+  private static final double COLLECTOR_HEADROOM = 1.25;
+
+  private static final String NODES = "--node-count";
+  private static final String CLIENTS = "--concurrency";
+  private static final String OPERATIONS = "--rate or --time-limit";
+
+  /**
+   * One term of the estimate.
+   *
+   * @param options the command-line options that make this cost smaller
+   */
+  private record Cost(String options, double bytes) {}
+
+  private final List<Cost> costs = new ArrayList<>();
+  private final String workload;
+  private final double nodes;
+  private final double operations;
+
+  /** The number of reads and writes in all operations. Only a transaction has more than one. */
+  private final double steps;
+
+  private MemoryEstimate(OfficialTest test) {
+    workload = test.workload();
+    nodes = test.nodeCount();
+    operations = test.rate() * test.timeLimit();
+    steps = workload.startsWith("txn-") ? operations * (1.0 + test.maxTxnLength()) / 2 : operations;
+  }
+
+  /** Estimates a run whose nodes are processes or WebAssembly guests, and so use no Java heap. */
+  public static MemoryEstimate ofTester(OfficialTest test) {
+    MemoryEstimate estimate = new MemoryEstimate(test);
+    estimate.addClientsAndHistory(test);
+    return estimate;
+  }
+
+  /**
+   * Estimates a run whose nodes are Java objects. The estimate assumes that the nodes need as much
+   * memory as this project's tuned solution for the part.
+   */
+  public static MemoryEstimate ofTesterAndNodes(Part part, OfficialTest test) {
+    MemoryEstimate estimate = ofTester(test);
+    estimate.addNodes(part);
+    return estimate;
+  }
+
+  private void addClientsAndHistory(OfficialTest test) {
+    double clients = test.clients();
+    // The init message of each node lists all nodes.
+    add(NODES, nodes * nodes, 40);
+    add(CLIENTS, clients, 1_500);
+    add(OPERATIONS, operations, 400);
+    switch (workload) {
+      case "broadcast", "g-set" -> {
+        // Each read returns all values, and each client ends with a read.
+        add(OPERATIONS, operations * operations, 0.03);
+        add(CLIENTS, clients * operations, 3);
+      }
+      // Each client polls every entry of the logs.
+      case "kafka" -> add(CLIENTS + " or --time-limit", clients * operations, 26);
+      case "txn-rw-register" -> add("--max-txn-length, " + OPERATIONS, steps, 160);
+      case "txn-list-append" -> {
+        add("--max-txn-length, " + OPERATIONS, steps, 160);
+        // Each read returns a whole list.
+        add("--max-writes-per-key", steps * Math.min(steps, test.maxWritesPerKey()), 3);
+      }
+      default -> {}
+    }
+  }
+
+  private void addNodes(Part part) {
+    if (workload.equals("echo") || workload.equals("unique-ids")) {
+      // The nodes of these workloads share no state.
+      return;
+    }
+    // Each node tracks its peers, and has a replica of all data.
+    add(NODES, nodes * nodes, 500);
+    add(NODES + ", " + OPERATIONS, nodes * steps, workload.equals("kafka") ? 200 : 70);
+    if (part.property("glomers.gossip.topology", String.class, "star").equals("mesh")) {
+      // Each node of a mesh tracks, for each peer, how much the peer has of each node's data.
+      add(NODES, nodes * nodes * nodes, 70);
+    }
+  }
+
+  private void add(String options, double count, double bytesEach) {
+    costs.add(new Cost(options, count * bytesEach));
+  }
+
+  /** Returns the size of the heap that the run needs. */
+  public double bytes() {
+    return BASE_BYTES + COLLECTOR_HEADROOM * costs.stream().mapToDouble(Cost::bytes).sum();
+  }
+
+  /** Names the command-line options that make the greatest cost smaller. */
+  String costliestOptions() {
+    return costs.stream().max(Comparator.comparingDouble(Cost::bytes)).orElseThrow().options();
+  }
+}
