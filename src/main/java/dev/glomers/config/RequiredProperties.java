@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.error.ErrorReport;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMappings;
 import io.smallrye.config.ConfigMappings.ConfigClass;
@@ -118,7 +119,7 @@ public final class RequiredProperties {
   private static String reword(String problem, Config config) {
     Matcher missing = Pattern.compile("SRCFG00014: The config property (\\S+) ").matcher(problem);
     if (!missing.find()) {
-      return problem.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
+      return ErrorReport.withoutErrorCodes(problem);
     }
     String file = config.getOptionalValue(FILE_TO_EDIT, String.class).orElse(FileNames.SHARED);
     return "the required property %s is not set; add it to %s".formatted(missing.group(1), file);

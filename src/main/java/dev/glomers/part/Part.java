@@ -5,25 +5,19 @@ import dev.glomers.config.DeclaredProperties;
 import dev.glomers.config.Ordinals;
 import dev.glomers.config.RequiredProperties;
 import dev.glomers.config.ValueOrigins;
-import dev.glomers.part.Figures.Figure;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigValidationException;
-import io.smallrye.config.ConfigValidationException.Problem;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.common.MapBackedConfigSource;
 import java.lang.reflect.Type;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.EnumMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
@@ -36,12 +30,6 @@ import org.jspecify.annotations.Nullable;
  * it is first needed, and several threads may use it.
  */
 public final class Part {
-  /** The prefix of the properties that set the options of a part's test. */
-  private static final String FIRST_TEST_PREFIX = PartConfig.PREFIX + ".";
-
-  /** The prefix of the properties in which a part's second test differs from its first. */
-  private static final String SECOND_TEST_PREFIX = PartConfig.PREFIX + ".again.";
-
   private final String name;
   private final List<ConfigSource> files;
   private final Map<String, String> givenProperties;
@@ -64,30 +52,11 @@ public final class Part {
     this.givenProperties = givenProperties;
   }
 
-  /** Returns the names of all properties that a part can set, except the deprecated ones. */
-  public static Set<String> declaredProperties() {
-    Set<String> names = new LinkedHashSet<>();
-    for (TestOption<?> option : TestOption.ALL) {
-      // A list may also be written with indexes, such as nemesis[0]=kill.
-      for (String suffix : List.of(option.name(), option.name() + "[*]")) {
-        names.add(FIRST_TEST_PREFIX + suffix);
-        names.add(SECOND_TEST_PREFIX + suffix);
-      }
-    }
-    names.addAll(DeclaredProperties.all());
-    return names;
-  }
-
-  /** Returns the configuration that a real or a simulated node gets from a part's sources. */
-  public static Configuration configurationOf(List<ConfigSource> sources) {
-    return new Configuration(sources, new SolutionInterceptor(), Part::declaredProperties);
-  }
-
   private synchronized Configuration load() {
     if (configuration == null) {
       List<ConfigSource> sources = new ArrayList<>(files);
       sources.add(new MapBackedConfigSource("the test", givenProperties, Ordinals.OVERRIDES) {});
-      configuration = configurationOf(sources);
+      configuration = PartProperties.configurationOf(sources);
     }
     return configuration;
   }
@@ -124,27 +93,7 @@ public final class Part {
    * @throws ConfigValidationException if a property is unknown or invalid; the message names it
    */
   public List<OfficialTest> tests() {
-    SmallRyeConfig config = configuration();
-    String workload = config(PartConfig.class).workload();
-    try {
-      OfficialTest first = readOptions(OfficialTest.of(workload), FIRST_TEST_PREFIX, config);
-      OfficialTest second = readOptions(first.but(), SECOND_TEST_PREFIX, config);
-      return second.equals(first) ? List.of(first) : List.of(first, second);
-    } catch (IllegalArgumentException e) {
-      throw new ConfigValidationException(new Problem[] {new Problem(e.getMessage())});
-    }
-  }
-
-  /** Sets each test option that the configuration has under the prefix, and builds the test. */
-  private static OfficialTest readOptions(
-      OfficialTest.Builder test, String prefix, SmallRyeConfig config) {
-    for (TestOption<?> option : TestOption.ALL) {
-      // Reading every option as a list also accepts the indexed form, such as nemesis[0]=kill.
-      config
-          .getOptionalValues(prefix + option.name(), String.class)
-          .ifPresent(elements -> test.read(option, String.join(",", elements)));
-    }
-    return test.build();
+    return PartProperties.readTests(config(PartConfig.class).workload(), configuration());
   }
 
   /** Returns the kinds of faults that the part's solution tolerates, such as {@code partition}. */
@@ -165,7 +114,7 @@ public final class Part {
 
   /** Returns the performance limits that the official challenge sets for this part. */
   public Figures limit() {
-    return toFigures(config(PartConfig.class).limit());
+    return PartProperties.toFigures(config(PartConfig.class).limit());
   }
 
   /**
@@ -174,21 +123,8 @@ public final class Part {
    */
   public Figures goal() {
     return solution().equals(Solution.TUNED)
-        ? toFigures(config(PartConfig.class).goal())
+        ? PartProperties.toFigures(config(PartConfig.class).goal())
         : Figures.NONE;
-  }
-
-  private static Figures toFigures(PartConfig.Bounds bounds) {
-    Map<Figure, Double> figures = new EnumMap<>(Figure.class);
-    bounds.msgsPerOp().ifPresent(bound -> figures.put(Figure.MSGS_PER_OP, bound));
-    bounds.latencyMedian().ifPresent(bound -> figures.put(Figure.LATENCY_MEDIAN, toMillis(bound)));
-    bounds.latencyMax().ifPresent(bound -> figures.put(Figure.LATENCY_MAX, toMillis(bound)));
-    bounds.worstLag().ifPresent(bound -> figures.put(Figure.WORST_LAG, toMillis(bound)));
-    return new Figures(figures);
-  }
-
-  private static double toMillis(Duration duration) {
-    return duration.toNanos() / 1e6;
   }
 
   /**
@@ -221,9 +157,9 @@ public final class Part {
     return RequiredProperties.valueOf(name, type, defaultValue, configuration());
   }
 
-  /** Returns whether a property is one of the {@link #declaredProperties}. */
+  /** Returns whether the application declares a property of this name. */
   public boolean declares(String property) {
-    return declaredProperties().contains(property);
+    return PartProperties.names().contains(property);
   }
 
   /**
@@ -249,7 +185,7 @@ public final class Part {
   public Map<String, String> rawProperties() {
     List<String> injectedByName = DeclaredProperties.ofInjectionPoints();
     Map<String, String> rawValues = new TreeMap<>();
-    for (String property : declaredProperties()) {
+    for (String property : PartProperties.names()) {
       String rawValue = configuration().getConfigValue(property).getRawValue();
       if (rawValue != null || !injectedByName.contains(property)) {
         rawValues.put(property, Objects.requireNonNullElse(rawValue, ""));
@@ -263,7 +199,7 @@ public final class Part {
    * for this application, with the source of its value.
    */
   public List<ConfigValue> settings() {
-    return new ValueOrigins(configuration(), declaredProperties()).settings();
+    return new ValueOrigins(configuration(), PartProperties.names()).settings();
   }
 
   /**
@@ -272,7 +208,7 @@ public final class Part {
    * {@link #with}, and are needed to reproduce a run elsewhere.
    */
   public Map<String, String> overridden() {
-    return new ValueOrigins(configuration(), declaredProperties()).overridesOf(name);
+    return new ValueOrigins(configuration(), PartProperties.names()).overridesOf(name);
   }
 
   @Override

@@ -58,7 +58,7 @@ public final class Parts {
       Path workingDirectory,
       ClassLoader classPath) {
     this.installation = installation;
-    Misspellings misspellings = new Misspellings(Part::declaredProperties);
+    Misspellings misspellings = new Misspellings(PartProperties::names);
     files = new ConfigFiles(installation, userDirectory, workingDirectory, classPath, misspellings);
     profiles = new Profiles(files);
     partProfiles = new PartProfiles(files, profiles);

@@ -5,7 +5,8 @@
  *
  * <p>Begin at {@link dev.glomers.part.Part}. {@link dev.glomers.part.Parts} finds a part by its
  * name, and {@code PartProfiles} holds the rules by which a Quarkus profile counts as a part. The
- * files themselves are read by the package {@link dev.glomers.config}.
+ * package {@link dev.glomers.config} reads the files, and {@link dev.glomers.part.PartConfig} and
+ * {@link dev.glomers.part.PartProperties} give their properties a meaning.
  *
  * <p>The other classes are the things that a part has:
  *

@@ -3,6 +3,7 @@ package dev.glomers.startup;
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.ConfigFiles;
 import dev.glomers.part.Part;
+import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;
 import dev.glomers.support.installation.Installation;
 import java.io.IOException;
@@ -62,7 +63,7 @@ public final class NodeLauncher {
   /** Returns the properties that a new process would not find in a file or in its environment. */
   private static Map<String, String> propertiesOf(Part part) {
     Map<String, String> properties = new TreeMap<>(CommandLineProperties.get());
-    Set<String> declared = Part.declaredProperties();
+    Set<String> declared = PartProperties.names();
     for (String name : System.getProperties().stringPropertyNames()) {
       if (name.matches(NODE_PROPERTY) || declared.contains(name)) {
         properties.put(name, System.getProperty(name));

@@ -3,8 +3,8 @@ package dev.glomers.startup;
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.ConfigTemplate;
 import dev.glomers.config.RequiredProperties;
-import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
+import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.Installation;
@@ -101,14 +101,14 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     // project's files itself. At run time, generated code calls this class.
     boolean isBuildTime = builder.isAddDiscoveredCustomizers();
     if (isBuildTime) {
-      Part.configurationOf(List.of()).addSourcesTo(builder);
+      PartProperties.configurationOf(List.of()).addSourcesTo(builder);
     } else {
       ConfigTemplate.record(builder);
       List<ConfigSource> sources = takeSelectedSources();
-      RequiredProperties.deferProblems(Part.configurationOf(sources).addTo(builder));
+      RequiredProperties.deferProblems(PartProperties.configurationOf(sources).addTo(builder));
       if (setsUnmappedProperty(builder, sources)) {
         // Only the class index knows the names in @ConfigProperty, and reading it takes time.
-        Part.declaredProperties().forEach(builder::withMappingIgnore);
+        PartProperties.names().forEach(builder::withMappingIgnore);
       }
     }
     for (String prefix : UNCHECKED_PREFIXES) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.Released;
-import dev.glomers.part.Part;
+import dev.glomers.part.PartProperties;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ class MisspellingsTest {
   @MethodSource("releasedProperties")
   void everyPropertyOfAnEarlierReleaseIsAcceptedWithoutAWarning(Path file) throws IOException {
     List<String> released = Files.readAllLines(file);
-    assertThat(Stream.concat(Part.declaredProperties().stream(), LegacyProperties.names().stream()))
+    assertThat(Stream.concat(PartProperties.names().stream(), LegacyProperties.names().stream()))
         .containsAll(released);
     assertThat(warnings(released)).isEmpty();
   }
@@ -42,7 +42,56 @@ class MisspellingsTest {
         .hasMessage(name + ": no such property; did you mean GLOMERS_DURABILITY?");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Glomers.part.node-count=3",
+        "%dev.GLOMERS.PART.NODE-COUNT: 3",
+        "GLOMERS_PART_NODE_COUNT=3",
+        "glommers.part.node-count = 3",
+        "-Dglomers.part.node-count=3",
+        "\"glomers.part.node-count\": 3",
+        "export glomers.part.node-count=3",
+        "\u200bglomers.part.node-count=3"
+      })
+  void lineOfAPropertiesFileThatOnlyResemblesASettingIsNamed(String line) {
+    assertThat(warnings("my.properties", "# A comment\r\n" + line))
+        .singleElement()
+        .asString()
+        .contains("my.properties, line 2", "did you mean glomers.part.node-count?");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"set GLOMERS_", "$env:GLOMERS_", "declare -x GLOMERS_", "GLOMER_"})
+  void lineOfAnEnvFileThatOnlyResemblesASettingIsNamed(String start) {
+    assertThat(warnings(".env", start + "DURABILITY=disk"))
+        .singleElement()
+        .asString()
+        .contains(".env, line 1", "did you mean GLOMERS_DURABILITY?");
+  }
+
+  @Test
+  void correctLinesCommentsAndTheKeysOfOtherProgramsCauseNoWarning() {
+    String text =
+        """
+        glomers.durability=disk
+        %dev.glomers.durability disk
+        # Glomers.durability=disk
+        flowers.count=3
+        dev.glomers.challenge.Mine.size=3
+        my.options=-ea \\
+          -Dglomers.durability=disk
+        """;
+
+    assertThat(warnings("my.properties", text)).isEmpty();
+    assertThat(warnings(".env", text + "glomers_durability=disk")).isEmpty();
+  }
+
+  private static List<String> warnings(String fileName, String text) {
+    return new Misspellings(PartProperties::names).checkLines(new ConfigFile(fileName, text));
+  }
+
   private static List<String> warnings(List<String> variables) {
-    return new Misspellings(Part::declaredProperties).checkVariables(variables);
+    return new Misspellings(PartProperties::names).checkVariables(variables);
   }
 }

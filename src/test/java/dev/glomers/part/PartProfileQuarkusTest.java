@@ -81,7 +81,7 @@ class PartProfileQuarkusTest {
   void simulatedPartHasTheConfigurationOfTheRunningApplication() {
     Config simulated = Parts.find().get("3d").configuration();
     assertThat(config.getValue("glomers.gossip.guard", String.class)).isEqualTo("7ms");
-    for (String property : Part.declaredProperties()) {
+    for (String property : PartProperties.names()) {
       // Only a simulation has the defaults of the properties that describe the test.
       if (!property.equals("glomers.part.withstands")) {
         assertThat(simulated.getConfigValue(property).getValue())

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Explains why a command failed. An error that the user can correct takes one message; any other
+ * Explains why a process failed. An error that the user can correct takes one message; any other
  * exception is a bug and gets its full stack trace.
  */
 public final class ErrorReport {
@@ -20,9 +20,6 @@ public final class ErrorReport {
    * sign that the user can correct the error.
    */
   private static final Pattern NAMES_A_SETTING = Pattern.compile("(?is)(glomers[._]|--).*");
-
-  /** Matches the exception class names and error codes in the messages of SmallRye Config. */
-  private static final String SMALLRYE_NOISE = "[\\w.]+Exception: |SRCFG\\d+: ";
 
   /** Matches SmallRye Config's message about an unknown property, with its name and its source. */
   private static final String UNKNOWN_PROPERTY = "(\\S+) in (.*) does not map to any root";
@@ -70,11 +67,19 @@ public final class ErrorReport {
   }
 
   private static String describeProblems(ConfigValidationException invalid) {
-    return IntStream.range(0, invalid.getProblemCount())
-        .mapToObj(i -> invalid.getProblem(i).getMessage())
-        .map(problem -> problem.replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2"))
-        .distinct()
-        .collect(Collectors.joining("; "))
-        .replaceAll(SMALLRYE_NOISE, "");
+    String problems =
+        IntStream.range(0, invalid.getProblemCount())
+            .mapToObj(i -> invalid.getProblem(i).getMessage())
+            .map(
+                problem ->
+                    problem.replaceFirst(UNKNOWN_PROPERTY, "unknown property: $1, set in $2"))
+            .distinct()
+            .collect(Collectors.joining("; "));
+    return withoutErrorCodes(problems);
+  }
+
+  /** Removes the exception class names and error codes from a message of SmallRye Config. */
+  public static String withoutErrorCodes(String message) {
+    return message.replaceAll("[\\w.]+Exception: |SRCFG\\d+: ", "");
   }
 }
