@@ -1,6 +1,6 @@
 package dev.glomers.browser;
 
-import dev.glomers.simulation.injection.WiringCompiler;
+import dev.glomers.browser.wiring.WiringCompiler;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.glomers.nativeimage;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
+import dev.glomers.simulation.injection.container.ClientProxies;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.index.ClassIndex;
 import java.util.ArrayDeque;
@@ -39,8 +40,8 @@ import org.jboss.jandex.Type;
  * annotations.
  */
 public final class NativeFeature implements Feature {
-  /** The endings of the classes that Quarkus generates for a mapping and for a bean's proxy. */
-  private static final List<String> GENERATED_CLASS_SUFFIXES = List.of("$$CMImpl", "_ClientProxy");
+  /** Names the class that implements a {@code @ConfigMapping} interface. */
+  private static final String CONFIG_MAPPING_SUFFIX = "$$CMImpl";
 
   /** The collections that Jackson may instantiate by reflection for a component of a message. */
   private static final List<Class<?>> COLLECTIONS =
@@ -91,13 +92,12 @@ public final class NativeFeature implements Feature {
           RuntimeProxyCreation.register(type);
         }
       }
-      for (String suffix : GENERATED_CLASS_SUFFIXES) {
-        Class<?> generated = access.findClassByName(name + suffix);
-        if (generated != null) {
-          registerForReflection(generated);
-        }
+      Class<?> mapping = access.findClassByName(name + CONFIG_MAPPING_SUFFIX);
+      if (mapping != null) {
+        registerForReflection(mapping);
       }
     }
+    ClientProxies.defineAllClasses().forEach(NativeFeature::registerForReflection);
     // SmallRye Config converts a property by reflection, with a method such as LocalDate.parse.
     for (String name : injectedPropertyTypes()) {
       Class<?> type = access.findClassByName(name);

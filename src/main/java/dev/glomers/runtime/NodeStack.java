@@ -17,7 +17,7 @@ public record NodeStack(List<StackTraceElement> frames) {
       List.of(
           "dev.glomers.runtime.Node",
           "dev.glomers.node.EventLoop",
-          "dev.glomers.simulation.injection.Call",
+          "dev.glomers.simulation.injection.resolution.Call",
           "dev.glomers.simulation.world.EventRunner");
 
   private static final List<String> JDK_PACKAGES =

@@ -3,10 +3,11 @@ package dev.glomers.simulation;
 import dev.glomers.part.CurrentPart;
 import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.injection.Container;
 import dev.glomers.simulation.injection.Injector;
+import dev.glomers.simulation.injection.container.Container;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.inspection.Inspection;
+import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.function.Function;
@@ -47,7 +48,8 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
    */
   public static <C extends Challenge> Wiring<C> of(
       Part part, Class<C> challenge, Class<?>... testBeans) {
-    return new Wiring<>(part, challenge, Injector.of(part, challenge, List.of(testBeans)));
+    return new Wiring<>(
+        part, challenge, Injector.ofChallengeClass(part, challenge, List.of(testBeans)));
   }
 
   /**
@@ -68,8 +70,7 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
   static List<Caveat> caveatsOf(NodeFactory factory, Class<?> challenge) {
     return factory instanceof Wiring<?> wiring
         ? wiring.injector.caveats()
-        : Inspection.of(List.of(challenge), challenge.getClassLoader())
-            .caveatsWithSharedFields(/* isUnitTest= */ true);
+        : Inspection.of(List.of(challenge)).caveats(StaticFields.SHARED_WITH_TEST);
   }
 
   /** Returns the names of the application's challenges, in alphabetical order. */

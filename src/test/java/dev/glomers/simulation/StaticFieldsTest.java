@@ -109,8 +109,8 @@ class StaticFieldsTest {
         ClassIndex.annotatedBy(Named.class).stream()
             .filter(Challenge.class::isAssignableFrom)
             .toList();
-    Inspection inspection = Inspection.of(challenges, getClass().getClassLoader());
+    Inspection inspection = Inspection.of(challenges);
     assertThat(challenges).isNotEmpty();
-    assertThat(inspection.caveatsWithSharedFields(/* isUnitTest= */ false)).isEmpty();
+    assertThat(inspection.caveats(Inspection.StaticFields.SHARED)).isEmpty();
   }
 }

@@ -4,18 +4,15 @@ import dev.glomers.simulation.inspection.UserClasses;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * Loads its own copy of the {@linkplain UserClasses user's classes}, so that one incarnation has
  * its own static fields, as a process has. All other classes come from the parent.
  */
 final class IncarnationClassLoader extends ClassLoader {
-  /** The class files that have been read, or empty for other classes. Siblings share this map. */
+  /** The class files by their binary names. The value is empty if a class is not the user's. */
   private final Map<String, Optional<byte[]>> classFiles;
-
-  IncarnationClassLoader(ClassLoader application) {
-    this(application, new ConcurrentHashMap<>());
-  }
 
   private IncarnationClassLoader(
       ClassLoader application, Map<String, Optional<byte[]>> classFiles) {
@@ -23,18 +20,10 @@ final class IncarnationClassLoader extends ClassLoader {
     this.classFiles = classFiles;
   }
 
-  /** Returns a loader for another incarnation, which need not read the class files again. */
-  IncarnationClassLoader newSibling() {
-    return new IncarnationClassLoader(getParent(), classFiles);
-  }
-
-  /** Returns this loader's copy of one of the user's classes, and any other class unchanged. */
-  Class<?> copyOf(Class<?> original) {
-    try {
-      return loadClass(original.getName());
-    } catch (ClassNotFoundException e) {
-      throw new IllegalStateException(e);
-    }
+  /** Returns a supplier of new loaders, which together read each class file only once. */
+  static Supplier<ClassLoader> factory(ClassLoader application) {
+    Map<String, Optional<byte[]>> classFiles = new ConcurrentHashMap<>();
+    return () -> new IncarnationClassLoader(application, classFiles);
   }
 
   @Override

@@ -7,172 +7,121 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.simulation.injection.container.Container;
+import dev.glomers.simulation.injection.discovery.BeanCatalog;
+import dev.glomers.simulation.injection.resolution.BeanGraph;
+import dev.glomers.simulation.injection.resolution.GraphBuilder;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.inspection.Inspection;
+import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import dev.glomers.simulation.inspection.UnsimulatedApi;
+import dev.glomers.simulation.inspection.UserClasses;
 import io.quarkus.runtime.ImageMode;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Creates the beans of one challenge, for any number of incarnations. Several threads may share an
  * injector. Tests use it through {@code dev.glomers.simulation.Wiring}.
  *
- * <p>If a part's challenge keeps state in static fields, each incarnation gets its own copy of the
- * user's classes, and a new injector for that copy. Where copies are impossible, the nodes share
- * the fields, and {@link #caveats} names them.
+ * <p>Normally all incarnations instantiate the same {@link BeanGraph}. If a part's challenge keeps
+ * state in static fields, each incarnation gets its own copy of the user's classes instead, and a
+ * graph of those copies. Where copies are impossible, the nodes share the fields, and {@link
+ * #caveats} names them.
  */
 public final class Injector {
-  private final BeanGraph graph;
-  private final Settings settings;
-  private final Map<Bean, ClientProxyFactory> proxyFactories = new HashMap<>();
+  /** Supplies the graph for each new incarnation. */
+  private final Supplier<BeanGraph> graphs;
 
-  // The following fields are assigned only by the factory methods, before they return.
+  private final List<Caveat> caveats;
 
-  private List<Caveat> caveats = List.of();
-
-  /** Supplies the injector for each new incarnation. */
-  private Supplier<Injector> injectors = () -> this;
-
-  private Injector(Resolver resolver, Bean challenge) {
-    graph = new BeanGraph(resolver, challenge);
-    settings = resolver.settings();
-    graph.builtInUses().forEach(this::checkConfiguration);
-    for (Bean bean : graph.beans()) {
-      ClientProxyFactory.of(bean).ifPresent(factory -> proxyFactories.put(bean, factory));
-    }
-  }
-
-  /**
-   * Returns an injector for the challenge that a part names.
-   *
-   * @param beanClasses classes to use as beans in addition to the indexed ones
-   * @throws NoSuchElementException if there is no such challenge, or if it cannot be simulated
-   */
-  public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses) {
-    BeanCatalog catalog = new BeanCatalog(beanClasses);
-    Injector injector = ofNamedChallenge(part, catalog);
-    Inspection inspection = injector.inspect(part);
-    // The global container knows only the original classes.
-    Optional<Supplier<Injector>> copies =
-        inspection.staticFields().isEmpty()
-                || inspection.usedApis().contains(UnsimulatedApi.GLOBAL_CONTAINER)
-            ? Optional.empty()
-            : injectorsWithOwnClasses(part, catalog, injector.graph.classLoader());
-    copies.ifPresent(supplier -> injector.injectors = supplier);
-    injector.caveats =
-        injector.graph.caveatsAnd(
-            copies.isPresent()
-                ? inspection.unsimulatedCode()
-                : inspection.caveatsWithSharedFields(/* isUnitTest= */ false));
-    return injector;
-  }
-
-  private static Injector ofNamedChallenge(Part part, BeanCatalog catalog) {
-    Resolver resolver = new Resolver(catalog, new Settings(part));
-    return new Injector(resolver, challengeNamed(part.challenge(), resolver));
-  }
-
-  /**
-   * Returns a supplier of injectors that each have their own copy of the user's classes, or empty
-   * if the copies would not work. A native executable cannot load classes, and the customizers of
-   * the JSON mapper and the converters of properties know only the original classes.
-   */
-  private static Optional<Supplier<Injector>> injectorsWithOwnClasses(
-      Part part, BeanCatalog catalog, ClassLoader application) {
-    if (ImageMode.current().isNativeImage() || ApplicationMapper.isCustomized()) {
-      return Optional.empty();
-    }
-    IncarnationClassLoader first = new IncarnationClassLoader(application);
-    Supplier<Injector> injectors =
-        () -> ofNamedChallenge(part, catalog.loadedBy(first.newSibling()));
-    try {
-      ofNamedChallenge(part, catalog.loadedBy(first));
-      return Optional.of(injectors);
-    } catch (RuntimeException | LinkageError needsOriginalClasses) {
-      return Optional.empty();
-    }
+  private Injector(Supplier<BeanGraph> graphs, List<Caveat> ofCode, List<Caveat> ofCdiFeatures) {
+    this.graphs = graphs;
+    caveats = Stream.concat(ofCode.stream(), ofCdiFeatures.stream()).toList();
   }
 
   /**
    * Returns an injector for a challenge class, with a part's configuration. The nodes are instances
    * of that very class, so that a test can inspect them, and they share its static fields.
    *
-   * @param beanClasses classes to use as beans in addition to the indexed ones
+   * @param beanClasses classes to use as beans in addition to the application's
    * @throws NoSuchElementException if the challenge cannot be simulated
    */
-  public static Injector of(
+  public static Injector ofChallengeClass(
       Part part, Class<? extends Challenge> challenge, List<Class<?>> beanClasses) {
     List<Class<?>> classes = new ArrayList<>(beanClasses);
     classes.add(challenge);
-    BeanCatalog catalog = new BeanCatalog(classes);
-    Bean bean =
-        catalog
-            .ofClass(challenge)
-            .orElseThrow(
-                () -> new InjectionException(challenge.getName() + " is abstract or @Vetoed"));
-    Injector injector = new Injector(new Resolver(catalog, new Settings(part)), bean);
-    Inspection inspection = injector.inspect(part);
-    injector.caveats =
-        injector.graph.caveatsAnd(inspection.caveatsWithSharedFields(/* isUnitTest= */ true));
-    return injector;
+    BeanGraph graph = GraphBuilder.ofChallengeClass(BeanCatalog.discover(classes), part, challenge);
+    graph.checkConfiguration();
+    Inspection inspection = inspect(graph, part);
+    return new Injector(
+        () -> graph, inspection.caveats(StaticFields.SHARED_WITH_TEST), graph.caveats());
   }
 
-  /** An inspection runs static initializers, which must see the part's configuration. */
-  private Inspection inspect(Part part) {
-    return CurrentPart.callWith(part, graph::inspect);
+  /**
+   * Returns an injector for the challenge that a part names.
+   *
+   * @param beanClasses classes to use as beans in addition to the application's
+   * @throws NoSuchElementException if there is no such challenge, or if it cannot be simulated
+   */
+  public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses) {
+    BeanCatalog catalog = BeanCatalog.discover(beanClasses);
+    BeanGraph graph = resolve(catalog, part);
+    Inspection inspection = inspect(graph, part);
+    if (inspection.hasStaticState()) {
+      Supplier<ClassLoader> loaders =
+          IncarnationClassLoader.factory(UserClasses.loaderOf(graph.beanClasses()));
+      Supplier<BeanGraph> copies = () -> resolve(catalog.loadedBy(loaders.get()), part);
+      if (canUseCopies(inspection, copies)) {
+        return new Injector(copies, inspection.caveats(StaticFields.SEPARATE), graph.caveats());
+      }
+    }
+    return new Injector(() -> graph, inspection.caveats(StaticFields.SHARED), graph.caveats());
+  }
+
+  private static BeanGraph resolve(BeanCatalog catalog, Part part) {
+    BeanGraph graph = GraphBuilder.ofNamedChallenge(catalog, part, part.challenge());
+    graph.checkConfiguration();
+    return graph;
+  }
+
+  private static Inspection inspect(BeanGraph graph, Part part) {
+    // An inspection runs static initializers, which must see the part's configuration.
+    return CurrentPart.callWith(part, () -> Inspection.ofBeans(graph.beanClasses()));
+  }
+
+  /**
+   * Returns whether nodes would work with copies of the user's classes. A native executable cannot
+   * load classes. Quarkus's container, the customizers of the JSON mapper and the converters of
+   * properties know only the original classes.
+   */
+  private static boolean canUseCopies(Inspection inspection, Supplier<BeanGraph> copies) {
+    if (ImageMode.current().isNativeImage()
+        || inspection.usedApis().contains(UnsimulatedApi.GLOBAL_CONTAINER)
+        || ApplicationMapper.isCustomized()) {
+      return false;
+    }
+    try {
+      // Resolving one graph converts the properties, and so finds a converter that does not fit.
+      BeanGraph unused = copies.get();
+      return true;
+    } catch (RuntimeException | LinkageError needsOriginalClasses) {
+      return false;
+    }
+  }
+
+  /** Returns the names of the application's challenges, in alphabetical order. */
+  public static List<String> challengeNames() {
+    return BeanCatalog.discover(List.of()).challengeNames();
   }
 
   /** Returns the ways in which this injector's nodes differ from real ones. */
   public List<Caveat> caveats() {
     return caveats;
-  }
-
-  static Bean challengeNamed(String name, Resolver resolver) {
-    BeanCatalog catalog = resolver.catalog();
-    List<Bean> named =
-        resolver.enabled(catalog.matching(Challenge.class, Set.of(Qualifier.named(name))));
-    if (named.isEmpty()) {
-      throw new InjectionException(
-          "no challenge %s; a challenge needs @Singleton and @Named, and the challenges are %s"
-              .formatted(name, String.join(", ", challengeNames(catalog))));
-    }
-    return Resolver.unambiguous("the part needs the challenge " + name, named);
-  }
-
-  /** Returns the names of the application's challenges, in alphabetical order. */
-  public static List<String> challengeNames() {
-    return challengeNames(new BeanCatalog(List.of()));
-  }
-
-  static List<String> challengeNames(BeanCatalog catalog) {
-    return catalog.matching(Challenge.class, Set.of()).stream()
-        .filter(Bean::isEnabled)
-        .flatMap(bean -> bean.name().stream())
-        .distinct()
-        .sorted()
-        .toList();
-  }
-
-  /** Reads an injected setting once, so that a missing or invalid one is reported before a run. */
-  private void checkConfiguration(Dependency.Single use) {
-    Site site = use.site();
-    if (use.bean().source() == BuiltIn.CONFIG_MAPPING) {
-      settings.mapping(Types.raw(site.type()));
-    } else if (use.bean().source() == BuiltIn.CONFIG_PROPERTY) {
-      try {
-        settings.property(site);
-      } catch (RuntimeException e) {
-        throw InjectionException.causedBy(e, "cannot inject " + site + ": " + e.getMessage());
-      }
-    }
   }
 
   /**
@@ -182,8 +131,6 @@ public final class Injector {
    *     start. The message has the exception and the line that threw it.
    */
   public Container start(MessageBus bus, Scheduler scheduler, Provider<Storage> storage) {
-    Injector own = injectors.get();
-    return new Container(
-        own.graph, new BuiltInBeans(bus, scheduler, storage, own.settings), own.proxyFactories);
+    return new Container(graphs.get(), bus, scheduler, storage);
   }
 }

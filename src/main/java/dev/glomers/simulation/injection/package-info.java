@@ -1,21 +1,23 @@
 /**
- * The simulator's replacement for CDI. Quarkus has one container per process, but each incarnation
- * of each simulated node needs its own beans, also in a plain JUnit test.
+ * The simulator's implementation of CDI. Quarkus has one container for each process, but each
+ * incarnation of each simulated node needs its own beans, also in a plain JUnit test. The rules are
+ * those of ArC, the CDI implementation of Quarkus, and {@code SameAsArcQuarkusTest} compares the
+ * two.
  *
- * <p>{@link dev.glomers.simulation.injection.Injector} is the entry point. It works in three steps:
+ * <p>Begin with {@link dev.glomers.simulation.injection.Injector}. It runs three stages, and each
+ * stage is a subpackage:
  *
  * <ol>
- *   <li>{@code BeanCatalog} discovers the beans and observers of the application.
- *   <li>{@code BeanGraph} starts from the challenge and resolves every injection point that a node
- *       can reach. It refuses an injection point that it cannot fill, and records a caveat for a
- *       feature that it ignores. Both steps happen before the first run.
- *   <li>A {@link dev.glomers.simulation.injection.Container} instantiates the graph for one
- *       incarnation.
+ *   <li>{@code discovery} finds all beans and observers of the application. The result is a {@code
+ *       BeanCatalog}.
+ *   <li>{@code resolution} starts from one challenge, and chooses the bean for every injection
+ *       point that a node can reach. The result is a {@code BeanGraph}. A challenge that the
+ *       simulator cannot create is refused here, before the first run.
+ *   <li>{@code container} creates the instances of a graph's beans for one incarnation. The result
+ *       is a {@code Container}.
  * </ol>
  *
- * <p>The rules are those of ArC, the CDI implementation of Quarkus, and a test compares the two.
- * While Quarkus is running, an {@code @ApplicationScoped} class is injected as a client proxy, as
- * in a real node. Without Quarkus there are no proxies, so such a bean is created when it is
- * injected.
+ * <p>The browser build runs the first two stages while it is built, and replaces the third by
+ * generated code.
  */
 package dev.glomers.simulation.injection;

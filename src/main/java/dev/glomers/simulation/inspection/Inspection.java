@@ -1,95 +1,126 @@
 package dev.glomers.simulation.inspection;
 
 import dev.glomers.runtime.Challenge;
-import dev.glomers.simulation.inspection.ReachableCode.MethodAnnotation;
+import dev.glomers.simulation.inspection.ReachableCode.AnnotatedMethod;
 import dev.glomers.simulation.inspection.ReachableCode.StaticField;
 import dev.glomers.support.index.ClassIndex;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * The findings in the code that the nodes of one challenge can reach.
- *
- * @param unsimulatedCode the uses of real time, of other threads and of the global container
- * @param staticFields the qualified names of the static fields that can hold state
- * @param usedApis the kinds of methods that occur in {@code unsimulatedCode}
- */
-public record Inspection(
-    List<Caveat> unsimulatedCode, List<String> staticFields, Set<UnsimulatedApi> usedApis) {
+/** The findings in the code that the nodes of one challenge can reach. */
+public final class Inspection {
+  /** How the simulated nodes get their static fields, which decides whether those are a caveat. */
+  public enum StaticFields {
+    /** Each incarnation has its own copy of the classes, as a process does. */
+    SEPARATE,
+
+    /** All nodes share the fields, which may cause anomalies that real processes would not have. */
+    SHARED,
+
+    /**
+     * All nodes share the fields with the unit test that supplied the classes. A test may do that
+     * on purpose, in order to inspect its nodes, so the fields withhold no verdict.
+     */
+    SHARED_WITH_TEST
+  }
+
   /** The annotations of Quarkus's scheduler, an extension that a user's project may have. */
   private static final List<String> SCHEDULED =
       List.of("io.quarkus.scheduler.Scheduled", "io.quarkus.scheduler.Scheduled$Schedules");
 
+  /** The caveats that hold however the nodes get their static fields. */
+  private final List<Caveat> codeCaveats = new ArrayList<>();
+
+  private final Set<UnsimulatedApi> usedApis = EnumSet.noneOf(UnsimulatedApi.class);
+
+  /** The static fields that can hold a node's state. */
+  private final List<StaticField> statefulFields = new ArrayList<>();
+
+  private Inspection() {}
+
   /**
-   * Inspects the code that some classes can reach.
-   *
-   * @param roots the class of the challenge, and those of the node's other beans
-   * @param loader can see all of these classes
+   * Inspects the code that a node with the given bean classes can reach. That includes the
+   * application's beans that have a scheduled method, because every real node runs these methods,
+   * even if its challenge does not inject the beans.
    */
-  public static Inspection of(List<Class<?>> roots, ClassLoader loader) {
+  public static Inspection ofBeans(List<Class<?>> beanClasses) {
+    Stream<Class<?>> scheduledBeans =
+        ClassIndex.usingNamed(SCHEDULED, name -> true).stream()
+            .filter(type -> !Challenge.class.isAssignableFrom(type));
+    return of(Stream.concat(beanClasses.stream(), scheduledBeans).toList());
+  }
+
+  /** Inspects the code that the methods of some classes can reach. */
+  public static Inspection of(List<Class<?>> roots) {
+    ClassLoader loader = UserClasses.loaderOf(roots);
+    Inspection inspection = new Inspection();
     try {
-      return of(new ReachableCode(roots, loader), loader);
+      ReachableCode code = new ReachableCode(roots, loader);
+      inspection.findUnsimulatedCalls(code);
+      inspection.findScheduledMethods(code);
+      inspection.findStatefulFields(code, loader);
     } catch (IllegalArgumentException unknownVersion) {
       String description =
           "the simulator cannot read the challenge's classes (%s); compile for an older Java release"
               .formatted(unknownVersion.getMessage());
-      return new Inspection(
-          List.of(new Caveat(description, /* withholdsVerdict= */ false)), List.of(), Set.of());
+      inspection.codeCaveats.add(new Caveat(description, /* withholdsVerdict= */ false));
     }
+    return inspection;
   }
 
-  private static Inspection of(ReachableCode code, ClassLoader loader) {
-    List<Caveat> unsimulatedCode = new ArrayList<>();
-    Set<UnsimulatedApi> usedApis = EnumSet.noneOf(UnsimulatedApi.class);
+  private void findUnsimulatedCalls(ReachableCode code) {
     for (ReachableCode.Call call : code.calls()) {
       for (UnsimulatedApi api : UnsimulatedApi.values()) {
         // One example of each kind is enough.
         if (api.includes(call) && usedApis.add(api)) {
-          unsimulatedCode.add(api.caveatFor(call));
+          codeCaveats.add(api.caveatFor(call));
         }
       }
     }
-    for (MethodAnnotation annotation : code.annotations()) {
-      if (annotation.className().matches(".*[.]Scheduled([$]Schedules)?")) {
-        unsimulatedCode.add(
-            new Caveat(
-                annotation.method()
-                    + "() has @Scheduled, but the simulator never calls it; use Scheduler.every"));
+  }
+
+  private void findScheduledMethods(ReachableCode code) {
+    for (AnnotatedMethod method : code.annotatedMethods()) {
+      if (method.annotation().matches(".*[.]Scheduled([$]Schedules)?")) {
+        String description =
+            "%s() has @Scheduled, but the simulator never calls it; use Scheduler.every";
+        codeCaveats.add(new Caveat(description.formatted(method.name())));
       }
     }
-    List<String> staticFields =
-        code.usedFields().stream()
-            .filter(field -> StaticState.canBeHeldBy(field, code, loader))
-            .map(StaticField::toString)
-            .toList();
-    return new Inspection(unsimulatedCode, staticFields, usedApis);
   }
 
-  /**
-   * Returns the application's beans, other than challenges, that have a scheduled method. Every
-   * real node runs these methods, even if its challenge does not inject the beans.
-   */
-  public static List<Class<?>> scheduledBeans() {
-    return ClassIndex.usingNamed(SCHEDULED, name -> true).stream()
-        .filter(type -> !Challenge.class.isAssignableFrom(type))
-        .toList();
+  private void findStatefulFields(ReachableCode code, ClassLoader loader) {
+    for (StaticField field : code.usedFields()) {
+      if (StaticState.canBeHeldBy(field, code.isAssigned(field), loader)) {
+        statefulFields.add(field);
+      }
+    }
   }
 
-  /**
-   * Returns the caveats for nodes that share their static fields.
-   *
-   * @param isUnitTest whether a test has supplied the classes. A test may share a field with its
-   *     nodes on purpose, in order to inspect them, so the fields then withhold no verdict.
-   */
-  public List<Caveat> caveatsWithSharedFields(boolean isUnitTest) {
-    List<Caveat> caveats = new ArrayList<>(unsimulatedCode);
-    for (String field : staticFields) {
-      String description =
-          "all simulated nodes share the static field %s, although each process has its own;"
-              + " keep state in an instance field";
-      caveats.add(new Caveat(description.formatted(field), /* withholdsVerdict= */ !isUnitTest));
+  /** Returns the kinds of methods that the code calls and the simulator does not control. */
+  public Set<UnsimulatedApi> usedApis() {
+    return usedApis;
+  }
+
+  /** Returns whether the code uses a static field that can hold a node's state. */
+  public boolean hasStaticState() {
+    return !statefulFields.isEmpty();
+  }
+
+  /** Returns the ways in which simulated nodes with this code differ from real ones. */
+  public List<Caveat> caveats(StaticFields staticFields) {
+    List<Caveat> caveats = new ArrayList<>(codeCaveats);
+    if (staticFields != StaticFields.SEPARATE) {
+      boolean withholdsVerdict = staticFields == StaticFields.SHARED;
+      for (StaticField field : statefulFields) {
+        String description =
+            "all simulated nodes share the static field %s, although each process has its own;"
+                + " keep state in an instance field";
+        caveats.add(new Caveat(description.formatted(field), withholdsVerdict));
+      }
     }
     return caveats;
   }

@@ -37,13 +37,14 @@ final class ReachableCode {
 
   /** A call of a method or constructor, with the line of the caller in a stack trace's format. */
   record Call(String className, String method, String descriptor, String caller) {
+    /** Returns the called method in the form {@code java.lang.System.nanoTime()J}. */
     String target() {
       return className + "." + method + descriptor;
     }
   }
 
-  /** An annotation on a method, with the qualified name of that method. */
-  record MethodAnnotation(String className, String method) {}
+  /** The qualified name of a method, with the class name of one of its annotations. */
+  record AnnotatedMethod(String name, String annotation) {}
 
   /** A static field, by the class that declares it. */
   record StaticField(String className, String name) {
@@ -56,16 +57,25 @@ final class ReachableCode {
   private record Method(ClassNode owner, MethodNode code) {}
 
   private final ClassLoader loader;
+
+  /** The parsed classes by name. The value is empty if a class is not the user's. */
   private final Map<String, Optional<ClassNode>> classes = new HashMap<>();
+
+  // A breadth-first search reads each reached method once.
   private final Set<Method> reached = new HashSet<>();
   private final Queue<Method> unread = new ArrayDeque<>();
 
+  // The results of the search.
   private final List<Call> calls = new ArrayList<>();
-  private final List<MethodAnnotation> annotations = new ArrayList<>();
+  private final List<AnnotatedMethod> annotatedMethods = new ArrayList<>();
   private final Set<StaticField> usedFields = new LinkedHashSet<>();
   private final Set<StaticField> assignedFields = new HashSet<>();
 
-  /** Follows the code from all methods of some classes, which the loader must be able to see. */
+  /**
+   * Follows the code from all methods of some classes, which the loader must be able to see.
+   *
+   * @throws IllegalArgumentException if a class file is of a version that ASM does not know
+   */
   ReachableCode(List<Class<?>> roots, ClassLoader loader) {
     this.loader = loader;
     for (Class<?> root : roots) {
@@ -85,8 +95,8 @@ final class ReachableCode {
     return calls;
   }
 
-  List<MethodAnnotation> annotations() {
-    return annotations;
+  List<AnnotatedMethod> annotatedMethods() {
+    return annotatedMethods;
   }
 
   /** Returns the static fields that are read or assigned outside of static initializers. */
@@ -112,11 +122,13 @@ final class ReachableCode {
     }
   }
 
+  /** Records the annotations, calls and static fields in a method, and reaches what it uses. */
   private void read(Method method) {
     String name = binaryName(method.owner().name) + "." + method.code().name;
     if (method.code().visibleAnnotations != null) {
       for (var annotation : method.code().visibleAnnotations) {
-        annotations.add(new MethodAnnotation(Type.getType(annotation.desc).getClassName(), name));
+        annotatedMethods.add(
+            new AnnotatedMethod(name, Type.getType(annotation.desc).getClassName()));
       }
     }
     String location = name;
@@ -154,10 +166,11 @@ final class ReachableCode {
 
   private void addAccess(FieldInsnNode access, Method user) {
     String owner = binaryName(access.owner);
-    reach(owner, method -> false);
+    reach(owner, method -> false); // The access runs only the static initializer.
     if (user.code().name.equals(STATIC_INITIALIZER)) {
       return;
     }
+    // An instruction may name a subtype of the class that declares the field.
     for (ClassNode type : withSupertypes(owner)) {
       if (type.fields.stream().anyMatch(declared -> declared.name.equals(access.name))) {
         StaticField field = new StaticField(binaryName(type.name), access.name);
@@ -184,11 +197,6 @@ final class ReachableCode {
     return types;
   }
 
-  /**
-   * Parses one of the user's classes.
-   *
-   * @throws IllegalArgumentException if the class file is of a version that ASM does not know
-   */
   private Optional<ClassNode> parse(String className) {
     return UserClasses.read(className, loader)
         .map(

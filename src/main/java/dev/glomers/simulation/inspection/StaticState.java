@@ -43,13 +43,17 @@ final class StaticState {
 
   private StaticState() {}
 
-  /** Returns whether a field can hold state. Reading the field initializes its class. */
-  static boolean canBeHeldBy(StaticField name, ReachableCode code, ClassLoader loader) {
+  /**
+   * Returns whether a field can hold state. Reading the field initializes its class.
+   *
+   * @param isAssigned whether code outside of static initializers assigns the field
+   */
+  static boolean canBeHeldBy(StaticField name, boolean isAssigned, ClassLoader loader) {
     try {
       Field field = Class.forName(name.className(), false, loader).getDeclaredField(name.name());
       // The compiler keeps the tables for enums and switches in synthetic fields.
       return !field.isSynthetic()
-          && (code.isAssigned(name) || new StaticState().isMutable(valueOf(field, null)));
+          && (isAssigned || new StaticState().isMutable(valueOf(field, null)));
     } catch (ReflectiveOperationException | LinkageError e) {
       return true; // The class cannot be initialized, which the node itself will report.
     }
@@ -63,15 +67,16 @@ final class StaticState {
     if (type.isArray()) {
       return Array.getLength(value) > 0;
     } else if (UNMODIFIABLE.stream().anyMatch(type.getName()::startsWith)) {
-      return hasMutableElement(value instanceof Map<?, ?> map ? map.values() : value);
+      return hasMutableElement(value);
     }
     return CONTAINERS.stream().anyMatch(container -> container.isInstance(value))
         || type.getName().startsWith("java.util.concurrent.atomic.")
         || hasMutableField(value);
   }
 
-  private boolean hasMutableElement(Object collection) throws IllegalAccessException {
-    if (collection instanceof Collection<?> elements) {
+  private boolean hasMutableElement(Object container) throws IllegalAccessException {
+    Object contents = container instanceof Map<?, ?> map ? map.values() : container;
+    if (contents instanceof Collection<?> elements) {
       for (Object element : elements) {
         if (isMutable(element)) {
           return true;

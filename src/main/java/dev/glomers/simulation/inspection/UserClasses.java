@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,17 @@ public final class UserClasses {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Returns the loader that can see all of some classes. */
+  public static ClassLoader loaderOf(List<Class<?>> classes) {
+    // In dev mode and in tests, the user's classes have a child of the library's loader.
+    ClassLoader library = UserClasses.class.getClassLoader();
+    return classes.stream()
+        .map(Class::getClassLoader)
+        .filter(loader -> loader != null && !loader.equals(library))
+        .findFirst()
+        .orElse(library);
   }
 
   /** Returns whether a class is one of the user's. A lambda belongs to the class around it. */

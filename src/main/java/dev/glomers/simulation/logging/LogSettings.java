@@ -9,10 +9,12 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.logging.Level;
+import java.util.logging.LogRecord;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.Config;
@@ -34,8 +36,10 @@ final class LogSettings {
   private static final Map<@Nullable Part, LogSettings> CACHE =
       Collections.synchronizedMap(new WeakHashMap<>());
 
+  // The configured level and min-level of each category. Both maps have an entry for the root.
   private final Map<String, Level> levels = new HashMap<>();
   private final Map<String, Level> minLevels = new HashMap<>();
+
   private final Level consoleLevel;
   private final RecordFormat format;
 
@@ -49,18 +53,12 @@ final class LogSettings {
         readLevel(config, property).ifPresent(level -> target.put(category.group(1), level));
       }
     }
-    boolean hasConsole =
-        config
-            .getOptionalValue("quarkus.log.console.enable", Boolean.class)
-            .or(() -> config.getOptionalValue("quarkus.log.console.enabled", Boolean.class))
-            .orElse(true);
     consoleLevel =
-        hasConsole ? readLevel(config, "quarkus.log.console.level").orElse(Level.ALL) : Level.OFF;
-    format =
-        new RecordFormat(
-            config
-                .getOptionalValue("quarkus.log.console.format", String.class)
-                .orElse(DEFAULT_FORMAT));
+        hasConsole(config)
+            ? readLevel(config, "quarkus.log.console.level").orElse(Level.ALL)
+            : Level.OFF;
+    Optional<String> pattern = config.getOptionalValue("quarkus.log.console.format", String.class);
+    format = new RecordFormat(pattern.orElse(DEFAULT_FORMAT));
   }
 
   /**
@@ -84,6 +82,14 @@ final class LogSettings {
         .build();
   }
 
+  /** Quarkus accepts two spellings of this property. */
+  private static boolean hasConsole(Config config) {
+    return config
+        .getOptionalValue("quarkus.log.console.enable", Boolean.class)
+        .or(() -> config.getOptionalValue("quarkus.log.console.enabled", Boolean.class))
+        .orElse(true);
+  }
+
   private static Optional<Level> readLevel(Config config, String property) {
     return config
         .getOptionalValue(property, String.class)
@@ -103,6 +109,15 @@ final class LogSettings {
   /** Returns the categories that have a level of their own, including {@link #ROOT}. */
   Set<String> categories() {
     return levels.keySet();
+  }
+
+  static String categoryOf(LogRecord record) {
+    return Objects.requireNonNullElse(record.getLoggerName(), ROOT);
+  }
+
+  /** Returns whether a real node's console would show a record. */
+  boolean shows(LogRecord record) {
+    return record.getLevel().intValue() >= levelOf(categoryOf(record)).intValue();
   }
 
   /** Returns the lowest level that a category shows. As in Quarkus, min-level is a lower bound. */

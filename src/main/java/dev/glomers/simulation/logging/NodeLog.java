@@ -92,6 +92,7 @@ public final class NodeLog {
     return wallClock.get();
   }
 
+  /** Adds a complete line. */
   void add(String line) {
     // The sink may pass the line to a logger, which must not add it to this log again.
     NodeLog running = CURRENT.get();

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.logging.LogRecord;
 import org.jboss.logmanager.ExtLogRecord;
 import org.jboss.logmanager.formatters.PatternFormatter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Formats a log record as a real node's console does, but with nothing that varies between two runs
@@ -27,7 +28,13 @@ final class RecordFormat {
   }
 
   /** Returns the lines of a record that was logged at the given simulated time. */
-  List<String> lines(LogRecord original, Instant time) {
+  List<String> lines(LogRecord record, Instant time) {
+    String message = formatter.format(deterministicCopy(record, time)).stripTrailing();
+    return (message + stackTrace(record.getThrown())).lines().toList();
+  }
+
+  /** Returns a copy of a record without its exception, and without facts about the real process. */
+  private static ExtLogRecord deterministicCopy(LogRecord original, Instant time) {
     ExtLogRecord record = new ExtLogRecord(ExtLogRecord.wrap(original));
     record.setInstant(time);
     record.setThreadName("main");
@@ -36,19 +43,20 @@ final class RecordFormat {
     record.setProcessId(1);
     record.setHostName("localhost");
     record.setThrown(null);
-    StringBuilder text = new StringBuilder(formatter.format(record).stripTrailing());
+    return record;
+  }
 
-    String separator = ": ";
+  /** Describes an exception and its causes, each with the frames down to the node's own code. */
+  private static String stackTrace(@Nullable Throwable thrown) {
+    StringBuilder text = new StringBuilder();
+    // The causes may form a cycle.
     Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-    for (Throwable cause = original.getThrown();
-        cause != null && seen.add(cause);
-        cause = cause.getCause()) {
-      text.append(separator).append(cause);
+    for (Throwable cause = thrown; cause != null && seen.add(cause); cause = cause.getCause()) {
+      text.append(text.isEmpty() ? ": " : "\nCaused by: ").append(cause);
       for (String frame : NodeStack.of(cause).linesThroughUserCode()) {
         text.append("\n\tat ").append(frame);
       }
-      separator = "\nCaused by: ";
     }
-    return text.toString().lines().toList();
+    return text.toString();
   }
 }

@@ -5,6 +5,7 @@ import static java.lang.annotation.RetentionPolicy.RUNTIME;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.glomers.gossip.GossipConfig;
 import io.quarkus.arc.All;
+import io.quarkus.arc.ClientProxy;
 import io.quarkus.arc.DefaultBean;
 import io.quarkus.arc.log.LoggerName;
 import io.quarkus.arc.lookup.LookupIfProperty;
@@ -63,7 +64,7 @@ final class Features {
 
   /** Returns a class name without the suffix of a client proxy. */
   private static String nameOf(Object bean) {
-    return bean.getClass().getName().replaceAll(".*\\$|_ClientProxy", "");
+    return bean.getClass().getName().replaceAll(".*\\$|_(Client|Simulated)Proxy", "");
   }
 
   private static List<String> namesOf(Iterable<?> beans) {
@@ -77,12 +78,17 @@ final class Features {
   @Singleton
   static class ClientProxies implements Probe {
     @Inject Snapshot snapshot;
+    @Inject Unproxyable unproxyable;
     String state = "before the first call";
 
     @Override
     public List<?> observe() {
       state = "at the first call";
-      return List.of(snapshot.takenState(), "the proxy's own field is " + snapshot.taken);
+      return List.of(
+          snapshot.takenState(),
+          "the proxy's own field is " + snapshot.taken,
+          unproxyable.describe(),
+          ClientProxy.unwrap(snapshot).taken);
     }
   }
 
@@ -98,6 +104,20 @@ final class Features {
 
     String takenState() {
       return taken;
+    }
+  }
+
+  /** Quarkus's build removes {@code final}, and adds a constructor without parameters. */
+  @ApplicationScoped
+  static final class Unproxyable {
+    private final Fresh argument;
+
+    Unproxyable(Fresh argument) {
+      this.argument = argument;
+    }
+
+    String describe() {
+      return "the constructor received " + (argument == null ? "nothing" : nameOf(argument));
     }
   }
 

@@ -1,0 +1,147 @@
+package dev.glomers.simulation.injection.resolution;
+
+import dev.glomers.part.Part;
+import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.injection.discovery.Bean;
+import dev.glomers.simulation.injection.discovery.BeanCatalog;
+import dev.glomers.simulation.injection.discovery.BuiltInBean;
+import dev.glomers.simulation.injection.discovery.Observer;
+import dev.glomers.simulation.inspection.Caveat;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Builds the {@link BeanGraph} of a challenge. A bean is reachable if it is the challenge, if a
+ * reachable bean injects it, or if it observes an event that the node can fire.
+ */
+public final class GraphBuilder {
+  private final BeanCatalog catalog;
+  private final Part part;
+  private final Conditions conditions;
+  private final Resolver resolver;
+  private final RecipeBuilder recipeBuilder;
+
+  /** The beans that have been reached so far. */
+  private final Map<Bean, Recipe> recipes = new LinkedHashMap<>();
+
+  /** The observers that have been reached so far, and that the simulator can create. */
+  private final Map<Observer, ResolvedObserver> observers = new HashMap<>();
+
+  /** The observers that have been reached but cannot be created, each with the reason. */
+  private final Map<Observer, Caveat> omittedObservers = new LinkedHashMap<>();
+
+  private GraphBuilder(BeanCatalog catalog, Part part) {
+    this.catalog = catalog;
+    this.part = part;
+    conditions = new Conditions(part);
+    resolver = new Resolver(catalog, conditions);
+    recipeBuilder = new RecipeBuilder(resolver);
+  }
+
+  /**
+   * Returns the graph of the challenge with a name.
+   *
+   * @param part supplies the configuration
+   * @throws InjectionException if there is no such challenge, or if it cannot be simulated
+   */
+  public static BeanGraph ofNamedChallenge(BeanCatalog catalog, Part part, String name) {
+    GraphBuilder builder = new GraphBuilder(catalog, part);
+    return builder.build(builder.resolver.challengeNamed(name));
+  }
+
+  /**
+   * Returns the graph of a challenge class.
+   *
+   * @param part supplies the configuration
+   * @throws InjectionException if the challenge cannot be simulated
+   */
+  public static BeanGraph ofChallengeClass(
+      BeanCatalog catalog, Part part, Class<? extends Challenge> type) {
+    Bean challenge =
+        catalog
+            .findOrDefine(type)
+            .orElseThrow(() -> new InjectionException(type.getName() + " is abstract or @Vetoed"));
+    return new GraphBuilder(catalog, part).build(challenge);
+  }
+
+  private BeanGraph build(Bean challenge) {
+    addWithDependencies(challenge);
+    // An observer's bean may fire further events, which reach further observers.
+    for (Optional<Observer> next = nextObserver(); next.isPresent(); next = nextObserver()) {
+      addOrOmit(next.get());
+    }
+    new CircularDependencies(recipes).check();
+
+    List<ResolvedObserver> inNotificationOrder =
+        catalog.observers().stream().map(observers::get).filter(Objects::nonNull).toList();
+    List<Caveat> caveats = new ArrayList<>(omittedObservers.values());
+    caveats.addAll(IgnoredFeatures.usedBy(recipes, catalog.decorators()));
+    return new BeanGraph(
+        challenge, recipes, inNotificationOrder, new InjectedConfig(part), caveats);
+  }
+
+  private void addWithDependencies(Bean bean) {
+    if (bean instanceof BuiltInBean || recipes.containsKey(bean)) {
+      return;
+    }
+    RefusedFeatures.check(bean);
+    Recipe recipe = recipeBuilder.recipeOf(bean);
+    recipes.put(bean, recipe);
+    bean.declaringBean().ifPresent(this::addWithDependencies);
+    addBeansOf(recipe.dependencies());
+  }
+
+  private void addBeansOf(Stream<Dependency> dependencies) {
+    dependencies.flatMap(each -> each.beans().stream()).forEach(this::addWithDependencies);
+  }
+
+  /** Returns a reachable observer that has been neither added nor omitted. */
+  private Optional<Observer> nextObserver() {
+    return catalog.observers().stream()
+        .filter(each -> !observers.containsKey(each) && !omittedObservers.containsKey(each))
+        .filter(each -> belongsToNode(each.bean()) && mayBeNotified(each))
+        .findFirst();
+  }
+
+  private boolean belongsToNode(Bean bean) {
+    // A real node also notifies the challenges of other parts, but it never starts them. They are
+    // left out, so that a problem in one challenge does not stop the others.
+    return recipes.containsKey(bean)
+        || (!bean.matches(Challenge.class, Set.of()) && conditions.isInBuild(bean));
+  }
+
+  private boolean mayBeNotified(Observer observer) {
+    return StartupEvents.areObservedBy(observer)
+        || Stream.concat(
+                recipes.values().stream().flatMap(Recipe::dependencies),
+                observers.values().stream().flatMap(ResolvedObserver::dependencies))
+            .filter(Dependency.OfEvent.class::isInstance)
+            .anyMatch(event -> observer.mayObserve(event.point().type()));
+  }
+
+  /**
+   * Adds an observer, or omits it if it cannot be simulated. A startup observer belongs to every
+   * challenge, so refusing it would stop even the challenges that have nothing to do with it.
+   */
+  private void addOrOmit(Observer observer) {
+    Set<Bean> beansBefore = Set.copyOf(recipes.keySet());
+    try {
+      ResolvedObserver resolved = recipeBuilder.resolve(observer);
+      addWithDependencies(observer.bean());
+      addBeansOf(resolved.dependencies());
+      observers.put(observer, resolved);
+    } catch (InjectionException e) {
+      recipes.keySet().retainAll(beansBefore);
+      String description =
+          "the observer in %s never runs, because %s".formatted(observer.bean(), e.problem());
+      omittedObservers.put(observer, new Caveat(description));
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.glomers.simulation.injection.resolution;
+
+import dev.glomers.runtime.NodeStack;
+import java.util.NoSuchElementException;
+
+/**
+ * Reports that the simulator cannot create a challenge. The message begins with the name of a
+ * property, which makes the command line print it as one line and exit with status 2.
+ */
+public final class InjectionException extends NoSuchElementException {
+  private static final long serialVersionUID = 1;
+
+  private static final String PREFIX = "glomers.challenge: ";
+
+  InjectionException(String problem) {
+    super(PREFIX + problem);
+  }
+
+  private InjectionException(String message, Throwable cause) {
+    super(message, cause);
+  }
+
+  /** Returns the message without the name of the property. */
+  String problem() {
+    return String.valueOf(getMessage()).replace(PREFIX, "");
+  }
+
+  /** Reports a feature of CDI that works only in a real node. */
+  static InjectionException unsupported(Object user, String feature, String advice) {
+    return new InjectionException(
+        "%s uses %s, which the simulator does not support; %s".formatted(user, feature, advice));
+  }
+
+  /** Reports that a bean threw an exception while its node started. */
+  public static InjectionException startFailed(Throwable failure) {
+    Throwable cause =
+        failure instanceof ExceptionInInitializerError && failure.getCause() != null
+            ? failure.getCause()
+            : failure;
+    String line = NodeStack.of(cause).atUserLine();
+    return causedBy(cause, "a node cannot start: " + cause + line);
+  }
+
+  /** Reports a failure. If the cause already names an invalid property, its message is kept. */
+  static InjectionException causedBy(Throwable cause, String problem) {
+    String message = String.valueOf(cause.getMessage());
+    return new InjectionException(
+        message.startsWith("glomers.") ? message : PREFIX + problem, cause);
+  }
+}

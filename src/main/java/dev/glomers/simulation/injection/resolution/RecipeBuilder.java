@@ -1,0 +1,90 @@
+package dev.glomers.simulation.injection.resolution;
+
+import dev.glomers.simulation.injection.discovery.Bean;
+import dev.glomers.simulation.injection.discovery.ClassBean;
+import dev.glomers.simulation.injection.discovery.Constructors;
+import dev.glomers.simulation.injection.discovery.InjectionPoint;
+import dev.glomers.simulation.injection.discovery.Members;
+import dev.glomers.simulation.injection.discovery.Observer;
+import dev.glomers.simulation.injection.discovery.ProducerBean;
+import jakarta.annotation.PostConstruct;
+import jakarta.inject.Inject;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists the calls that create a bean or notify an observer, and resolves their arguments. */
+record RecipeBuilder(Resolver resolver) {
+  /** Returns the recipe of a {@link ClassBean} or a {@link ProducerBean}. */
+  Recipe recipeOf(Bean bean) {
+    if (bean instanceof ClassBean classBean) {
+      Class<?> type = classBean.beanClass();
+      List<Call> initialization = initializationOf(type);
+      return new Recipe(callOf(constructorOf(type), type), initialization);
+    }
+    Member producer = ((ProducerBean) bean).producer();
+    Call creation =
+        producer instanceof Method method
+            ? callOf(method, method.getDeclaringClass())
+            : new Call(producer, List.of());
+    return new Recipe(creation, List.of());
+  }
+
+  ResolvedObserver resolve(Observer observer) {
+    // Only a class bean has observer methods.
+    return new ResolvedObserver(
+        observer,
+        observer.method().map(method -> callOf(method, ((ClassBean) observer.bean()).beanClass())));
+  }
+
+  private static Constructor<?> constructorOf(Class<?> type) {
+    List<Constructor<?>> constructors = Constructors.candidates(type);
+    if (constructors.isEmpty()) {
+      throw new InjectionException("no constructor of " + type.getName() + " has @Inject");
+    } else if (constructors.size() > 1) {
+      throw new InjectionException(
+          "several constructors of " + type.getName() + " have @Inject; keep it on only one");
+    }
+    return constructors.get(0);
+  }
+
+  /**
+   * Returns the calls that follow the constructor. Each class of the hierarchy, from the top down,
+   * has its fields injected and then its initializer methods called. The {@link PostConstruct}
+   * methods come last.
+   */
+  private List<Call> initializationOf(Class<?> type) {
+    List<Method> methods =
+        Members.methods(type).stream().filter(method -> !Members.isStatic(method)).toList();
+    List<Call> calls = new ArrayList<>();
+    for (Class<?> declaring : Members.hierarchy(type)) {
+      for (Field field : Members.injectedFields(declaring)) {
+        calls.add(new Call(field, List.of(resolver.resolve(InjectionPoint.of(field, type)))));
+      }
+      for (Method method : methods) {
+        if (method.getDeclaringClass() == declaring && method.isAnnotationPresent(Inject.class)) {
+          calls.add(callOf(method, type));
+        }
+      }
+    }
+    for (Method method : methods) {
+      if (method.isAnnotationPresent(PostConstruct.class)) {
+        calls.add(callOf(method, type));
+      }
+    }
+    return calls;
+  }
+
+  private Call callOf(Executable member, Class<?> beanClass) {
+    List<Dependency> arguments =
+        Stream.of(member.getParameters())
+            .map(parameter -> resolver.resolve(InjectionPoint.of(parameter, beanClass)))
+            .toList();
+    return new Call(member, arguments);
+  }
+}

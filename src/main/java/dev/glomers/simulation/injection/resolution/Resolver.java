@@ -1,0 +1,110 @@
+package dev.glomers.simulation.injection.resolution;
+
+import dev.glomers.runtime.Challenge;
+import dev.glomers.simulation.injection.discovery.Bean;
+import dev.glomers.simulation.injection.discovery.BeanCatalog;
+import dev.glomers.simulation.injection.discovery.BuiltInBean;
+import dev.glomers.simulation.injection.discovery.InjectionPoint;
+import dev.glomers.simulation.injection.discovery.Qualifier;
+import io.quarkus.arc.All;
+import jakarta.enterprise.event.Event;
+import jakarta.enterprise.event.Observes;
+import jakarta.enterprise.inject.Instance;
+import jakarta.inject.Provider;
+import java.lang.reflect.Type;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Chooses the beans for one injection point. CDI calls this typesafe resolution. */
+record Resolver(BeanCatalog catalog, Conditions conditions) {
+  Dependency resolve(InjectionPoint point) {
+    Class<?> type = point.rawType();
+    if (point.has(Observes.class) || type == jakarta.enterprise.inject.spi.InjectionPoint.class) {
+      return new Dependency.OfCause(point);
+    }
+    RefusedFeatures.check(point);
+    if (type == Event.class) {
+      return new Dependency.OfEvent(point.ofTypeArgument());
+    } else if (type == Instance.class) {
+      return resolveInstance(point.ofTypeArgument());
+    } else if (type == Provider.class) {
+      return resolveProvider(point.ofTypeArgument());
+    } else if (type == List.class && point.has(All.class)) {
+      return resolveList(point.ofTypeArgument());
+    }
+    return new Dependency.OfBean(point, chooseOne(point, candidates(point, point.qualifiers())));
+  }
+
+  /** An {@code Instance} may have any number of beans, because its user can ask how many it has. */
+  private Dependency resolveInstance(InjectionPoint element) {
+    return new Dependency.OfInstance(element, lookUp(element, element.qualifiers()));
+  }
+
+  private Dependency resolveProvider(InjectionPoint element) {
+    Bean bean = chooseOne(element, lookUp(element, element.qualifiers()));
+    return new Dependency.OfProvider(element, bean);
+  }
+
+  /** An {@code @All List} without further qualifiers does not require {@code @Default}. */
+  private Dependency resolveList(InjectionPoint element) {
+    Set<Qualifier> qualifiers = Qualifier.among(element.annotations());
+    qualifiers.removeIf(qualifier -> qualifier.type() == All.class);
+    return new Dependency.OfList(element, AmbiguityRules.preferred(lookUp(element, qualifiers)));
+  }
+
+  Bean challengeNamed(String name) {
+    List<Bean> named = enabledBeans(Challenge.class, Set.of(Qualifier.named(name)));
+    if (named.isEmpty()) {
+      throw new InjectionException(
+          "no challenge %s; a challenge needs @Singleton and @Named, and the challenges are %s"
+              .formatted(name, String.join(", ", catalog.challengeNames())));
+    }
+    return unambiguous("the part needs the challenge " + name, named);
+  }
+
+  /** Returns the candidates for a programmatic lookup, which a property may suppress. */
+  private List<Bean> lookUp(InjectionPoint element, Set<Qualifier> qualifiers) {
+    RefusedFeatures.check(element);
+    return candidates(element, qualifiers).stream().filter(conditions::allowLookupOf).toList();
+  }
+
+  /** Returns the application's matching beans, or else the bean that Quarkus would supply. */
+  private List<Bean> candidates(InjectionPoint point, Set<Qualifier> qualifiers) {
+    List<Bean> beans = enabledBeans(point.type(), qualifiers);
+    return beans.isEmpty() ? BuiltInBean.ofQuarkus(point).stream().toList() : beans;
+  }
+
+  private List<Bean> enabledBeans(Type type, Set<Qualifier> qualifiers) {
+    return catalog.matching(type, qualifiers).stream().filter(conditions::isEnabled).toList();
+  }
+
+  /** Chooses among the candidates. If there are none, the required class itself may be the bean. */
+  private Bean chooseOne(InjectionPoint point, List<Bean> candidates) {
+    String requirement = point + " needs " + point.describeRequirement();
+    if (!candidates.isEmpty()) {
+      return unambiguous(requirement, candidates);
+    }
+    return catalog
+        .findOrDefine(point.rawType())
+        .filter(bean -> bean.isEnabled() && bean.matches(point.type(), point.qualifiers()))
+        .orElseThrow(
+            () ->
+                new InjectionException(
+                    requirement
+                        + ", but the simulator has no such bean; check the qualifiers, or define"
+                        + " the bean in your project"));
+  }
+
+  /** Returns the preferred bean among one or more candidates. */
+  private static Bean unambiguous(String requirement, List<Bean> candidates) {
+    List<Bean> preferred = AmbiguityRules.preferred(candidates);
+    if (preferred.size() > 1) {
+      String names = preferred.stream().map(Bean::toString).collect(Collectors.joining(" and "));
+      throw new InjectionException(
+          "%s, which is ambiguous between %s; tell them apart with a qualifier"
+              .formatted(requirement, names));
+    }
+    return preferred.get(0);
+  }
+}
