@@ -1,0 +1,68 @@
+package dev.glomers.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.Simulation;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Generates the manual's table of simulated results, by running each part's official test. */
+@Tag("long")
+class ResultsReferenceTest {
+  /** The workloads in which the latency of a value is its staleness. */
+  private static final Set<String> SET_WORKLOADS = Set.of("broadcast", "g-set");
+
+  @Test
+  void tableShowsTheFiguresOfBothSolutions() throws IOException {
+    StringBuilder table =
+        new StringBuilder(
+            """
+            | Part | Messages per operation: textbook | Tuned | Worst staleness (ms): textbook | Tuned |
+            | --- | --: | --: | --: | --: |
+            """);
+    for (Part part : Parts.find().matching("all")) {
+      Figures tuned = measure(part);
+      boolean sendsMessages = tuned.find(Figure.MSGS_PER_OP).orElseThrow() > 0;
+      if (sendsMessages) {
+        table.append(row(part, tuned));
+      }
+    }
+    new GeneratedSection("results.md", "simulated results").assertIsUpToDate(table.toString());
+  }
+
+  private static String row(Part part, Figures tuned) {
+    OfficialTest test = part.tests().get(0);
+    Figures textbook =
+        part.textbookChallenge().isPresent()
+            ? measure(part.with(Map.of("glomers.solution", "textbook")))
+            : Figures.NONE;
+    Figure staleness =
+        SET_WORKLOADS.contains(test.workload()) ? Figure.LATENCY_MAX : Figure.WORST_LAG;
+    return "| %s%s | %s | %s | %s | %s |\n"
+        .formatted(
+            part.name(),
+            test.nemesis().isEmpty() ? "" : " †",
+            textbook.format(Figure.MSGS_PER_OP),
+            tuned.format(Figure.MSGS_PER_OP),
+            textbook.format(staleness),
+            tuned.format(staleness));
+  }
+
+  /** Runs the part's first official test with the default seed of {@code glomers simulate}. */
+  private static Figures measure(Part part) {
+    Run run = Simulation.of(part, part.tests().get(0)).run(1);
+
+    assertThat(run.anomalies()).as("the anomalies of %s", part.name()).isEmpty();
+    assertThat(run.measured().overLimit(part.limit())).isEmpty();
+    return run.measured();
+  }
+}
