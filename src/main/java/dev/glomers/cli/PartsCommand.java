@@ -1,14 +1,12 @@
 package dev.glomers.cli;
 
+import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.spec.PartSelector;
-import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** The command {@code glomers parts}, which lists each part with the challenge that solves it. */
 @Command(
@@ -20,17 +18,15 @@ import picocli.CommandLine.Spec;
     },
     footer = "glomers parts")
 final class PartsCommand implements Runnable {
-  @Spec CommandSpec spec;
 
   @Override
   public void run() {
-    PrintWriter out = spec.commandLine().getOut();
+    Console out = Console.stdout();
     List<Part> parts = Parts.find().matching(PartSelector.ALL);
     int nameWidth = parts.stream().mapToInt(part -> Layout.columns(part.name())).max().orElse(1);
     for (Part part : parts) {
       String padding = " ".repeat(nameWidth - Layout.columns(part.name()));
       Layout.current().item(part.name() + padding + "  " + part.challenge()).forEach(out::println);
     }
-    out.flush();
   }
 }

@@ -8,7 +8,6 @@ import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -72,9 +71,7 @@ final class ServeCommand implements Callable<Integer> {
         Files.isDirectory(directory) || !Files.exists(directory), "not a directory: " + directory);
     try (StoreServer server =
         new StoreServer(new InetSocketAddress(host, port), new ResultStore(directory))) {
-      PrintWriter out = spec.commandLine().getOut();
-      out.println(server.url());
-      out.flush();
+      System.out.println(server.url());
       Quarkus.waitForExit();
       return ExitStatus.OK.code();
     } catch (IOException | IllegalArgumentException e) {

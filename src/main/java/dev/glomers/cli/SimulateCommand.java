@@ -87,12 +87,11 @@ final class SimulateCommand implements Callable<Integer> {
       names = "--shrink",
       paramLabel = "<time>",
       converter = TimeConverter.class,
-      defaultValue = "60s",
       description =
           "How long to search for a version of the gravest invalid run that fails in the same"
               + " way with fewer faults, operations and nodes. With 0s, nothing is shrunk or"
-              + " saved. Default: ${DEFAULT-VALUE}.")
-  Duration shrinkBudget;
+              + " saved. Default: 60s.")
+  Duration shrinkBudget = SimulateSession.DEFAULT_SHRINK_BUDGET;
 
   @Override
   public Integer call() throws IOException, InterruptedException, ExecutionException {

@@ -43,7 +43,7 @@ public record Maelstrom(Path script) {
    *
    * @return empty if the search finds no executable script
    */
-  public static Optional<Maelstrom> find(
+  static Optional<Maelstrom> find(
       Optional<Path> explicitLocation, Map<String, String> environment) {
     Optional<Path> fromVariable = Optional.ofNullable(environment.get("MAELSTROM")).map(Path::of);
     Optional<Path> configured = explicitLocation.or(() -> fromVariable);
@@ -65,7 +65,7 @@ public record Maelstrom(Path script) {
   /**
    * Starts {@code maelstrom test} with these arguments, and returns without waiting for the test.
    */
-  public MaelstromRun startTest(List<String> flags) throws IOException {
+  MaelstromRun startTest(List<String> flags) throws IOException {
     return new MaelstromRun(processBuilder("test", flags));
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the output identifies that directory. The link {@code store/latest} does not, because
  * every tester that shares the store moves the link.
  */
-public final class MaelstromLog {
+final class MaelstromLog {
   /** The number of final lines that are kept to explain a test that ends without results. */
   private static final int MAX_LAST_LINES = 12;
 
@@ -30,7 +30,7 @@ public final class MaelstromLog {
       Pattern.compile("jepsen\\.store\\W+Wrote .*/([\\w.-]+/[\\w.+-]+)/results\\.edn$");
 
   /** The phases of a Maelstrom test, in chronological order. */
-  public enum Phase {
+  enum Phase {
     STARTING("Running test:"),
     RUNNING("Relative time begins now"),
     RECOVERING("Waiting for recovery..."),

@@ -27,7 +27,7 @@ import us.bpsm.edn.parser.Parsers;
  * @param partitions the number of injected partitions that separated at least one node from another
  * @param edn the parsed file: a map with the overall verdict and the report of each checker
  */
-public record MaelstromResults(Path store, int partitions, Object edn) {
+record MaelstromResults(Path store, int partitions, Object edn) {
   static final String FILE_NAME = "results.edn";
 
   /** The keys under which Maelstrom's checkers explain a failure, in the order of preference. */
@@ -45,12 +45,12 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
   }
 
   /** Returns whether all of Maelstrom's checkers passed the test. */
-  public boolean valid() {
+  boolean valid() {
     return isValid(edn);
   }
 
   /** Returns whether Maelstrom's checkers could not decide if the test passed or failed. */
-  public boolean unknown() {
+  boolean unknown() {
     return newKeyword("unknown").equals(lookUp(edn, "valid?"));
   }
 
@@ -58,7 +58,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
    * Describes each checker that did not pass the test, by the checker's name and, if its report has
    * one, the reason.
    */
-  public List<String> failedCheckers() {
+  List<String> failedCheckers() {
     List<String> descriptions = new ArrayList<>();
     if (edn instanceof Map<?, ?> reports) {
       reports.forEach(
@@ -83,7 +83,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
   }
 
   /** Returns the performance figures that Maelstrom measured, with all times in milliseconds. */
-  public Figures figures() {
+  Figures figures() {
     Map<Figure, Double> figures = new EnumMap<>(Figure.class);
     for (Figure figure : Figure.values()) {
       measurement(figure).ifPresent(value -> figures.put(figure, value));
@@ -109,7 +109,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
    * Returns the number of partitions and the number of messages that they dropped, under the same
    * keys that the simulator uses to count the effects of faults.
    */
-  public Map<String, Long> faultEffects() {
+  Map<String, Long> faultEffects() {
     Map<String, Long> effects = new TreeMap<>();
     effects.put("partition: started", (long) partitions);
     if (droppedMessages() > 0) {
@@ -123,7 +123,7 @@ public record MaelstromResults(Path store, int partitions, Object edn) {
    * partition has an effect if it drops a message. If the nodes send each other no messages at all,
    * it is enough that a partition separated some nodes.
    */
-  public boolean partitionsHadEffect() {
+  boolean partitionsHadEffect() {
     return serverMessageCount("send-count") > 0 ? droppedMessages() > 0 : partitions > 0;
   }
 

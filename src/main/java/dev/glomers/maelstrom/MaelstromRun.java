@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * A child process that runs {@code maelstrom test}. A background thread passes its output to a
  * {@link MaelstromLog}.
  */
-public final class MaelstromRun {
+final class MaelstromRun {
   private final Process process;
   private final MaelstromLog log = new MaelstromLog();
   private final Thread logReader = new Thread(this::readLog, "maelstrom");
@@ -32,12 +32,12 @@ public final class MaelstromRun {
     }
   }
 
-  public MaelstromLog.Phase phase() {
+  MaelstromLog.Phase phase() {
     return log.phase();
   }
 
   /** Waits for Maelstrom to exit. Returns false if Maelstrom is still running after the timeout. */
-  public boolean await(Duration timeout) throws InterruptedException {
+  boolean await(Duration timeout) throws InterruptedException {
     if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
       return false;
     }
@@ -46,7 +46,7 @@ public final class MaelstromRun {
   }
 
   /** Reads the results after Maelstrom has exited. Returns empty if Maelstrom wrote no results. */
-  public Optional<MaelstromResults> readResults() throws IOException {
+  Optional<MaelstromResults> readResults() throws IOException {
     Optional<Path> directory = log.runDirectory();
     if (directory.isEmpty()) {
       return Optional.empty();
@@ -55,12 +55,12 @@ public final class MaelstromRun {
   }
 
   /** Returns the last lines that Maelstrom logged before it exited. */
-  public List<String> lastLines() {
+  List<String> lastLines() {
     return log.lastLines();
   }
 
   /** Terminates Maelstrom and all processes that it started, including the nodes. */
-  public void kill() {
+  void kill() {
     killProcessTree(process.toHandle());
   }
 

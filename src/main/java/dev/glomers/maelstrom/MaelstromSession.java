@@ -113,7 +113,7 @@ public final class MaelstromSession {
     List<String> arguments = new ArrayList<>(List.of("--bin", launcher.toString()));
     arguments.addAll(testCase.test().flags());
     arguments.addAll(extraFlags);
-    boolean partitioned = arguments.contains("--nemesis");
+    boolean partitioned = !testCase.test().nemesis().isEmpty() || extraFlags.contains("--nemesis");
     for (int attempt = 1; ; attempt++) {
       printCommand(arguments);
       MaelstromRun run = maelstrom.startTest(arguments);

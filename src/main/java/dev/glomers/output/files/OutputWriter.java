@@ -15,10 +15,9 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +37,10 @@ public final class OutputWriter {
   private final RunArchive archive;
   private boolean failed;
 
-  /** For each sweep that has failed, the action that replaces its diagram wherever it is shown. */
-  private final Map<Sweep, BiConsumer<SequenceDiagram, Boolean>> diagramUpdaters = new HashMap<>();
+  /** The recordings of failed runs, whose diagrams may still be replaced by better ones. */
+  private final List<FailedRecording> failedRecordings = new ArrayList<>();
+
+  private record FailedRecording(Sweep sweep, Recording recording, Runnable rewriteFiles) {}
 
   public OutputWriter(OutputFiles files) {
     this(files, new RunArchive(Optional.empty()));
@@ -122,13 +123,7 @@ public final class OutputWriter {
    */
   public void updateIfFailed(Sweep sweep, Run run, Recording recording, Runnable rewriteFiles) {
     if (!sweep.passes(run)) {
-      diagramUpdaters.merge(
-          sweep,
-          (diagram, isOfAnotherRun) -> {
-            recording.explain(diagram, isOfAnotherRun);
-            rewriteFiles.run();
-          },
-          BiConsumer::andThen);
+      failedRecordings.add(new FailedRecording(sweep, recording, rewriteFiles));
     }
   }
 
@@ -138,9 +133,12 @@ public final class OutputWriter {
    */
   public void replaceExplanation(Sweep sweep, FailureReport report) {
     SequenceDiagram diagram = new SequenceDiagram(report.title(), report.explanation());
-
-    Optional.ofNullable(diagramUpdaters.remove(sweep))
-        .ifPresent(updater -> updater.accept(diagram, report.isOfAnotherRun()));
+    for (FailedRecording each : failedRecordings) {
+      if (each.sweep().equals(sweep)) {
+        each.recording().explain(diagram, report.isOfAnotherRun());
+        each.rewriteFiles().run();
+      }
+    }
   }
 
   /** Streams the trace file during the run, because it can be too large to keep in memory. */

@@ -1,5 +1,6 @@
 /**
- * Prints the results of tests for people.
+ * Prints reports for people: the results of tests, and the {@linkplain
+ * dev.glomers.output.report.ConfigReport configuration of a part}.
  *
  * <p>Begin with {@link dev.glomers.output.report.SweepReport}, through which {@code simulate},
  * {@code test} and {@code merge} all report. It prints a {@link

@@ -113,16 +113,14 @@ final class SimulatorSearch {
    * A replay keeps the part's availability unless the test sets its own, so the test requires 0.
    */
   private static TestCase asSimulatedTest(TestCase testCase, UserProgram program) {
-    Parts parts = Parts.find();
     OfficialTest test = testCase.test();
-    String name = testCase.part().name();
     Part part =
-        parts.names().contains(name)
-            ? parts.get(name)
-            : parts.matching(PartSelector.ALL).stream()
+        testCase.spec().isWorkload()
+            ? Parts.find().matching(PartSelector.ALL).stream()
                 .filter(each -> each.tests().get(0).workload().equals(test.workload()))
                 .findFirst()
-                .orElse(testCase.part());
+                .orElse(testCase.part())
+            : testCase.part();
     Optional<String> availability =
         test.availability().or(() -> part.tests().get(0).availability().map(required -> "0"));
     TestSpec spec =

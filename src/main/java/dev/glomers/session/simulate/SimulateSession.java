@@ -43,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * reports the results, and shrinks and explains the failures.
  */
 public final class SimulateSession {
+  /** The time for shrinking, unless the user chooses another. */
+  public static final Duration DEFAULT_SHRINK_BUDGET = Duration.ofSeconds(60);
+
   /** The number of seeds for which the table leaves room if a sweep has no fixed number. */
   private static final long MAX_EXPECTED_SEEDS = 99_999;
 

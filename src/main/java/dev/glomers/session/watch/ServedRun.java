@@ -6,12 +6,12 @@ import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.output.page.EventSink;
 import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.output.report.TestText;
+import dev.glomers.session.simulate.SimulateSession;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.spec.TestSpec;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -20,9 +20,6 @@ import java.util.Optional;
  * The simulator inside the browser cannot do this, because it has no threads, stacks or files.
  */
 final class ServedRun {
-  /** Equals the default of {@code --shrink}, so that both commands arrive at the same small run. */
-  private static final Duration SHRINK_BUDGET = Duration.ofSeconds(60);
-
   private final SimulatedRun simulated;
   private final EventSink sink;
 
@@ -72,7 +69,8 @@ final class ServedRun {
   }
 
   private Optional<Shrinker.Failure> shrink() {
-    long deadlineNanos = System.nanoTime() + SHRINK_BUDGET.toNanos();
+    // With the same budget, this command arrives at the same small run as glomers simulate.
+    long deadlineNanos = System.nanoTime() + SimulateSession.DEFAULT_SHRINK_BUDGET.toNanos();
     return Shrinker.shrink(
         simulated.simulation(),
         simulated.seed(),
