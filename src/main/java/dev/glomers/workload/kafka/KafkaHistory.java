@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,16 +52,8 @@ final class KafkaHistory {
   /** The logs according to the replies that Maelstrom's history contains, indexed by key. */
   private final List<KeyLog> maelstromLogs;
 
-  /**
-   * A successful send or poll, which proves that a key's log extends at least to an offset.
-   *
-   * @param knownAtNanos the time at which the operation completed
-   */
-  record KnownOffset(Operation operation, int key, long offset, long knownAtNanos) {
-    KnownOffset(Operation operation, int key, long offset) {
-      this(operation, key, offset, operation.completedAtNanos());
-    }
-  }
+  /** A successful send or poll, which proves that a key's log extends at least to an offset. */
+  record KnownOffset(Operation operation, int key, long offset) {}
 
   /**
    * Indexes a history.
@@ -138,22 +130,16 @@ final class KafkaHistory {
 
   private static List<KeyLog> reconstructLogs(
       int keyCount, List<Operation> sends, List<PolledBatch> polls) {
-    Map<Integer, List<Operation>> sendsByKey = groupByKey(sends, KafkaHistory::keyOf);
-    Map<Integer, List<PolledBatch>> pollsByKey = groupByKey(polls, PolledBatch::key);
+    Map<Integer, List<Operation>> sendsByKey =
+        sends.stream().collect(Collectors.groupingBy(KafkaHistory::keyOf));
+    Map<Integer, List<PolledBatch>> pollsByKey =
+        polls.stream().collect(Collectors.groupingBy(PolledBatch::key));
     List<KeyLog> logs = new ArrayList<>();
     for (int key = 0; key < keyCount; key++) {
       List<Operation> sendsToKey = sendsByKey.getOrDefault(key, List.of());
       logs.add(new KeyLog(key, sendsToKey, pollsByKey.getOrDefault(key, List.of())));
     }
     return logs;
-  }
-
-  private static <T> Map<Integer, List<T>> groupByKey(List<T> items, Function<T, Integer> keyOf) {
-    Map<Integer, List<T>> groups = new HashMap<>();
-    for (T item : items) {
-      groups.computeIfAbsent(keyOf.apply(item), unused -> new ArrayList<>()).add(item);
-    }
-    return groups;
   }
 
   private static int keyOf(Operation send) {

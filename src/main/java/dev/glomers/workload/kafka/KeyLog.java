@@ -6,13 +6,13 @@ import dev.glomers.workload.kafka.KafkaWorkload.SendOk;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,14 +29,11 @@ final class KeyLog {
   /** Every message sent to this key, whatever the outcome, in the order of the sends. */
   private final Map<Integer, SentMessage> sentByMessage = new LinkedHashMap<>();
 
-  /** The log itself: one observation for each occupied offset, in ascending order of offset. */
-  private final List<Observation> observations = new ArrayList<>();
+  /** The log itself: one observation for each occupied offset. */
+  private final NavigableMap<Long, Observation> observations = new TreeMap<>();
 
   private final Map<LogEntry, Observation> duplicates = new LinkedHashMap<>();
   private final List<Observation> conflicts = new ArrayList<>();
-
-  /** The position in the history at which the last send to this key was invoked. */
-  private int lastSendInvocation;
 
   /** A message that a client sent, and what the replies say about it. */
   private static final class SentMessage {
@@ -59,24 +56,22 @@ final class KeyLog {
     this.polls = polls;
     sends.forEach(this::addSend);
     polls.forEach(this::addPoll);
-    Set<Long> occupiedOffsets = new HashSet<>();
+
     for (SentMessage sent : sentByMessage.values()) {
       if (sent.observation != null) {
-        occupyOffset(sent.observation, occupiedOffsets);
+        occupyOffset(sent.observation);
       }
     }
-    duplicates.values().forEach(duplicate -> occupyOffset(duplicate, occupiedOffsets));
-    observations.sort((left, right) -> Long.compare(left.offset(), right.offset()));
+    duplicates.values().forEach(this::occupyOffset);
   }
 
   private void addSend(Operation send) {
     int message = send.request(Send.class).msg();
     SentMessage sent = new SentMessage(send);
     if (send.result() instanceof SendOk ok) {
-      sent.observation = new Observation.Acknowledged(new LogEntry(ok.offset(), message), send);
+      sent.observation = Observation.acknowledged(new LogEntry(ok.offset(), message), send);
     }
     sentByMessage.put(message, sent);
-    lastSendInvocation = send.invocation();
   }
 
   private void addPoll(PolledBatch poll) {
@@ -89,17 +84,15 @@ final class KeyLog {
         sent.firstReply = poll.reply();
       }
       if (sent.observation == null) {
-        sent.observation = new Observation.Polled(entry, sent.send, poll);
+        sent.observation = Observation.polled(entry, sent.send, poll);
       } else if (sent.observation.offset() != entry.offset()) {
-        duplicates.putIfAbsent(entry, new Observation.Polled(entry, sent.send, poll));
+        duplicates.putIfAbsent(entry, Observation.polled(entry, sent.send, poll));
       }
     }
   }
 
-  private void occupyOffset(Observation observation, Set<Long> occupiedOffsets) {
-    if (occupiedOffsets.add(observation.offset())) {
-      observations.add(observation);
-    } else {
+  private void occupyOffset(Observation observation) {
+    if (observations.putIfAbsent(observation.offset(), observation) != null) {
       conflicts.add(observation);
     }
   }
@@ -135,7 +128,7 @@ final class KeyLog {
 
   /** Returns the observation of the message at an offset, which must be occupied. */
   Observation observationAt(long offset) {
-    return observations.get(Offsets.firstIndexAtOrAbove(offset, observations, Observation::offset));
+    return Objects.requireNonNull(observations.get(offset));
   }
 
   boolean wasPolled(int message) {
@@ -151,14 +144,9 @@ final class KeyLog {
     return sentByMessage.containsKey(message);
   }
 
-  /** Returns whether any send to this key was invoked after an operation had completed. */
-  boolean hasSendAfter(Operation operation) {
-    return operation.completion() < lastSendInvocation;
-  }
-
   /** Returns the highest occupied offset, or -1 if the log is empty. */
   long highestOffset() {
-    return observations.isEmpty() ? -1 : observations.get(observations.size() - 1).offset();
+    return observations.isEmpty() ? -1 : observations.lastKey();
   }
 
   /** Returns the highest offset of any message that a poll returned, or -1 if there is none. */
@@ -183,10 +171,9 @@ final class KeyLog {
 
   /** Returns the first message whose offset lies strictly between two offsets, if there is one. */
   Optional<Observation> firstBetween(long lowOffset, long highOffset) {
-    int index = Offsets.firstIndexAtOrAbove(lowOffset + 1, observations, Observation::offset);
-    boolean isBetween =
-        index < observations.size() && observations.get(index).offset() < highOffset;
-    return isBetween ? Optional.of(observations.get(index)) : Optional.empty();
+    return Optional.ofNullable(observations.higherEntry(lowOffset))
+        .map(Map.Entry::getValue)
+        .filter(next -> next.offset() < highOffset);
   }
 
   /**
@@ -194,7 +181,7 @@ final class KeyLog {
    * replyCount} poll replies returned, if there is such a message.
    */
   Optional<Observation> firstUnpolled(long maxOffset, int replyCount) {
-    for (Observation observation : observations) {
+    for (Observation observation : observations.values()) {
       if (observation.offset() > maxOffset) {
         break;
       }

@@ -3,50 +3,27 @@ package dev.glomers.workload.kafka;
 import dev.glomers.simulation.workload.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** A reply that reveals the offset of a message: a {@code send_ok} or a {@code poll_ok}. */
-sealed interface Observation {
-  LogEntry entry();
-
-  /** Returns the operation that sent the message. */
-  Operation send();
-
-  /** Returns the operation that received the reply, if it is {@linkplain PolledBatch known}. */
-  @Nullable Operation operation();
-
-  /** Returns the node that replied. */
-  String node();
-
-  default long offset() {
-    return entry().offset();
+/**
+ * A reply that reveals the offset of a message: a {@code send_ok} or a {@code poll_ok}.
+ *
+ * @param send the operation that sent the message
+ * @param operation the operation that received the reply, if it is {@linkplain PolledBatch known}
+ * @param node the node that replied
+ */
+record Observation(LogEntry entry, Operation send, @Nullable Operation operation, String node) {
+  static Observation acknowledged(LogEntry entry, Operation send) {
+    return new Observation(entry, send, send, send.node());
   }
 
-  default int message() {
-    return entry().message();
+  static Observation polled(LogEntry entry, Operation send, PolledBatch poll) {
+    return new Observation(entry, send, poll.operation(), poll.node());
   }
 
-  /** A node acknowledged the send of the entry's message with the entry's offset. */
-  record Acknowledged(LogEntry entry, Operation send) implements Observation {
-    @Override
-    public Operation operation() {
-      return send;
-    }
-
-    @Override
-    public String node() {
-      return send.node();
-    }
+  long offset() {
+    return entry.offset();
   }
 
-  /** A poll returned the entry. */
-  record Polled(LogEntry entry, Operation send, PolledBatch poll) implements Observation {
-    @Override
-    public @Nullable Operation operation() {
-      return poll.operation();
-    }
-
-    @Override
-    public String node() {
-      return poll.node();
-    }
+  int message() {
+    return entry.message();
   }
 }

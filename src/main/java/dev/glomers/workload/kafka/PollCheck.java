@@ -40,9 +40,7 @@ record PollCheck(KafkaHistory history, Findings findings) {
 
   private void checkSentBeforePolled(Operation poll, Batch batch) {
     KeyLog log = history.log(batch.key());
-    if (!log.hasSendAfter(poll)) {
-      return;
-    }
+
     for (LogEntry entry : batch.entries()) {
       Optional<Operation> send = log.sendOf(entry.message());
       if (send.isPresent() && poll.endedBefore(send.get())) {

@@ -5,10 +5,13 @@ import dev.glomers.workload.kafka.KafkaHistory.KnownOffset;
 import dev.glomers.workload.kafka.KafkaWorkload.Assign;
 import dev.glomers.workload.kafka.PollReply.Batch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
  * Measures how stale polls are.
@@ -23,21 +26,24 @@ final class RealtimeLag {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * For each key, the moments at which a client first learned that the log had grown. Both the
-   * offsets and the times ascend.
+   * For each key, maps each offset to which the log was seen to grow to the time at which a client
+   * first learned of that. The times ascend with the offsets.
    */
-  private final Map<Integer, List<KnownOffset>> growthByKey = new HashMap<>();
+  private final Map<Integer, NavigableMap<Long, Long>> growthByKey = new HashMap<>();
 
   private RealtimeLag(List<KnownOffset> knownOffsets) {
     List<KnownOffset> byTime = new ArrayList<>(knownOffsets);
-    byTime.sort((left, right) -> Long.compare(left.knownAtNanos(), right.knownAtNanos()));
+    byTime.sort(Comparator.comparingLong(known -> known.operation().completedAtNanos()));
     for (KnownOffset known : byTime) {
-      List<KnownOffset> growth =
-          growthByKey.computeIfAbsent(known.key(), unused -> new ArrayList<>());
-      if (growth.isEmpty() || growth.get(growth.size() - 1).offset() < known.offset()) {
-        growth.add(known);
+      NavigableMap<Long, Long> growth = growthOf(known.key());
+      if (growth.isEmpty() || growth.lastKey() < known.offset()) {
+        growth.put(known.offset(), known.operation().completedAtNanos());
       }
     }
+  }
+
+  private NavigableMap<Long, Long> growthOf(int key) {
+    return growthByKey.computeIfAbsent(key, unused -> new TreeMap<>());
   }
 
   /** Returns the largest lag of any successful poll, in nanoseconds. */
@@ -71,8 +77,7 @@ final class RealtimeLag {
 
   /** Returns when a client first learned of a message at or above an offset, or {@link #NEVER}. */
   private long firstKnownNanos(int key, long offset) {
-    List<KnownOffset> growth = growthByKey.getOrDefault(key, List.of());
-    int index = Offsets.firstIndexAtOrAbove(offset, growth, KnownOffset::offset);
-    return index < growth.size() ? growth.get(index).knownAtNanos() : NEVER;
+    Map.Entry<Long, Long> growth = growthOf(key).ceilingEntry(offset);
+    return growth == null ? NEVER : growth.getValue();
   }
 }

@@ -10,17 +10,18 @@ import dev.glomers.workload.rwregister.RegisterEvidence.FracturedRead;
 import dev.glomers.workload.rwregister.RegisterEvidence.StaleRead;
 import dev.glomers.workload.transaction.CycleCheck;
 import dev.glomers.workload.transaction.Dependencies;
+import dev.glomers.workload.transaction.DependencyGraph;
 import dev.glomers.workload.transaction.Edge;
 import dev.glomers.workload.transaction.KeyAccess;
 import dev.glomers.workload.transaction.KeyHistory;
 import dev.glomers.workload.transaction.KeyValue;
 import dev.glomers.workload.transaction.Read;
-import dev.glomers.workload.transaction.Subgraph;
 import dev.glomers.workload.transaction.Transaction;
 import dev.glomers.workload.transaction.Transactions;
 import dev.glomers.workload.transaction.Write;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -81,11 +82,11 @@ final class CausalCheck {
    *     causal cycle have no well-defined past and are skipped; {@link CycleCheck} finds the cycle.
    */
   int checkCausality() {
-    Subgraph graph = dependencies.graph().subgraph(CAUSAL_EDGES);
+    DependencyGraph graph = dependencies.graph();
     // For each unvisited transaction, indexed by id, the part of its causal past found so far.
     @Nullable CausalPast[] pendingPasts = new CausalPast[transactions.all().size()];
     int checkedCount = 0;
-    for (int id : graph.topologicalOrder()) {
+    for (int id : graph.topologicalOrder(CAUSAL_EDGES)) {
       Transaction transaction = transactions.all().get(id);
       CausalPast past = orEmpty(pendingPasts[id]);
       pendingPasts[id] = null;
@@ -102,10 +103,12 @@ final class CausalCheck {
       }
 
       past.add(transaction);
-      for (int successor : graph.successorsOf(id)) {
-        CausalPast successorPast = orEmpty(pendingPasts[successor]);
-        successorPast.addAll(past);
-        pendingPasts[successor] = successorPast;
+      for (Edge edge : graph.edgesFrom(id)) {
+        if (CAUSAL_EDGES.contains(edge.type())) {
+          CausalPast successorPast = orEmpty(pendingPasts[edge.to()]);
+          successorPast.addAll(past);
+          pendingPasts[edge.to()] = successorPast;
+        }
       }
     }
     return checkedCount;
@@ -163,7 +166,7 @@ final class CausalCheck {
   }
 
   /** Returns the writes that the nodes' timestamps do not order relative to a version. */
-  private List<Write> writesNotOrderedWith(KeyValue version) {
+  private Collection<Write> writesNotOrderedWith(KeyValue version) {
     KeyHistory history = transactions.keyHistory(version.key());
     return history.isOrdered(version.value()) ? history.unorderedWrites() : history.writes();
   }

@@ -44,12 +44,7 @@ final class FinalReadCheck {
   private final EndState endState;
   private final Findings findings;
 
-  private final boolean anyNodeKilled;
-
-  /**
-   * The versions that were read at a node which did not lose its state afterward. The set stays
-   * empty if no node was killed, because then no write can have been lost in a kill.
-   */
+  /** The versions that were read at a node which did not lose its state afterward. */
   private final Set<KeyValue> versionsAtSurvivors = new HashSet<>();
 
   /** Maps each key to the first final read that returned each distinct value. */
@@ -66,12 +61,11 @@ final class FinalReadCheck {
     this.causalCheck = causalCheck;
     this.endState = endState;
     this.findings = findings;
-    this.anyNodeKilled = endState.anyNodeKilled();
   }
 
   void check() {
     for (Transaction reader : transactions.committed()) {
-      if (anyNodeKilled && !endState.lostStateAfter(reader.operation())) {
+      if (!endState.lostStateAfter(reader.operation())) {
         collectVersionsAtSurvivor(reader);
       }
       // The last probe of each node writes a key, and its read of that key is no final read.
@@ -160,8 +154,7 @@ final class FinalReadCheck {
     Operation writer = write.writer().operation();
     boolean nodeHasRecovered = endState.allNodesRecovered() || endState.isAtCoreNode(writer);
     boolean outlivedKills =
-        !anyNodeKilled
-            || !endState.lostStateAfter(writer)
+        !endState.lostStateAfter(writer)
             || versionsAtSurvivors.contains(new KeyValue(write.key(), write.value()));
     return write.isInstalled() && nodeHasRecovered && outlivedKills;
   }

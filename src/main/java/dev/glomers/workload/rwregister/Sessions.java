@@ -30,11 +30,11 @@ final class Sessions {
   Sessions(Transactions transactions, EndState endState) {
     this.sessionByTransaction = new int[transactions.all().size()];
     Map<SessionKey, Integer> numbers = new HashMap<>();
-    boolean anyNodeKilled = endState.anyNodeKilled();
+
     for (Transaction transaction : transactions.all()) {
       Operation operation = transaction.operation();
-      int stateLosses = anyNodeKilled ? endState.stateLossesBefore(operation) : 0;
-      SessionKey key = new SessionKey(operation.process(), stateLosses);
+
+      SessionKey key = new SessionKey(operation.process(), endState.stateLossesBefore(operation));
       sessionByTransaction[transaction.id()] =
           numbers.computeIfAbsent(key, unused -> numbers.size());
     }

@@ -55,7 +55,7 @@ public final class CycleCheck {
       relevantTypes.add(RW);
     }
     // The graph of a correct node has no cycle, so one pass replaces all the searches below.
-    if (!graph.subgraph(relevantTypes).hasCycle()) {
+    if (!graph.hasCycle(relevantTypes)) {
       return;
     }
     searchAllShapes(Set.of());

@@ -25,8 +25,7 @@ final class CycleSearch {
   /** The maximum number of vertices from which one search tries to find a cycle. */
   private static final int MAX_ATTEMPTS = 256;
 
-  /** The outgoing edges of each vertex. */
-  private final List<Deque<Edge>> outgoing;
+  private final DependencyGraph graph;
 
   private final Edge.Type firstType;
   private final Set<Edge.Type> otherTypes;
@@ -36,7 +35,7 @@ final class CycleSearch {
   private final BitSet usedVertices = new BitSet();
 
   private CycleSearch(DependencyGraph graph, Edge.Type firstType, Set<Edge.Type> otherTypes) {
-    this.outgoing = graph.edgesBySource();
+    this.graph = graph;
     this.firstType = firstType;
     this.otherTypes = otherTypes;
     this.components = new StrongComponents(graph, union(firstType, otherTypes));
@@ -94,7 +93,7 @@ final class CycleSearch {
   private List<List<Edge>> findCycles(int maxAttempts) {
     List<List<Edge>> cycles = new ArrayList<>();
     int attempts = 0;
-    for (int start = 0; start < outgoing.size(); start++) {
+    for (int start = 0; start < graph.vertexCount(); start++) {
       if (cycles.size() == MAX_CYCLES || attempts == maxAttempts) {
         break;
       }
@@ -112,7 +111,7 @@ final class CycleSearch {
 
   /** Returns whether an edge of the first type leads from a vertex into its own component. */
   private boolean canStartCycle(int vertex) {
-    return outgoing.get(vertex).stream()
+    return graph.edgesFrom(vertex).stream()
         .anyMatch(edge -> edge.type() == firstType && components.isWithinComponent(edge));
   }
 
@@ -122,7 +121,7 @@ final class CycleSearch {
     Queue<Integer> queue = new ArrayDeque<>(List.of(start));
     while (!queue.isEmpty() && !reachedBy.containsKey(start)) {
       int vertex = queue.remove();
-      for (Edge edge : outgoing.get(vertex)) {
+      for (Edge edge : graph.edgesFrom(vertex)) {
         boolean hasAllowedType =
             vertex == start ? edge.type() == firstType : otherTypes.contains(edge.type());
         if (hasAllowedType

@@ -1,7 +1,10 @@
 package dev.glomers.workload.transaction;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,13 +13,7 @@ import org.jspecify.annotations.Nullable;
  * version order is known.
  */
 public final class KeyHistory {
-  /**
-   * The writes, indexed by their value, with null for each value that no transaction wrote. The
-   * list is dense, because the workloads write the values 1, 2, 3 and so on to each key.
-   */
-  private final List<@Nullable Write> writesByValue = new ArrayList<>();
-
-  private final List<Write> writes = new ArrayList<>();
+  private final NavigableMap<Integer, Write> writesByValue = new TreeMap<>();
   private final List<Write> versionOrder = new ArrayList<>();
   private final List<Write> unorderedWrites = new ArrayList<>();
 
@@ -27,40 +24,30 @@ public final class KeyHistory {
    *     that no transaction wrote are ignored.
    */
   KeyHistory(List<Write> keyWrites, List<Integer> orderedValues) {
-    keyWrites.forEach(this::put);
+    keyWrites.forEach(write -> writesByValue.put(write.value(), write));
     for (int value : orderedValues) {
       Write write = writeOf(value);
       if (write != null && !write.isOrdered()) {
         Write ordered = write.withPosition(versionOrder.size());
-        put(ordered);
+        writesByValue.put(value, ordered);
         versionOrder.add(ordered);
       }
     }
-    for (Write write : writesByValue) {
-      if (write != null) {
-        writes.add(write);
-        if (!write.isOrdered()) {
-          unorderedWrites.add(write);
-        }
+    for (Write write : writes()) {
+      if (!write.isOrdered()) {
+        unorderedWrites.add(write);
       }
     }
-  }
-
-  private void put(Write write) {
-    while (writesByValue.size() <= write.value()) {
-      writesByValue.add(null);
-    }
-    writesByValue.set(write.value(), write);
   }
 
   /** Returns the write of a value, or null if no transaction wrote that value to this key. */
   public @Nullable Write writeOf(int value) {
-    return value >= 0 && value < writesByValue.size() ? writesByValue.get(value) : null;
+    return writesByValue.get(value);
   }
 
   /** Returns all writes to this key, including those of aborted transactions, by rising value. */
-  public List<Write> writes() {
-    return writes;
+  public Collection<Write> writes() {
+    return writesByValue.values();
   }
 
   /** Returns the writes whose position in the version order is known, oldest first. */

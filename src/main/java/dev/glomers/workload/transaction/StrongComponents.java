@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -32,9 +31,9 @@ final class StrongComponents {
     }
     roots = new int[graph.vertexCount()];
     Arrays.fill(roots, UNASSIGNED);
-    Subgraph backward = reversed.subgraph(types);
+
     for (int vertex : reversePostorder(graph, types)) {
-      assignReachable(backward, vertex);
+      assignReachable(reversed, vertex);
     }
   }
 
@@ -48,14 +47,14 @@ final class StrongComponents {
 
   /** Returns all vertices, starting with the one that a depth-first search finishes last. */
   private static Deque<Integer> reversePostorder(DependencyGraph graph, Set<Edge.Type> types) {
-    List<Deque<Edge>> outgoing = graph.edgesBySource();
+
     Deque<Integer> finished = new ArrayDeque<>();
     BitSet visited = new BitSet();
     Deque<Frame> path = new ArrayDeque<>();
     for (int start = 0; start < graph.vertexCount(); start++) {
       if (!visited.get(start)) {
         visited.set(start);
-        path.push(new Frame(start, outgoing.get(start).iterator()));
+        path.push(new Frame(start, graph.edgesFrom(start).iterator()));
       }
       while (!path.isEmpty()) {
         Iterator<Edge> remainingEdges = path.element().remainingEdges();
@@ -66,7 +65,7 @@ final class StrongComponents {
         Edge edge = remainingEdges.next();
         if (types.contains(edge.type()) && !visited.get(edge.to())) {
           visited.set(edge.to());
-          path.push(new Frame(edge.to(), outgoing.get(edge.to()).iterator()));
+          path.push(new Frame(edge.to(), graph.edgesFrom(edge.to()).iterator()));
         }
       }
     }
@@ -74,16 +73,14 @@ final class StrongComponents {
   }
 
   /** Adds to a root's component the unassigned vertices that it reaches in the reversed graph. */
-  private void assignReachable(Subgraph reversed, int root) {
+  private void assignReachable(DependencyGraph reversed, int root) {
     Deque<Integer> pending = new ArrayDeque<>();
     pending.push(root);
     while (!pending.isEmpty()) {
       int vertex = pending.pop();
       if (roots[vertex] == UNASSIGNED) {
         roots[vertex] = root;
-        for (int predecessor : reversed.successorsOf(vertex)) {
-          pending.push(predecessor);
-        }
+        reversed.edgesFrom(vertex).forEach(edge -> pending.push(edge.to()));
       }
     }
   }

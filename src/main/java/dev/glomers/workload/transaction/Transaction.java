@@ -12,8 +12,6 @@ import java.util.List;
  *
  * @param id the position among the checked transactions in order of invocation, counted from 0; it
  *     is also the transaction's vertex in the {@link DependencyGraph}
- * @param isOfMaelstrom false for the reads at the end of a run, which Maelstrom's clients do not
- *     send
  * @param txn the micro-operations; the reads have results only if the transaction committed
  * @param externalReads the versions returned by the reads that are the transaction's first access
  *     to their key
@@ -23,8 +21,6 @@ import java.util.List;
 public record Transaction(
     int id,
     Operation operation,
-    Outcome outcome,
-    boolean isOfMaelstrom,
     Txn txn,
     List<KeyValue> externalReads,
     List<KeyValue> finalWrites,
@@ -58,8 +54,6 @@ public record Transaction(
     return new Transaction(
         id,
         operation,
-        operation.outcome(),
-        operation.isOfMaelstrom(),
         txn,
         List.copyOf(externalReads),
         List.copyOf(finalWrites),
@@ -76,11 +70,16 @@ public record Transaction(
     return accesses().stream().filter(access -> access.key() == key).findFirst().orElseThrow();
   }
 
+  /** Returns false for the reads at the end of a run, which Maelstrom's clients do not send. */
+  public boolean isOfMaelstrom() {
+    return operation.isOfMaelstrom();
+  }
+
   public boolean isCommitted() {
-    return outcome == Outcome.OK;
+    return operation.isOk();
   }
 
   public boolean isAborted() {
-    return outcome == Outcome.FAIL;
+    return operation.outcome() == Outcome.FAIL;
   }
 }

@@ -39,22 +39,9 @@ final class IdTypes {
   }
 
   private static String shape(String text) {
-    if (text.startsWith("\"")) {
-      return STRING_SHAPE;
-    } else if (isAllDigits(text)) {
-      return INTEGER_SHAPE;
-    }
+
     String withEmptyStrings = STRING_LITERAL.matcher(text).replaceAll(STRING_SHAPE);
     return INTEGER_LITERAL.matcher(withEmptyStrings).replaceAll(INTEGER_SHAPE);
-  }
-
-  private static boolean isAllDigits(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (!Character.isDigit(text.charAt(i))) {
-        return false;
-      }
-    }
-    return true;
   }
 
   /** Predicts whether Maelstrom can sort the collected ids, and objects if it cannot. */

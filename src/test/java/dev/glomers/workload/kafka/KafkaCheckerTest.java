@@ -221,7 +221,7 @@ class KafkaCheckerTest {
   @Test
   void duplicateEvidenceHasTheSendAndThePollThatContradictsIt() {
     play("0 s1=1@0; 1 p1@0 0=1; 2 p1@1 1=1");
-    Observation polled = new Observation.Polled(new LogEntry(1, 1), operation(0), polledBatch(2));
+    Observation polled = Observation.polled(new LogEntry(1, 1), operation(0), polledBatch(2));
     assertThat(onlyEvidence()).isEqualTo(new KafkaEvidence.Duplicate(1, acknowledged(0), polled));
     assertThat(onlyEvidence().operations()).containsExactly(operation(2), operation(0));
     assertThat(onlyEvidence().subjectValue()).isEqualTo(OptionalLong.of(1));
@@ -331,7 +331,7 @@ class KafkaCheckerTest {
     Operation send = operation(index);
     LogEntry entry =
         new LogEntry(send.result(SendOk.class).offset(), send.request(Send.class).msg());
-    return new Observation.Acknowledged(entry, send);
+    return Observation.acknowledged(entry, send);
   }
 
   /** Returns the first batch of the poll that has the given index in the history. */

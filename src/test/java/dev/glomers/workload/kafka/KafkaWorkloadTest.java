@@ -125,7 +125,7 @@ class KafkaWorkloadTest {
             duplicate -> {
               assertThat(duplicate.first())
                   .isEqualTo(
-                      new Observation.Acknowledged(new LogEntry(3, 3), duplicate.first().send()));
+                      Observation.acknowledged(new LogEntry(3, 3), duplicate.first().send()));
               assertThat(duplicate.second().entry()).isEqualTo(new LogEntry(2, 3));
               assertThat(duplicate.operations())
                   .map(Operation::name)

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the topological sort of a {@link Subgraph}, and the {@link CycleSearch} on a graph. */
+/** Tests the topological sort and the {@link CycleSearch} on a graph. */
 class DependencyGraphTest {
   private static final int RANDOM_GRAPH_SIZE = 30;
   private static final Set<Edge.Type> WR_AND_WW = EnumSet.of(WR, WW);
@@ -28,7 +28,7 @@ class DependencyGraphTest {
       List<List<Edge>> cyclesWithWr = CycleSearch.find(graph, WR, WR_AND_WW);
       List<List<Edge>> cyclesOfWw = CycleSearch.find(graph, WW, Set.of(WW));
       boolean foundCycle = !cyclesWithWr.isEmpty() || !cyclesOfWw.isEmpty();
-      assertThat(foundCycle).isEqualTo(graph.subgraph(WR_AND_WW).hasCycle());
+      assertThat(foundCycle).isEqualTo(graph.hasCycle(WR_AND_WW));
       assertThat(cyclesWithWr).allMatch(DependencyGraphTest::isCycleOfWrAndWw);
       assertThat(cyclesWithWr.stream().flatMap(List::stream).map(Edge::from))
           .doesNotHaveDuplicates();
@@ -49,8 +49,8 @@ class DependencyGraphTest {
   @Test
   void topologicalOrderOmitsVerticesOnCyclesOfTheGivenEdgeTypes() {
     DependencyGraph graph = ring(3000, WR);
-    assertThat(graph.subgraph(WR_AND_WW).topologicalOrder()).isEmpty();
-    assertThat(graph.subgraph(Set.of(SESSION)).topologicalOrder()).hasSize(3000);
+    assertThat(graph.topologicalOrder(WR_AND_WW)).isEmpty();
+    assertThat(graph.topologicalOrder(Set.of(SESSION))).hasSize(3000);
   }
 
   @Test
@@ -90,7 +90,7 @@ class DependencyGraphTest {
     DependencyGraph graph = new DependencyGraph(1);
     graph.add(new Edge(0, 0, WR, 0));
     assertThat(CycleSearch.find(graph, WR, WR_AND_WW)).isEmpty();
-    assertThat(graph.subgraph(WR_AND_WW).topologicalOrder()).containsExactly(0);
+    assertThat(graph.topologicalOrder(WR_AND_WW)).containsExactly(0);
   }
 
   /** Returns a graph that is one cycle through all vertices. An edge's key is its source vertex. */
