@@ -125,7 +125,7 @@ class ObservedVersionsTest {
 
   private void assertOnlyViolation(String kind, VersionViolation expected) {
     assertThat(versions.violations()).containsExactly(expected);
-    assertThat(expected.kind()).isEqualTo(kind);
+    assertThat(expected.kind().name()).isEqualTo(kind);
     assertThat(expected.summary()).contains("key 1");
   }
 
