@@ -1,5 +1,7 @@
 package dev.glomers.explanation;
 
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -3,6 +3,15 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.Explanation.CitedLine;
 import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.explanation.Explanation.Wait;
+import dev.glomers.explanation.fact.Fact;
+import dev.glomers.explanation.fact.Facts;
+import dev.glomers.explanation.focus.BodyText;
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Phrases;
+import dev.glomers.explanation.focus.ValuePath;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.RecordedRun;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
@@ -90,15 +99,7 @@ public final class Explainer {
     AnomalyKind kind = AnomalyKinds.named(anomaly.kind());
     Focus focus = new Focus(run, kind.gravity(), anomaly.evidence());
     ValuePath path = new ValuePath(focus);
-    List<Fact> facts =
-        Stream.of(
-                new ReplyFacts(focus).findAll(),
-                new StoreFacts(focus).findAll(),
-                new ValueFacts(focus, path).findAll(),
-                new TrafficFacts(focus).findAll())
-            .flatMap(found -> found)
-            .sorted(Comparator.comparing(Fact::kind))
-            .toList();
+    List<Fact> facts = Facts.findAll(focus, path);
     Waits waits = new Waits(focus);
     List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
     findTrigger(focus).ifPresent(leads::add);
@@ -214,7 +215,7 @@ public final class Explainer {
     Focus focus = new Focus(run, Gravity.MISSING_DATA, slowest.orElse(new Evidence.Text("")));
     List<Fact> facts =
         hasTooManyMessages && run.transcript().isComplete()
-            ? List.of(TrafficFacts.countByType(run))
+            ? List.of(Facts.countMessagesByType(run))
             : List.of();
     List<Row> rows =
         Timeline.rows(focus, Slice.select(focus, new ValuePath(focus), facts, List.of()), facts);

@@ -1,5 +1,6 @@
 package dev.glomers.explanation;
 
+import dev.glomers.explanation.fact.Fact;
 import dev.glomers.simulation.evidence.SourceLine;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.glomers.explanation;
 
+import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.simulation.evidence.LineDefect;
 import dev.glomers.simulation.evidence.MalformedReplyException;
 import dev.glomers.simulation.evidence.ProtocolViolation;

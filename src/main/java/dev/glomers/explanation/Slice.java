@@ -1,5 +1,13 @@
 package dev.glomers.explanation;
 
+import dev.glomers.explanation.fact.Fact;
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Subject;
+import dev.glomers.explanation.focus.ValuePath;
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayDeque;

@@ -1,5 +1,10 @@
 package dev.glomers.explanation;
 
+import dev.glomers.explanation.fact.Fact;
+import dev.glomers.explanation.focus.BodyText;
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.workload.Gravity;
@@ -103,7 +108,8 @@ final class Timeline {
 
   /** Returns the start of each fault that dropped a message, and its end if that came in time. */
   private List<Row> faultRows() {
-    List<Row.FaultEdge> edges = focus.run().transcript().faultEdges();
+    List<Row.FaultEdge> edges =
+        focus.run().transcript().faultEvents().stream().map(Timeline::toFaultRow).toList();
     Set<Row> rows = new LinkedHashSet<>();
     for (RecordedMessage message : messages) {
       List<Row.FaultEdge> ofFault =
@@ -123,6 +129,11 @@ final class Timeline {
           .ifPresent(rows::add);
     }
     return List.copyOf(rows);
+  }
+
+  private static Row.FaultEdge toFaultRow(Transcript.FaultEvent event) {
+    return new Row.FaultEdge(
+        event.timeNanos(), event.fault(), event.isStart(), event.text(), event.blockedSenders());
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.glomers.explanation;
 
 import dev.glomers.explanation.Explanation.Wait;
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Phrases;
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.ThreadDump;
 import dev.glomers.simulation.network.ThreadDump.Activity;

@@ -2,8 +2,7 @@ package dev.glomers.sweep;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.PeerTraffic;
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;

@@ -6,6 +6,8 @@ import dev.glomers.explanation.corpus.BroadcastBug;
 import dev.glomers.explanation.corpus.Bug;
 import dev.glomers.explanation.corpus.CounterBug;
 import dev.glomers.explanation.corpus.LogBug;
+import dev.glomers.explanation.fact.Fact;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;

@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.corpus.Bug;
+import dev.glomers.explanation.fact.Fact;
 import dev.glomers.simulation.Exposures;
 import java.io.IOException;
 import java.util.List;

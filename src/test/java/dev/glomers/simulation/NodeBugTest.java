@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.explanation.Explainer;
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Stages;

@@ -4,7 +4,7 @@ import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.Explanation.CitedLine;
 import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.explanation.Explanation.Wait;
-import dev.glomers.explanation.Fact;
+import dev.glomers.explanation.fact.Fact;
 import dev.glomers.simulation.evidence.SourceLine;
 import java.util.List;
 

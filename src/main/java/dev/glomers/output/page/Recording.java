@@ -1,6 +1,6 @@
 package dev.glomers.output.page;
 
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;

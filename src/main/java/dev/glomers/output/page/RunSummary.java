@@ -1,7 +1,7 @@
 package dev.glomers.output.page;
 
 import dev.glomers.explanation.Explainer;
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.diagram.SequenceDiagram;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;

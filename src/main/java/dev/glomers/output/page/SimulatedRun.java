@@ -1,6 +1,6 @@
 package dev.glomers.output.page;
 
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;

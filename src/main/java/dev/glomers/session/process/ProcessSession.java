@@ -3,7 +3,7 @@ package dev.glomers.session.process;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.limits.SizeLimits;

@@ -3,7 +3,7 @@ package dev.glomers.session.simulate;
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.SourceFiles;
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.TestText;

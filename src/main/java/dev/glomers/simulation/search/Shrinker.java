@@ -2,7 +2,7 @@ package dev.glomers.simulation.search;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.Transcript;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
-import dev.glomers.explanation.Fact;
 import dev.glomers.explanation.SourceFiles;
+import dev.glomers.explanation.fact.Fact;
 import dev.glomers.part.Figures;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Simulation;

@@ -1,12 +1,12 @@
-package dev.glomers.explanation;
+package dev.glomers.sweep;
 
-import dev.glomers.simulation.network.Packet;
+import dev.glomers.explanation.recording.Transcript;
 
 /**
  * Whether the nodes of a run sent messages to each other. Some correct solutions need no peers,
  * such as a counter that uses only the key-value stores, and no partition can affect them.
  */
-public enum PeerTraffic {
+enum PeerTraffic {
   /** The messages of the run are not available. */
   UNKNOWN,
   /** The nodes sent messages only to clients and services. */
@@ -15,10 +15,7 @@ public enum PeerTraffic {
   SOME;
 
   /** Returns {@link #SOME} or {@link #NONE}, according to the messages of a run. */
-  public static PeerTraffic of(Transcript transcript) {
-    boolean found =
-        transcript.messages().stream()
-            .anyMatch(message -> Packet.isNode(message.src()) && Packet.isNode(message.dest()));
-    return found ? SOME : NONE;
+  static PeerTraffic of(Transcript transcript) {
+    return transcript.hasMessageBetweenNodes() ? SOME : NONE;
   }
 }

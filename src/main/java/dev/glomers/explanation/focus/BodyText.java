@@ -1,5 +1,7 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.focus;
 
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.stream.IntStream;
  * Writes JSON briefly, such as {@code cas key=3 from=[…,12] to=[…,12,13]}. Where a list or an
  * object is too long, the text keeps the parts that have the anomaly's key or value.
  */
-final class BodyText {
+public final class BodyText {
   private static final String ELLIPSIS = "…";
 
   /** A value always gets this many characters, even if the whole text then exceeds its length. */
@@ -17,12 +19,12 @@ final class BodyText {
 
   private final Subject subject;
 
-  BodyText(Subject subject) {
+  public BodyText(Subject subject) {
     this.subject = subject;
   }
 
   /** Returns the type and the payload of a message in about the given number of characters. */
-  String describe(RecordedMessage message, int length) {
+  public String describe(RecordedMessage message, int length) {
     JsonTree body = message.body();
     if (message.isError()) {
       return cut(("error " + body.get("code") + " " + body.get("text").text()).strip(), length);
@@ -51,7 +53,7 @@ final class BodyText {
   }
 
   /** Returns a value in about the given number of characters. */
-  String describe(JsonTree value, int length) {
+  public String describe(JsonTree value, int length) {
     List<JsonTree> elements = value.elements();
     // A value with more elements than characters cannot fit, however long its text would be.
     if (elements.size() <= length && value.toString().length() <= length) {
@@ -131,7 +133,7 @@ final class BodyText {
     return new BodyText(subject.withoutKey());
   }
 
-  static String cut(String text, int length) {
+  public static String cut(String text, int length) {
     if (text.length() <= length) {
       return text;
     }

@@ -1,4 +1,4 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.recording;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A parsed JSON value that is safe to explore: asking for something that is not there returns a
  * missing value instead of throwing. Jackson's own tree model does not compile for the browser.
  */
-final class JsonTree {
+public final class JsonTree {
   private static final JsonFactory JSON = new JsonFactory();
   private static final JsonTree MISSING = new JsonTree(JsonToken.NOT_AVAILABLE, "");
 
@@ -45,7 +45,7 @@ final class JsonTree {
   }
 
   /** Parses a value that may be absent. */
-  static JsonTree of(@Nullable Json json) {
+  public static JsonTree of(@Nullable Json json) {
     return json == null ? MISSING : parse(json.toString());
   }
 
@@ -64,43 +64,43 @@ final class JsonTree {
     return container;
   }
 
-  boolean isMissing() {
+  public boolean isMissing() {
     return token == JsonToken.NOT_AVAILABLE;
   }
 
-  boolean isString() {
+  public boolean isString() {
     return token == JsonToken.VALUE_STRING;
   }
 
-  boolean isArray() {
+  public boolean isArray() {
     return token == JsonToken.START_ARRAY;
   }
 
-  boolean isObject() {
+  public boolean isObject() {
     return token == JsonToken.START_OBJECT;
   }
 
   /** Returns the value of an object's field. */
-  JsonTree get(String name) {
+  public JsonTree get(String name) {
     return get(names.lastIndexOf(name));
   }
 
   /** Returns an element of an array, or the value of an object's field with that index. */
-  JsonTree get(int index) {
+  public JsonTree get(int index) {
     return index >= 0 && index < elements.size() ? elements.get(index) : MISSING;
   }
 
   /** Returns the elements of an array, or the values of an object's fields. */
-  List<JsonTree> elements() {
+  public List<JsonTree> elements() {
     return elements;
   }
 
-  List<String> fieldNames() {
+  public List<String> fieldNames() {
     return names;
   }
 
   /** Returns this value and all values that it contains, at any depth. */
-  List<JsonTree> descendants() {
+  public List<JsonTree> descendants() {
     List<JsonTree> all = new ArrayList<>(List.of(this));
     for (int i = 0; i < all.size(); i++) {
       all.addAll(all.get(i).elements);
@@ -109,17 +109,17 @@ final class JsonTree {
   }
 
   /** Returns the whole numbers that this value is or contains, at any depth. */
-  List<Long> integers() {
+  public List<Long> integers() {
     return descendants().stream().flatMap(part -> part.integer().stream()).toList();
   }
 
   /** Returns the text of a scalar without quotes, or an empty text for any other value. */
-  String text() {
+  public String text() {
     return text;
   }
 
   /** Returns the value of a whole number that fits a {@code long}, also if it is written as 5.0. */
-  Optional<Long> integer() {
+  public Optional<Long> integer() {
     if (!token.isNumeric()) {
       return Optional.empty();
     }
@@ -133,16 +133,16 @@ final class JsonTree {
   }
 
   /** Returns whether this is a number so large that a double cannot hold all integers near it. */
-  boolean exceedsExactDoubles() {
+  public boolean exceedsExactDoubles() {
     return token.isNumeric() && Math.abs(Double.parseDouble(text)) > MAX_EXACT_DOUBLE;
   }
 
-  boolean isInteger(long expected) {
+  public boolean isInteger(long expected) {
     return integer().filter(value -> value == expected).isPresent();
   }
 
   /** Returns an array or object that a string contains as text, or else this value itself. */
-  JsonTree unquoted() {
+  public JsonTree unquoted() {
     JsonTree inner = isString() ? parse(text) : MISSING;
     return inner.isArray() || inner.isObject() ? inner : this;
   }

@@ -1,4 +1,4 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.recording;
 
 import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.network.KvAccess;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record of the messages, faults and log lines of one run, from which {@link Explainer} explains
+ * A record of the messages, faults and log lines of one run, from which {@code Explainer} explains
  * a failure. Recording is cheap, because no message is parsed until an explanation needs it.
  */
 public final class Transcript implements Trace {
@@ -29,19 +29,31 @@ public final class Transcript implements Trace {
   private static final int OVERHEAD_BYTES = 250;
 
   /** A kill, start, pause or resumption of a node, as {@link Trace#changed} reports it. */
-  record Transition(long timeNanos, String node, String name) {}
+  public record Transition(long timeNanos, String node, String name) {}
+
+  /**
+   * The start or the end of a fault.
+   *
+   * @param blockedSenders the links that a partition blocks; empty for other faults
+   */
+  public record FaultEvent(
+      long timeNanos,
+      String fault,
+      boolean isStart,
+      String text,
+      Map<String, Set<String>> blockedSenders) {}
 
   /**
    * A line that a node logged, or an exception that it wrote to stderr.
    *
    * @param frames the stack trace of an exception
    */
-  record LogEntry(long timeNanos, String node, String text, List<String> frames) {}
+  public record LogEntry(long timeNanos, String node, String text, List<String> frames) {}
 
   /** The recorded messages. The index of each is its {@linkplain RecordedMessage#id ID}. */
   private final List<RecordedMessage> messages = new ArrayList<>();
 
-  private final List<Row.FaultEdge> faultEdges = new ArrayList<>();
+  private final List<FaultEvent> faultEvents = new ArrayList<>();
   private final List<Transition> transitions = new ArrayList<>();
   private final List<LogEntry> log = new ArrayList<>();
   private final List<LogEntry> errors = new ArrayList<>();
@@ -134,17 +146,17 @@ public final class Transcript implements Trace {
 
   @Override
   public void faultStarted(long timeNanos, String fault, String description) {
-    addFaultEdge(timeNanos, fault, /* isStart= */ true, fault + ": " + description);
+    addFaultEvent(timeNanos, fault, /* isStart= */ true, fault + ": " + description);
   }
 
   @Override
   public void faultEnded(long timeNanos, String fault) {
-    addFaultEdge(timeNanos, fault, /* isStart= */ false, fault + " ends");
+    addFaultEvent(timeNanos, fault, /* isStart= */ false, fault + " ends");
   }
 
-  private void addFaultEdge(long timeNanos, String fault, boolean isStart, String text) {
+  private void addFaultEvent(long timeNanos, String fault, boolean isStart, String text) {
     Map<String, Set<String>> blockedSenders = blockedSendersByFault.getOrDefault(fault, Map.of());
-    faultEdges.add(new Row.FaultEdge(timeNanos, fault, isStart, text, blockedSenders));
+    faultEvents.add(new FaultEvent(timeNanos, fault, isStart, text, blockedSenders));
   }
 
   @Override
@@ -180,33 +192,39 @@ public final class Transcript implements Trace {
     return bytes <= MAX_BYTES;
   }
 
+  /** Returns whether any node sent a message to another node. */
+  public boolean hasMessageBetweenNodes() {
+    return messages.stream()
+        .anyMatch(message -> Packet.isNode(message.src()) && Packet.isNode(message.dest()));
+  }
+
   /** Returns the messages in the order in which they were sent. */
-  List<RecordedMessage> messages() {
+  public List<RecordedMessage> messages() {
     return messages;
   }
 
-  List<Row.FaultEdge> faultEdges() {
-    return faultEdges;
+  public List<FaultEvent> faultEvents() {
+    return faultEvents;
   }
 
-  List<Transition> transitions() {
+  public List<Transition> transitions() {
     return transitions;
   }
 
-  List<LogEntry> log() {
+  public List<LogEntry> log() {
     return log;
   }
 
-  List<LogEntry> errors() {
+  public List<LogEntry> errors() {
     return errors;
   }
 
-  Map<String, ThreadDump> threadDumps() {
+  public Map<String, ThreadDump> threadDumps() {
     return threadDumps;
   }
 
   /** Returns the lines that wrote a node's first output that was no valid message, if known. */
-  List<SourceLine> stackOfRejectedOutput(String node) {
+  public List<SourceLine> stackOfRejectedOutput(String node) {
     return rejectedOutputs
         .getOrDefault(node, pendingOutputs.getOrDefault(node, Origin.UNKNOWN))
         .stack();

@@ -1,5 +1,7 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.focus;
 
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
  * <p>The format of the messages between nodes is unknown, so a message <i>contains</i> a number if
  * the number appears anywhere in its payload: as a value, in a field's name, or inside a string.
  */
-record Subject(OptionalLong key, OptionalLong value) {
+public record Subject(OptionalLong key, OptionalLong value) {
 
   private static final Pattern DIGITS = Pattern.compile("\\d+");
 
@@ -24,7 +26,7 @@ record Subject(OptionalLong key, OptionalLong value) {
    * Returns whether a message contains the value and, if there is a key, also the key. A reply need
    * not repeat the key of its request.
    */
-  boolean isCarriedBy(RecordedMessage message) {
+  public boolean isCarriedBy(RecordedMessage message) {
     return value.isPresent() && contains(message, value.getAsLong()) && sharesKeyWith(message);
   }
 
@@ -33,7 +35,7 @@ record Subject(OptionalLong key, OptionalLong value) {
    * ["w",key,value]} or <code>{"key":[value]}</code>. Small numbers are everywhere, so a message
    * that merely {@linkplain #isCarriedBy contains} both may not mean them as a pair.
    */
-  boolean isPairedIn(RecordedMessage message) {
+  public boolean isPairedIn(RecordedMessage message) {
     if (!isCarriedBy(message)) {
       return false;
     }
@@ -47,7 +49,7 @@ record Subject(OptionalLong key, OptionalLong value) {
   }
 
   /** Returns whether the key is one of a message's own fields, and so applies to the whole. */
-  boolean namesKey(RecordedMessage message) {
+  public boolean namesKey(RecordedMessage message) {
     return message.payload().stream().anyMatch(this::isKey);
   }
 
@@ -69,12 +71,12 @@ record Subject(OptionalLong key, OptionalLong value) {
         .anyMatch(name -> contains(List.of(object.get(name)), value.orElseThrow()));
   }
 
-  Subject withoutKey() {
+  public Subject withoutKey() {
     return new Subject(OptionalLong.empty(), value);
   }
 
   /** Returns whether a message or its request contains the key, or there is no key. */
-  boolean sharesKeyWith(RecordedMessage message) {
+  public boolean sharesKeyWith(RecordedMessage message) {
     return key.isEmpty()
         || contains(message, key.getAsLong())
         || message.request().filter(request -> contains(request, key.getAsLong())).isPresent();
@@ -87,7 +89,7 @@ record Subject(OptionalLong key, OptionalLong value) {
   }
 
   /** Returns whether a number appears anywhere in some JSON values. */
-  static boolean contains(List<JsonTree> trees, long number) {
+  public static boolean contains(List<JsonTree> trees, long number) {
     for (JsonTree tree : trees) {
       for (JsonTree part : tree.descendants()) {
         if (part.isInteger(number)
@@ -100,7 +102,7 @@ record Subject(OptionalLong key, OptionalLong value) {
     return false;
   }
 
-  static boolean appearsIn(String text, long number) {
+  public static boolean appearsIn(String text, long number) {
     Matcher digits = DIGITS.matcher(ID.matcher(text).matches() ? "" : text);
     while (digits.find()) {
       if (digits.group().equals(Long.toString(number))) {
@@ -111,7 +113,7 @@ record Subject(OptionalLong key, OptionalLong value) {
   }
 
   /** Names the value for a sentence, such as {@code 7} or {@code 7 with key 2}. */
-  String describe() {
+  public String describe() {
     return value.orElseThrow() + (key.isPresent() ? " with key " + key.getAsLong() : "");
   }
 }

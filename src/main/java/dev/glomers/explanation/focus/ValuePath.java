@@ -1,5 +1,8 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.focus;
 
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The messages between servers that carried the anomaly's value, from the client that sent it. */
-final class ValuePath {
+public final class ValuePath {
   /** The most messages that stand for a value that never reached the failing node. */
   private static final int MAX_EXAMPLES = 3;
 
@@ -20,7 +23,7 @@ final class ValuePath {
   /** The fields that hold the value's number in messages that are no carriers, such as a term. */
   private final Set<String> otherFields = new TreeSet<>();
 
-  ValuePath(Focus focus) {
+  public ValuePath(Focus focus) {
     this.focus = focus;
     Subject subject = focus.subject();
     source =
@@ -52,12 +55,12 @@ final class ValuePath {
   }
 
   /** Returns the earlier call in which a client sent the value. */
-  Optional<Call> source() {
+  public Optional<Call> source() {
     return source;
   }
 
   /** Returns the anomaly's last call whose reply should have had the value, but lacks it. */
-  Optional<Call> target() {
+  public Optional<Call> target() {
     return focus.calls().stream()
         .filter(
             call ->
@@ -91,7 +94,7 @@ final class ValuePath {
   }
 
   /** Returns the messages that contain the value, since its source if it has one. */
-  List<RecordedMessage> carriers() {
+  public List<RecordedMessage> carriers() {
     return carriers;
   }
 
@@ -99,7 +102,7 @@ final class ValuePath {
    * Names the value for a sentence about its carriers. The text also names the fields in which
    * other messages have the same number, so that the sentence stays true of all messages.
    */
-  String describeValue() {
+  public String describeValue() {
     String value = focus.subject().describe();
     return otherFields.isEmpty()
         ? value
@@ -107,12 +110,12 @@ final class ValuePath {
   }
 
   /** Returns the carriers that reached a call's node before the call ended. */
-  List<RecordedMessage> arrivalsFor(Call call) {
+  public List<RecordedMessage> arrivalsFor(Call call) {
     return carriers.stream().filter(call::endsAfterArrivalOf).toList();
   }
 
   /** Returns the hops by which the value came closest to the failing node, last hop first. */
-  List<RecordedMessage> hops() {
+  public List<RecordedMessage> hops() {
     if (source.isEmpty() || focus.failingCall().isEmpty()) {
       return List.of();
     }

@@ -1,20 +1,20 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.focus;
 
 /** Formats the times and the counts in the sentences of facts. */
-final class Phrases {
+public final class Phrases {
   private Phrases() {}
 
-  static String time(long nanos) {
+  public static String time(long nanos) {
     return "%.3f s".formatted(nanos / 1e9);
   }
 
   /** Returns a count with a noun whose plural ends in "s", such as {@code 2 requests}. */
-  static String count(long count, String noun) {
+  public static String count(long count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   /** Returns {@code the only request}, {@code both requests} or {@code all 3 requests}. */
-  static String all(long count, String noun) {
+  public static String all(long count, String noun) {
     if (count == 1) {
       return "the only " + noun;
     }

@@ -1,7 +1,11 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.fact;
 
-import dev.glomers.explanation.Fact.Kind;
-import dev.glomers.simulation.network.Packet;
+import dev.glomers.explanation.fact.Fact.Kind;
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Phrases;
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -70,9 +74,7 @@ final class TrafficFacts {
         run.calls().stream()
             .filter(call -> call.request().operation().isPresent())
             .allMatch(Call::hasFailed);
-    boolean nodesTalk =
-        run.serverMessages().stream()
-            .anyMatch(message -> Packet.isNode(message.src()) && Packet.isNode(message.dest()));
+    boolean nodesTalk = run.transcript().hasMessageBetweenNodes();
     return neverSucceeds && nodesTalk && focus.violator().isEmpty() && run.transcript().isComplete()
         ? Optional.of(countByType(run))
         : Optional.empty();

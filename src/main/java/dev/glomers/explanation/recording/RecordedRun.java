@@ -1,4 +1,4 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.recording;
 
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.Packet;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * and each message of a simulated node to the message that caused it. All lists are in the order of
  * sending.
  */
-final class RecordedRun {
+public final class RecordedRun {
   /**
    * Identifies a request. Some nodes use one {@code msg_id} for requests to several peers, and a
    * store also answers a request without a {@code msg_id}.
@@ -34,7 +34,7 @@ final class RecordedRun {
   /** The requests with each ID. Only a node that reuses or omits IDs has more than one. */
   private final Map<RequestId, List<RecordedMessage>> requestsById = new HashMap<>();
 
-  RecordedRun(Run run, Transcript transcript) {
+  public RecordedRun(Run run, Transcript transcript) {
     this.run = run;
     this.transcript = transcript;
     for (RecordedMessage message : messages()) {
@@ -72,32 +72,32 @@ final class RecordedRun {
     requestsById.computeIfAbsent(id, unused -> new ArrayList<>(1)).add(request);
   }
 
-  Run run() {
+  public Run run() {
     return run;
   }
 
-  Transcript transcript() {
+  public Transcript transcript() {
     return transcript;
   }
 
-  List<RecordedMessage> messages() {
+  public List<RecordedMessage> messages() {
     return transcript.messages();
   }
 
   /** Returns the message with an ID, unless the ID is negative or was not recorded. */
-  Optional<RecordedMessage> message(long id) {
+  public Optional<RecordedMessage> message(long id) {
     return id >= 0 && id < messages().size()
         ? Optional.of(messages().get((int) id))
         : Optional.empty();
   }
 
   /** Returns the messages that have no client at either end. */
-  List<RecordedMessage> serverMessages() {
+  public List<RecordedMessage> serverMessages() {
     return serverMessages;
   }
 
   /** Returns the clients' calls, including {@code init} and {@code topology}. */
-  List<Call> calls() {
+  public List<Call> calls() {
     return calls;
   }
 
@@ -105,12 +105,12 @@ final class RecordedRun {
    * Returns the message that led to a message: the request of a reply, or else the message that the
    * sending code was handling.
    */
-  Optional<RecordedMessage> causeOf(RecordedMessage message) {
+  public Optional<RecordedMessage> causeOf(RecordedMessage message) {
     return message.request().or(() -> message(message.origin().causeId()));
   }
 
   /** Returns the chain of causes of a message, from the direct cause to the first one. */
-  List<RecordedMessage> causesOf(RecordedMessage message) {
+  public List<RecordedMessage> causesOf(RecordedMessage message) {
     List<RecordedMessage> causes = new ArrayList<>();
     Optional<RecordedMessage> cause = causeOf(message);
     while (cause.isPresent()) {
@@ -121,12 +121,12 @@ final class RecordedRun {
   }
 
   /** Returns whether the nodes have reported which of their code sent their messages. */
-  boolean hasOrigins() {
+  public boolean hasOrigins() {
     return messages().stream().anyMatch(message -> message(message.origin().causeId()).isPresent());
   }
 
   /** Returns whether the run had more than one node. */
-  boolean hasSeveralNodes() {
+  public boolean hasSeveralNodes() {
     return calls.stream().anyMatch(call -> !call.node().equals(calls.get(0).node()));
   }
 }

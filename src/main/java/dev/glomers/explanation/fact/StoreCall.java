@@ -1,5 +1,7 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.fact;
 
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.network.KvAccess;
 import java.util.ArrayList;
 import java.util.HashMap;

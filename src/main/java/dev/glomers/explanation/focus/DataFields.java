@@ -1,5 +1,8 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.focus;
 
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,13 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.fact;
 
-import dev.glomers.explanation.Fact.Kind;
+import dev.glomers.explanation.fact.Fact.Kind;
+import dev.glomers.explanation.focus.BodyText;
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.Phrases;
+import dev.glomers.explanation.focus.Subject;
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.JsonTree;
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.simulation.network.KvAccess;
 import java.util.ArrayList;
 import java.util.Comparator;

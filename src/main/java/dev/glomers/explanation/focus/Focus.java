@@ -1,5 +1,8 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.focus;
 
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.simulation.workload.Operation;
@@ -16,7 +19,7 @@ import java.util.stream.Stream;
  * its end. Facts about the data look no further than that end, so they hold however long the run
  * goes on.
  */
-final class Focus {
+public final class Focus {
   /** The most operations of an anomaly that are shown. A cycle can have many more. */
   private static final int MAX_OPERATIONS = 4;
 
@@ -32,7 +35,7 @@ final class Focus {
   private final List<RecordedMessage> serverMessages;
   private final Subject subject;
 
-  Focus(RecordedRun run, Gravity gravity, Evidence evidence) {
+  public Focus(RecordedRun run, Gravity gravity, Evidence evidence) {
     this.run = run;
     this.gravity = gravity;
     this.evidence = evidence;
@@ -111,57 +114,57 @@ final class Focus {
   }
 
   /** Returns whether a message was sent before the anomaly's end. */
-  boolean precedesEnd(RecordedMessage message) {
+  public boolean precedesEnd(RecordedMessage message) {
     return failingCall
         .map(call -> call.endsAfter(message))
         .orElse(message.sentNanos() <= endNanos());
   }
 
-  RecordedRun run() {
+  public RecordedRun run() {
     return run;
   }
 
-  Gravity gravity() {
+  public Gravity gravity() {
     return gravity;
   }
 
-  Evidence evidence() {
+  public Evidence evidence() {
     return evidence;
   }
 
-  Subject subject() {
+  public Subject subject() {
     return subject;
   }
 
   /** Returns the calls of the anomaly's operations. */
-  List<Call> calls() {
+  public List<Call> calls() {
     return calls;
   }
 
   /** Returns the other calls of the main phase if they are few, or else its writes if those are. */
-  List<Call> supportingCalls() {
+  public List<Call> supportingCalls() {
     return supportingCalls;
   }
 
   /** Returns the anomaly's call that ended last, and so completed the anomaly. */
-  Optional<Call> failingCall() {
+  public Optional<Call> failingCall() {
     return failingCall;
   }
 
   /** Returns the node that broke the protocol, if the anomaly is such a violation. */
-  Optional<String> violator() {
+  public Optional<String> violator() {
     return evidence instanceof ProtocolViolation violation
         ? Optional.of(violation.node())
         : Optional.empty();
   }
 
   /** Returns the node at which the anomaly showed. */
-  Optional<String> failingNode() {
+  public Optional<String> failingNode() {
     return violator().or(() -> failingCall.map(Call::node));
   }
 
   /** Returns when the anomaly was complete, or {@link RecordedMessage#NEVER} if that is unknown. */
-  long endNanos() {
+  public long endNanos() {
     if (evidence instanceof ProtocolViolation.Silenced silenced) {
       return silenced.timeNanos();
     }
@@ -172,7 +175,7 @@ final class Focus {
    * Returns whether the transcript has all messages up to the anomaly's end. Otherwise no fact can
    * say that a message was never sent.
    */
-  boolean isFullyRecorded() {
+  public boolean isFullyRecorded() {
     List<RecordedMessage> messages = run.messages();
     return run.transcript().isComplete()
         || (calls.size() >= Math.min(MAX_OPERATIONS, evidence.operations().size())
@@ -180,7 +183,7 @@ final class Focus {
   }
 
   /** Returns the messages between servers that were sent before the anomaly's end. */
-  List<RecordedMessage> serverMessages() {
+  public List<RecordedMessage> serverMessages() {
     return serverMessages;
   }
 
@@ -188,21 +191,21 @@ final class Focus {
    * Returns the messages that a call's node exchanged with other servers during the call. They may
    * belong to other requests.
    */
-  List<RecordedMessage> messagesDuring(Call call) {
+  public List<RecordedMessage> messagesDuring(Call call) {
     return serverMessages.stream()
         .filter(message -> message.involves(call.node()) && call.spans(message))
         .toList();
   }
 
   /** Returns whether a call's node sent a request during the call, and had its reply in time. */
-  boolean receivesReplyDuring(Call call) {
+  public boolean receivesReplyDuring(Call call) {
     return messagesDuring(call).stream()
         .filter(message -> message.src().equals(call.node()))
         .anyMatch(request -> request.reply().filter(call::endsAfterArrivalOf).isPresent());
   }
 
   /** Returns whether the node had no other client's request to serve during a call. */
-  boolean isOnlyOpenCall(Call call) {
+  public boolean isOnlyOpenCall(Call call) {
     return run.calls().stream()
         .filter(other -> other.node().equals(call.node()) && !other.equals(call))
         .noneMatch(other -> call.spans(other.request()) || other.spans(call.request()));

@@ -1,4 +1,4 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.recording;
 
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.workload.Operation;
@@ -8,21 +8,21 @@ import java.util.Optional;
  * A client's request, or a node's forwarded copy of one, together with the reply. Most operations
  * consist of one call, but a poll of the Kafka workload also commits the offsets that it receives.
  */
-record Call(RecordedMessage request) {
-  String node() {
+public record Call(RecordedMessage request) {
+  public String node() {
     return request.dest();
   }
 
-  String type() {
+  public String type() {
     return request.type();
   }
 
-  Optional<RecordedMessage> reply() {
+  public Optional<RecordedMessage> reply() {
     return request.reply();
   }
 
   /** Returns whether the client gave up. A call that was pending when the run ended did not. */
-  boolean timedOut() {
+  public boolean timedOut() {
     return request
         .operation()
         .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT))
@@ -31,17 +31,17 @@ record Call(RecordedMessage request) {
   }
 
   /** Returns whether the request has any data. A request without data cannot be a write. */
-  boolean hasPayload() {
+  public boolean hasPayload() {
     return !request.payload().isEmpty();
   }
 
   /** Returns whether the node has not replied, or has replied with an error. */
-  boolean hasFailed() {
+  public boolean hasFailed() {
     return reply().filter(reply -> !reply.isError()).isEmpty();
   }
 
   /** Returns when the client stopped waiting, or {@link RecordedMessage#NEVER} if it never did. */
-  long endNanos() {
+  public long endNanos() {
     return timedOut() ? request.operation().orElseThrow().completedAtNanos() : replyNanos();
   }
 
@@ -50,28 +50,28 @@ record Call(RecordedMessage request) {
   }
 
   /** Returns whether the call belongs to the main phase, which ends at the test's time limit. */
-  boolean isOfMainPhase() {
+  public boolean isOfMainPhase() {
     return request.operation().filter(operation -> !operation.isFinal()).isPresent();
   }
 
-  boolean belongsTo(Operation operation) {
+  public boolean belongsTo(Operation operation) {
     return request.operation().filter(operation::equals).isPresent();
   }
 
   /** Returns whether a message was sent before the reply, or before the client gave up. */
-  boolean endsAfter(RecordedMessage message) {
+  public boolean endsAfter(RecordedMessage message) {
     return (timedOut() || reply().isEmpty())
         ? message.sentNanos() <= endNanos()
         : message.id() < reply().get().id();
   }
 
   /** Returns whether a message was sent while the client was waiting. */
-  boolean spans(RecordedMessage message) {
+  public boolean spans(RecordedMessage message) {
     return message.id() > request.id() && endsAfter(message);
   }
 
   /** Returns whether a message reached this call's node before the call ended. */
-  boolean endsAfterArrivalOf(RecordedMessage message) {
+  public boolean endsAfterArrivalOf(RecordedMessage message) {
     return message.dest().equals(node())
         && message.hasArrived()
         && reply().map(message::arrivedBefore).orElse(message.arrivedNanos() <= endNanos());

@@ -1,4 +1,4 @@
-package dev.glomers.explanation;
+package dev.glomers.explanation.recording;
 
 import dev.glomers.part.NodeNames;
 import dev.glomers.protocol.Message;
@@ -13,9 +13,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A message of a run, with its fate: delivered or dropped, and replied to or not. */
-final class RecordedMessage {
+public final class RecordedMessage {
   /** The arrival time of a message that did not arrive. It is later than every real time. */
-  static final long NEVER = Long.MAX_VALUE;
+  public static final long NEVER = Long.MAX_VALUE;
 
   /** The fields that the protocol itself needs, and that are therefore no payload. */
   private static final Set<String> HEADER_FIELDS = Set.of("type", "msg_id", "in_reply_to");
@@ -77,62 +77,62 @@ final class RecordedMessage {
   }
 
   /** Returns the message's position among all messages of the run, in the order of sending. */
-  long id() {
+  public long id() {
     return packet.id();
   }
 
-  String src() {
+  public String src() {
     return packet.src();
   }
 
-  String dest() {
+  public String dest() {
     return packet.dest();
   }
 
-  long sentNanos() {
+  public long sentNanos() {
     return sentNanos;
   }
 
   /** Returns when the message was delivered, or {@link #NEVER}. */
-  long arrivedNanos() {
+  public long arrivedNanos() {
     return arrivedNanos;
   }
 
-  boolean hasArrived() {
+  public boolean hasArrived() {
     return arrivedNanos != NEVER;
   }
 
   /** Returns whether this message arrived before another was sent, even if the times are equal. */
-  boolean arrivedBefore(RecordedMessage other) {
+  public boolean arrivedBefore(RecordedMessage other) {
     return sentCountAtArrival <= other.id();
   }
 
-  Optional<String> dropReason() {
+  public Optional<String> dropReason() {
     return Optional.ofNullable(dropReason);
   }
 
-  boolean wasDropped() {
+  public boolean wasDropped() {
     return dropReason != null;
   }
 
-  long droppedNanos() {
+  public long droppedNanos() {
     return droppedNanos;
   }
 
-  Origin origin() {
+  public Origin origin() {
     return origin;
   }
 
-  Optional<RecordedMessage> reply() {
+  public Optional<RecordedMessage> reply() {
     return Optional.ofNullable(reply);
   }
 
-  Optional<RecordedMessage> request() {
+  public Optional<RecordedMessage> request() {
     return Optional.ofNullable(request);
   }
 
   /** Returns the request and the reply of which this message is one, or else only this message. */
-  List<RecordedMessage> exchange() {
+  public List<RecordedMessage> exchange() {
     if (request != null) {
       return List.of(request, this);
     }
@@ -140,26 +140,26 @@ final class RecordedMessage {
   }
 
   /** Returns the operation on whose behalf a client sent this message. */
-  Optional<Operation> operation() {
+  public Optional<Operation> operation() {
     return Optional.ofNullable(operation);
   }
 
   /** Returns the access whose outcome a store reports in this message. */
-  Optional<KvAccess> access() {
+  public Optional<KvAccess> access() {
     return Optional.ofNullable(access);
   }
 
   /** Returns the body's {@code type}, or a phrase that stands in for a missing type. */
-  String type() {
+  public String type() {
     return Objects.requireNonNullElse(decoded().type(), "(no type)");
   }
 
-  boolean isError() {
+  public boolean isError() {
     return type().equals("error");
   }
 
   /** Returns whether the receiver replied to this message with an error. */
-  boolean wasRefused() {
+  public boolean wasRefused() {
     return reply != null && reply.isError();
   }
 
@@ -167,64 +167,64 @@ final class RecordedMessage {
     return decoded().msgId();
   }
 
-  @Nullable Long inReplyTo() {
+  public @Nullable Long inReplyTo() {
     return decoded().inReplyTo();
   }
 
   /** Returns whether the message is no reply, and has an ID to which a reply could refer. */
-  boolean isRequest() {
+  public boolean isRequest() {
     return request == null && msgId() != null;
   }
 
-  boolean isFromClient() {
+  public boolean isFromClient() {
     return Packet.isClient(src());
   }
 
   /** Returns whether the sender and the receiver are both nodes or services, and not clients. */
-  boolean isBetweenServers() {
+  public boolean isBetweenServers() {
     return !packet.involvesClient();
   }
 
-  boolean isToService() {
+  public boolean isToService() {
     return NodeNames.isService(dest());
   }
 
-  boolean involves(String node) {
+  public boolean involves(String node) {
     return src().equals(node) || dest().equals(node);
   }
 
-  String bodyText() {
+  public String bodyText() {
     return packet.body();
   }
 
   /** Parses the body. The result is not kept, because the trees of a whole run could be huge. */
-  JsonTree body() {
+  public JsonTree body() {
     return JsonTree.parse(bodyText());
   }
 
   /** Returns the names of a body's fields, apart from the type and the IDs. */
-  static List<String> payloadFields(JsonTree body) {
+  public static List<String> payloadFields(JsonTree body) {
     return body.fieldNames().stream().filter(name -> !HEADER_FIELDS.contains(name)).toList();
   }
 
   /** Returns the values of the body's fields, apart from the type and the IDs. */
-  List<JsonTree> payload() {
+  public List<JsonTree> payload() {
     JsonTree body = body();
     return payloadFields(body).stream().map(body::get).toList();
   }
 
   /** Returns the whole numbers in the payload. */
-  List<Long> numbers() {
+  public List<Long> numbers() {
     return payload().stream().flatMap(field -> field.integers().stream()).toList();
   }
 
   /** Returns whether another message has the same route, type and payload, whatever its IDs. */
-  boolean isCopyOf(RecordedMessage other) {
+  public boolean isCopyOf(RecordedMessage other) {
     return src().equals(other.src()) && dest().equals(other.dest()) && hasContentOf(other);
   }
 
   /** Returns whether another message has the same type and payload. */
-  boolean hasContentOf(RecordedMessage other) {
+  public boolean hasContentOf(RecordedMessage other) {
     return type().equals(other.type()) && payload().toString().equals(other.payload().toString());
   }
 

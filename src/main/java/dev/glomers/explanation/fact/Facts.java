@@ -1,0 +1,30 @@
+package dev.glomers.explanation.fact;
+
+import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.focus.ValuePath;
+import dev.glomers.explanation.recording.RecordedRun;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the facts that hold around an anomaly. */
+public final class Facts {
+  private Facts() {}
+
+  /** Returns all facts that hold, in the order of their {@linkplain Fact.Kind kinds}. */
+  public static List<Fact> findAll(Focus focus, ValuePath path) {
+    return Stream.of(
+            new ReplyFacts(focus).findAll(),
+            new StoreFacts(focus).findAll(),
+            new ValueFacts(focus, path).findAll(),
+            new TrafficFacts(focus).findAll())
+        .flatMap(found -> found)
+        .sorted(Comparator.comparing(Fact::kind))
+        .toList();
+  }
+
+  /** Returns the fact that explains a run with too many messages: their numbers by type. */
+  public static Fact countMessagesByType(RecordedRun run) {
+    return TrafficFacts.countByType(run);
+  }
+}
