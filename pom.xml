@@ -229,7 +229,7 @@
             <configuration>
               <target xmlns:if="ant:if">
                 <!-- Waits for the page that the profile of that name builds in the background -->
-                <java if:set="page.jvm" classname="dev.glomers.browser.BuildPage" classpathref="maven.test.classpath" fork="true" failonerror="true">
+                <java if:set="page.jvm" classname="dev.glomers.browser.build.BuildPage" classpathref="maven.test.classpath" fork="true" failonerror="true">
                   <jvmarg line="${page.jvm}"/>
                 </java>
                 <delete file="target/${project.build.finalName}.tar.gz"/>
@@ -612,7 +612,7 @@
                   <async>true</async>
                   <executable>nice</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>"${java.home}/bin/java" ${page.jvm} -classpath %classpath dev.glomers.browser.BuildPage</commandlineArgs>
+                  <commandlineArgs>"${java.home}/bin/java" ${page.jvm} -classpath %classpath dev.glomers.browser.build.BuildPage</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

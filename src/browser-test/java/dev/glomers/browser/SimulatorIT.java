@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.microsoft.playwright.impl.driver.Driver;
 import dev.glomers.Suite;
+import dev.glomers.browser.build.MapperUsage;
 import dev.glomers.output.page.RunAddress;
 import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.Part;

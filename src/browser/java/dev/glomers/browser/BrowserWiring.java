@@ -1,5 +1,6 @@
 package dev.glomers.browser;
 
+import dev.glomers.browser.patch.Patch;
 import dev.glomers.part.Part;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Storage;

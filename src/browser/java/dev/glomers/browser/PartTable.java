@@ -1,5 +1,7 @@
 package dev.glomers.browser;
 
+import dev.glomers.browser.build.BuildPage;
+import dev.glomers.browser.patch.Patch;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;

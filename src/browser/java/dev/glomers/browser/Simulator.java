@@ -1,5 +1,6 @@
 package dev.glomers.browser;
 
+import dev.glomers.browser.patch.MapperPatches;
 import dev.glomers.output.page.EventSink;
 import dev.glomers.output.page.RunAddress;
 import dev.glomers.output.page.SimulatedRun;

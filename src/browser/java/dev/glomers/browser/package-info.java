@@ -1,11 +1,24 @@
 /**
- * Builds {@code target/glomers.html}, a single file that contains the visualizer and the simulator
- * compiled to WebAssembly by TeaVM.
+ * The simulator in the browser. TeaVM compiles the classes that run on the JVM to WebAssembly, and
+ * the build embeds the result in the visualizer, as the single file {@code target/glomers.html}.
  *
- * <p>Start with {@link dev.glomers.browser.BuildPage}, which runs the build, and {@link
- * dev.glomers.browser.Simulator}, the entry point of the compiled code. TeaVM's class library
- * covers only part of the JDK. A missing method is supplied by a {@link dev.glomers.browser.Patch}.
- * A missing class is supplied under {@code org.teavm.classlib}, where TeaVM looks up {@code
- * java.util.Foo} as {@code org.teavm.classlib.java.util.TFoo}.
+ * <p>These packages run <b>in the browser</b>:
+ *
+ * <ul>
+ *   <li>This package. Start with {@link dev.glomers.browser.Simulator}, which the visualizer's
+ *       JavaScript calls. {@link dev.glomers.browser.PartTable} stands in for the configuration
+ *       files, and {@link dev.glomers.browser.BrowserWiring} for the injector.
+ *   <li>{@code patch} adds or replaces single methods of the JDK, of libraries and of the
+ *       simulator.
+ *   <li>{@code org.teavm.classlib} has the classes of the JDK that TeaVM lacks altogether. TeaVM
+ *       looks up {@code java.util.Foo} as {@code org.teavm.classlib.java.util.TFoo}.
+ * </ul>
+ *
+ * <p>These packages run <b>at build time</b>, on the JVM:
+ *
+ * <ul>
+ *   <li>{@code build} runs TeaVM, applies the patches and writes the page.
+ *   <li>{@code wiring} generates the code that creates each challenge's beans.
+ * </ul>
  */
 package dev.glomers.browser;

@@ -1,6 +1,6 @@
 package org.teavm.classlib.java.lang.reflect;
 
-import dev.glomers.browser.Patch;
+import dev.glomers.browser.patch.Patch;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
@@ -18,7 +18,8 @@ public final class TRecordComponent {
     this.field = field;
   }
 
-  @Patch(Class.class)
+  /** This patch is here because only the class library can name its own classes. */
+  @Patch(value = Class.class, adds = true)
   public static RecordComponent[] getRecordComponents(Class<?> self) {
     return Stream.of(self.getDeclaredFields())
         .<Object>map(field -> new TRecordComponent(field))

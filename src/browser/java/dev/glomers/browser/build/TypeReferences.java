@@ -1,9 +1,9 @@
-package dev.glomers.browser;
+package dev.glomers.browser.build;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.glomers.browser.patch.GenericType;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
-import org.jspecify.annotations.Nullable;
 import org.teavm.model.AccessLevel;
 import org.teavm.model.ClassHolder;
 import org.teavm.model.ClassHolderTransformerContext;
@@ -58,31 +58,5 @@ final class TypeReferences {
     }
     return body.construct(GenericType.class, emit(generic.getRawType(), body), array)
         .cast(Type.class);
-  }
-
-  /** A type such as {@code List<Long>} in the browser. */
-  public static final class GenericType implements ParameterizedType {
-    private final Type rawType;
-    private final Type[] arguments;
-
-    public GenericType(Type rawType, Type[] arguments) {
-      this.rawType = rawType;
-      this.arguments = arguments;
-    }
-
-    @Override
-    public Type[] getActualTypeArguments() {
-      return arguments;
-    }
-
-    @Override
-    public Type getRawType() {
-      return rawType;
-    }
-
-    @Override
-    public @Nullable Type getOwnerType() {
-      return null;
-    }
   }
 }

@@ -1,6 +1,7 @@
-package dev.glomers.browser;
+package dev.glomers.browser.build;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import dev.glomers.browser.PartTable;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;

@@ -1,9 +1,10 @@
-package dev.glomers.browser;
+package dev.glomers.browser.build;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.glomers.browser.patch.MapperPatches;
 import dev.glomers.protocol.BindingChoice;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -22,14 +23,14 @@ import java.util.TreeSet;
  * literal, as in {@code on.request(Add.class, ...)}, and as written if its name ends in {@code Ok}.
  * {@link MapperPatches} refuses a run whether or not this search has found the type.
  */
-final class MapperUsage {
+public final class MapperUsage {
   private final JavaClasses classes;
 
   MapperUsage(JavaClasses classes) {
     this.classes = classes;
   }
 
-  static MapperUsage ofChallenges() {
+  public static MapperUsage ofChallenges() {
     return new MapperUsage(
         new ClassFileImporter().importPath("target/classes/dev/glomers/challenge"));
   }
@@ -45,7 +46,7 @@ final class MapperUsage {
   }
 
   /** Describes each class or component that needs the mapper, in alphabetical order. */
-  Set<String> describe() {
+  public Set<String> describe() {
     Set<String> found = new TreeSet<>();
     for (JavaClass type : classes) {
       type.getReferencedClassObjects().stream()

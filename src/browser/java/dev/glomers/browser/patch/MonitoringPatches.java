@@ -1,4 +1,4 @@
-package dev.glomers.browser;
+package dev.glomers.browser.patch;
 
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
@@ -7,11 +7,6 @@ import io.quarkus.logging.Log;
 import java.util.List;
 import java.util.Map;
 import org.jboss.logging.Logger;
-import org.teavm.model.ClassHolder;
-import org.teavm.model.ClassHolderTransformerContext;
-import org.teavm.model.MethodHolder;
-import org.teavm.model.ValueType;
-import org.teavm.model.emit.ProgramEmitter;
 
 /**
  * Patches that remove the capture of logging and the stall monitor, because the browser has neither
@@ -19,8 +14,8 @@ import org.teavm.model.emit.ProgramEmitter;
  * Logging's {@link Logger}, but their records are discarded.
  */
 public final class MonitoringPatches {
-  /** The names of the classes to which {@link Patcher} applies {@link #emptyAllMethods}. */
-  static final List<String> EMPTIED_CLASSES =
+  /** The names of the classes whose methods {@code CodeGenerator} makes do nothing. */
+  public static final List<String> EMPTIED_CLASSES =
       List.of(Log.class.getName(), LogCapture.class.getName(), StallMonitor.class.getName());
 
   private MonitoringPatches() {}
@@ -33,17 +28,6 @@ public final class MonitoringPatches {
   @Patch(Logger.class)
   public static Logger getLogger(String name) {
     return new SilentLogger(name);
-  }
-
-  /** Makes each method of a class do nothing, and return false if it returns a boolean. */
-  static void emptyAllMethods(ClassHolder target, ClassHolderTransformerContext context) {
-    for (MethodHolder method : List.copyOf(target.getMethods())) {
-      if (method.getResultType().equals(ValueType.VOID)) {
-        ProgramEmitter.create(method, context.getHierarchy()).exit();
-      } else if (method.getResultType().equals(ValueType.BOOLEAN)) {
-        ProgramEmitter.create(method, context.getHierarchy()).constant(0).returnValue();
-      }
-    }
   }
 
   private static final class SilentLogger extends Logger {

@@ -1,14 +1,17 @@
-package dev.glomers.browser;
+package dev.glomers.browser.build;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.glomers.browser.PartTable;
+import dev.glomers.browser.Simulator;
 import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
 import java.io.File;
 import java.io.InputStream;
+import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -83,6 +86,7 @@ public final class BuildPage {
             .map(File::new)
             .toList());
     tool.setMainClass(Simulator.class.getName());
+    tool.getTransformers().add(CodeGenerator.class.getName());
     tool.getTransformers().add(Patcher.class.getName());
     tool.setOptimizationLevel(TeaVMOptimizationLevel.ADVANCED);
     tool.setObfuscated(true);
@@ -96,7 +100,10 @@ public final class BuildPage {
           tool.getProblemProvider(),
           new ConsoleTeaVMToolLog(false));
       throw new IllegalStateException(
-          "TeaVM could not compile the code listed above; add missing JDK methods to JdkPatches");
+          "TeaVM found the problems above; a missing method of the JDK belongs in JdkPatches");
+    }
+    for (Method patch : Patcher.unusedPatches(tool.getDependencyInfo())) {
+      System.err.println("[WARNING] glomers.html does not need the patch " + patch);
     }
     return Files.readAllBytes(Path.of("target/browser/classes.wasm"));
   }

@@ -1,4 +1,4 @@
-package dev.glomers.browser;
+package dev.glomers.browser.build;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

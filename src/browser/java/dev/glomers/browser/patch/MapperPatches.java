@@ -1,4 +1,4 @@
-package dev.glomers.browser;
+package dev.glomers.browser.patch;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.glomers.protocol.BindingChoice;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Patches that refuse a run whose messages need Jackson's mapper, which TeaVM cannot compile.
  *
  * <p>A node would turn an exception into an error reply, and the run would end with a wrong
- * verdict. The refusal is therefore also stored, and {@link Simulator} ends the run when it sees
+ * verdict. The refusal is therefore also stored, and {@code Simulator} ends the run when it sees
  * it.
  */
 // Only TeaVM calls a patch, so a @DoNotCall annotation would protect no caller.
@@ -26,12 +26,12 @@ public final class MapperPatches {
   private MapperPatches() {}
 
   /** Forgets the refusal of an earlier run. */
-  static void startRun() {
+  public static void startRun() {
     refusal = null;
   }
 
   /** Throws if the current run has needed the mapper. */
-  static void requireNotRefused() {
+  public static void requireNotRefused() {
     if (refusal != null) {
       throw new UnsupportedOperationException(refusal);
     }
@@ -49,11 +49,15 @@ public final class MapperPatches {
     return new UnsupportedOperationException(refusal);
   }
 
-  /** Returns class names, each between spaces. {@link Patcher} replaces the body of this method. */
+  /**
+   * Returns class names, each between spaces. {@code CodeGenerator} replaces the body of this
+   * method.
+   */
   static String takenOverClassNames() {
     return "";
   }
 
+  /** Looks up the answer that the build has computed on the JVM. */
   @Patch(BindingChoice.class)
   public static Optional<String> findReasonToTakeOver(Class<?> type) {
     // BrowserReflectionPolicy drops the metadata of a record that holds an enum or a time.
@@ -63,6 +67,7 @@ public final class MapperPatches {
     return isTakenOver ? Optional.of("the browser build") : Optional.empty();
   }
 
+  /** A handler may be registered for any type. Only a run that uses the type is refused. */
   @Patch(MapperFallback.class)
   public static void requireReadable(Class<?> bodyClass) {}
 
@@ -71,6 +76,7 @@ public final class MapperPatches {
     throw refuse(type);
   }
 
+  /** Refuses a challenge that injects the mapper. */
   @Patch(ApplicationMapper.class)
   public static ObjectMapper get() {
     throw refuse(ApplicationMapper.class);
