@@ -32,9 +32,6 @@ public record GoEdits(Optional<String> preemptionObstacle, boolean mayHaveFixedP
       List.of("-gcflags=net=-l", "-gcflags=os/exec=-l", GoSystemCalls.KEEP_SYSTEM_CALLS);
 
   public static GoEdits applyTo(WasmBinary module) {
-    if (module.producerVersion("Go").isEmpty()) {
-      return new GoEdits(Optional.of("the Go compiler did not build this module"), false);
-    }
     boolean hasKnownAbi = GoAbi.isKnown(module);
     Optional<String> preemptionObstacle = GoPreemption.findObstacle(module);
 

@@ -54,8 +54,12 @@ final class GoJumps {
         if (in.skipIfNext(LOCAL_SET, GoAbi.POSITION, BR)) {
           int labelStart = in.position();
           boolean isDetour = openBlocks - 1 - in.readUnsigned() == prologue.loopLevel();
+          boolean isLoopOpen = prologue.loopLevel() < openPrologueBlocks;
           boolean isInTable = position >= 0 && position < targetLevels.size();
-          if (isDetour && isInTable && targetLevels.get(position) < openPrologueBlocks) {
+          if (isDetour
+              && isLoopOpen
+              && isInTable
+              && targetLevels.get(position) < openPrologueBlocks) {
             out.bytes(Arrays.copyOfRange(code, copiedUpTo, labelStart));
             out.unsigned(openBlocks - 1 - targetLevels.get(position));
             copiedUpTo = in.position();

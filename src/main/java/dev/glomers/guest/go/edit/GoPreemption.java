@@ -98,7 +98,7 @@ final class GoPreemption {
     if (!hasKnownLayout(module)) {
       return Optional.of(
           "the runtime of %s differs from the ones that Glomers knows; build with Go 1.21 to 1.26"
-              .formatted(module.producerVersion("Go").orElse("this Go")));
+              .formatted(module.producerVersion("Go").orElse("this module")));
     }
     return Optional.empty();
   }

@@ -47,6 +47,16 @@ class GoJumpsTest {
   }
 
   @Test
+  void branchBehindTheEndOfTheLoopStaysUnchanged() {
+    byte[] code =
+        new ByteOutput()
+            .bytes(BLOCK, NO_RESULT, LOOP, NO_RESULT, LOCAL_GET, 0, BR_TABLE, 0, 1, END)
+            .bytes(BLOCK, NO_RESULT, I32_CONST, 0, LOCAL_SET, 0, BR, 0, END, END, END)
+            .toByteArray();
+    assertThat(GoJumps.shorten(code)).isEqualTo(code);
+  }
+
+  @Test
   void functionWithAnUnknownInstructionStaysUnchanged() {
     byte[] unknown = function(I32_CONST, 1, LOCAL_SET, 0, BR, 1, SIMD_PREFIX, 0);
     assertThat(GoJumps.shorten(unknown)).isEqualTo(unknown);
