@@ -1,5 +1,6 @@
 package dev.glomers.guest;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -27,6 +28,8 @@ public record StdoutLine(
     String body,
     String trailingText,
     @Nullable LineDefect defect) {
+  private static final JsonFactory JSON = new JsonFactory();
+
   private static final LineDefect TOO_LONG =
       new LineDefect(
           Kind.TOO_LONG,
@@ -38,7 +41,7 @@ public record StdoutLine(
 
   private static StdoutLine parse(String text) {
     // Maelstrom also parses decoded text, so it accepts invalid UTF-8 but no byte-order mark.
-    try (JsonParser parser = DataBinding.MAPPER.createParser(text)) {
+    try (JsonParser parser = JSON.createParser(text)) {
       return parser.nextToken() == JsonToken.START_OBJECT
           ? readEnvelope(parser, text)
           : defective(

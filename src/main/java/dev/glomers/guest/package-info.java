@@ -7,7 +7,6 @@
  *   <li>{@code go} and {@code rust} hold what these two platforms need to know about a language.
  *       They implement extensions of {@link dev.glomers.guest.Language}, so the platforms do not
  *       depend on them.
- *   <li>{@code module} and {@code trial} put these parts together for the commands.
  * </ul>
  *
  * <p>This package has what both platforms share. Begin with {@link dev.glomers.guest.ProgramNode},

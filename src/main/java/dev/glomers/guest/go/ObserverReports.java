@@ -2,7 +2,7 @@ package dev.glomers.guest.go;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.glomers.guest.DataBinding;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.Observations;
 import dev.glomers.simulation.evidence.SourceLine;
@@ -30,6 +30,8 @@ import java.util.Queue;
  * the number of a line of stdin, or -1. A module that cannot be observed reports nothing.
  */
 final class ObserverReports implements Observations {
+  private static final JsonMapper MAPPER = new JsonMapper();
+
   /**
    * A reported stack.
    *
@@ -63,7 +65,7 @@ final class ObserverReports implements Observations {
       return;
     }
     try {
-      JsonNode report = DataBinding.MAPPER.readTree(json);
+      JsonNode report = MAPPER.readTree(json);
       report.path("newStacks").forEach(this::addStack);
       report.path("writers").forEach(writers::add);
       report.path("goroutines").forEach(goroutines::add);

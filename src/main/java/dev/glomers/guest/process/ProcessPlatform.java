@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  * one run and must be closed afterwards.
  */
 public final class ProcessPlatform implements Platform, AutoCloseable {
-
   private final List<String> command;
   private final ProcessLanguage language;
   private final boolean echoStderr;
@@ -36,6 +35,7 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
    * Creates a platform for a program and its arguments.
    *
    * @param echoStderr whether to copy the nodes' stderr to our own
+   * @param language reads the program's stacks, if the program is written in that language
    */
   public ProcessPlatform(
       Path program, List<String> arguments, boolean echoStderr, ProcessLanguage language)

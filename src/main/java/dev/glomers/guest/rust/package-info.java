@@ -1,5 +1,5 @@
 /**
- * What the tester knows about Rust. So far that is only how to word the limits of a module with one
- * thread; see {@link dev.glomers.guest.rust.RustModule}.
+ * Everything that the tester knows about Rust: the names of a module's functions, and the errors
+ * with which it meets the limits of WebAssembly. See {@link dev.glomers.guest.rust.RustModule}.
  */
 package dev.glomers.guest.rust;

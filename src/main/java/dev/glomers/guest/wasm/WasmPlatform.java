@@ -28,7 +28,6 @@ import java.util.function.Function;
  *     operations nor the faults of a seed. It is normally 0.
  */
 public record WasmPlatform(EnginePool engines, int variation) implements Platform {
-
   public WasmPlatform(EnginePool engines) {
     this(engines, 0);
   }
@@ -60,6 +59,6 @@ public record WasmPlatform(EnginePool engines, int variation) implements Platfor
   @Override
   public List<String> faults() {
     boolean canPreempt = engines.module().preemptionObstacle().isEmpty();
-    return Fault.idsFor(canPreempt ? NodeKind.GO_MODULE : NodeKind.OTHER_MODULE);
+    return Fault.idsFor(canPreempt ? NodeKind.PREEMPTIBLE_MODULE : NodeKind.OTHER_MODULE);
   }
 }

@@ -87,7 +87,7 @@ public enum Fault {
       "Moves each node's wall clock forward or backward by at most an hour. Timers and the"
           + " monotonic clock are not affected.",
       "IDs and orders that rely on timestamps",
-      Set.of(NodeKind.JAVA, NodeKind.GO_MODULE, NodeKind.OTHER_MODULE),
+      Set.of(NodeKind.JAVA, NodeKind.PREEMPTIBLE_MODULE, NodeKind.OTHER_MODULE),
       InMaelstrom.NO,
       Injection.clockJump(Duration.ofHours(1))),
 
@@ -96,7 +96,7 @@ public enum Fault {
       "Interrupts goroutines at random function calls, and delays a node's input so that it"
           + " handles several messages at once.",
       "maps without a lock, and other data races",
-      Set.of(NodeKind.GO_MODULE),
+      Set.of(NodeKind.PREEMPTIBLE_MODULE),
       InMaelstrom.NO,
       Injection.flag(ActiveFaults::setPreempting, "goroutines are preempted at random")),
 

@@ -7,8 +7,8 @@ public enum NodeKind {
   /** A challenge in the tester's JVM, with a simulated clock and disk. */
   JAVA,
 
-  /** A WebAssembly module with a simulated clock, whose goroutines the simulator can interrupt. */
-  GO_MODULE,
+  /** A WebAssembly module with a simulated clock, whose threads the simulator can interrupt. */
+  PREEMPTIBLE_MODULE,
 
   /** Any other WebAssembly module. */
   OTHER_MODULE,
