@@ -2,6 +2,7 @@ package dev.glomers.nativeimage;
 
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.ser.std.StdJdkSerializers;
+import dev.glomers.part.PartConfig;
 import dev.glomers.simulation.injection.container.ClientProxies;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.index.ClassIndex;
@@ -40,7 +41,11 @@ import org.jboss.jandex.Type;
  * annotations.
  */
 public final class NativeFeature implements Feature {
-  /** Names the class that implements a {@code @ConfigMapping} interface. */
+  /**
+   * Ends the name of the class that SmallRye Config generates for a {@code @ConfigMapping}. The
+   * name is no public API, so the build stops if a version of the library names the class
+   * otherwise.
+   */
   private static final String CONFIG_MAPPING_SUFFIX = "$$CMImpl";
 
   /** The collections that Jackson may instantiate by reflection for a component of a message. */
@@ -78,6 +83,10 @@ public final class NativeFeature implements Feature {
    */
   @Override
   public void beforeAnalysis(BeforeAnalysisAccess access) {
+    if (access.findClassByName(PartConfig.class.getName() + CONFIG_MAPPING_SUFFIX) == null) {
+      throw new IllegalStateException(
+          "unknown version of SmallRye Config: no class ends in " + CONFIG_MAPPING_SUFFIX);
+    }
     for (String name : ClassIndex.classNames()) {
       Class<?> type = access.findClassByName(name);
       if (type != null && type != NativeFeature.class) {

@@ -37,6 +37,7 @@ public record NodeStack(List<StackTraceElement> frames) {
           "dev.glomers.output.",
           "dev.glomers.protocol.",
           "dev.glomers.runtime.",
+          "dev.glomers.session.",
           "dev.glomers.simulation.logging.",
           "dev.glomers.simulation.network.",
           "dev.glomers.simulation.world.",

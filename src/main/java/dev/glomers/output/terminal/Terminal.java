@@ -4,12 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.support.text.ControlCharacters;
+import dev.glomers.support.text.EscapingStream;
+import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CodingErrorAction;
 
 /**
  * Keeps control characters away from the terminal. Our output quotes text from nodes and files. An
@@ -76,11 +74,11 @@ public final class Terminal implements AutoCloseable {
   static final class FilteredStream extends PrintStream {
     private final PrintStream target;
     private final StatusLine statusLine;
-    private final CharsetDecoder decoder =
-        UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
 
-    /** The first bytes of a character whose remaining bytes have not been written yet. */
-    private ByteBuffer incomplete = ByteBuffer.allocate(0);
+    /** Holds the output of {@link #escaper} until it is written. */
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+
+    private final PrintStream escaper = new PrintStream(new EscapingStream(buffer), false, UTF_8);
 
     /** Creates a stream whose text reaches the target through {@code next}. */
     FilteredStream(PrintStream target, OutputStream next, StatusLine statusLine) {
@@ -102,23 +100,15 @@ public final class Terminal implements AutoCloseable {
         return;
       }
       synchronized (this) {
-        byte[] escaped = ControlCharacters.escape(decode(bytes, offset, length)).getBytes(UTF_8);
+        escaper.write(bytes, offset, length);
+        byte[] escaped = buffer.toByteArray();
+        buffer.reset();
         if (escaped.length > 0) {
           statusLine.beforeOutput();
           super.write(escaped, 0, escaped.length);
           statusLine.afterOutput(/* endsLine= */ escaped[escaped.length - 1] == '\n');
         }
       }
-    }
-
-    /** Returns the characters that these bytes complete. Malformed bytes become U+FFFD. */
-    private String decode(byte[] bytes, int offset, int length) {
-      ByteBuffer input = ByteBuffer.allocate(incomplete.remaining() + length);
-      input.put(incomplete).put(bytes, offset, length).flip();
-      CharBuffer text = CharBuffer.allocate(input.remaining());
-      decoder.decode(input, text, /* endOfInput= */ false);
-      incomplete = input;
-      return text.flip().toString();
     }
   }
 }

@@ -27,8 +27,7 @@ import java.util.stream.Stream;
 final class BeanClasses {
   /** The packages whose beans run the process. The simulator has built-in beans instead. */
   private static final List<String> PROCESS_PACKAGES =
-      List.of(
-          "dev.glomers.cli.", "dev.glomers.node.", "dev.glomers.protocol.", "dev.glomers.startup.");
+      List.of("dev.glomers.node.", "dev.glomers.protocol.", "dev.glomers.startup.");
 
   /** The annotations of CDI and Quarkus that can make a class a bean class. */
   private static final List<Class<? extends Annotation>> STANDARD_ANNOTATIONS =
