@@ -99,11 +99,11 @@ public final class Json {
     if (reader.isNull()) {
       return NULL;
     }
-    int number = reader.peekUnsignedInt();
-    return isSmall(number) ? ofSmallInteger(number) : new Json(reader.readRawValue());
+    long number = reader.peekUnsigned();
+    return isSmall(number) ? ofSmallInteger((int) number) : new Json(reader.readRawValue());
   }
 
-  private static boolean isSmall(int number) {
+  private static boolean isSmall(long number) {
     return number >= 0 && number < SMALL_INTEGERS.length;
   }
 

@@ -1,8 +1,8 @@
 /**
  * The syntax of JSON, without any knowledge of messages or records.
  *
- * <p>{@link dev.glomers.protocol.text.JsonReader} is a strictly typed cursor over Jackson's
- * streaming parser, and {@link dev.glomers.protocol.text.JsonBuffer} appends tokens to a byte
+ * <p>{@link dev.glomers.protocol.text.JsonReader} is a strictly typed cursor over the tokens of
+ * {@code JsonLexer}, and {@link dev.glomers.protocol.text.JsonBuffer} appends tokens to a byte
  * array. Reading fails with a {@code JsonSyntaxException} if a text is not JSON, and with a {@link
  * dev.glomers.protocol.text.JsonTypeException} if a value is not what the caller expects.
  */

@@ -21,11 +21,9 @@ final class MessageParser {
   private @Nullable String type;
   private @Nullable Long msgId;
   private @Nullable Long inReplyTo;
+  private int bodyOffset;
+  private int bodyLength;
   private @Nullable String problem;
-
-  // The range of the body in the line, in characters while parsing and in bytes afterward.
-  private int bodyStart;
-  private int bodyEnd;
 
   private MessageParser() {}
 
@@ -36,7 +34,7 @@ final class MessageParser {
     } catch (IOException e) {
       parser.problem = "not JSON: " + e.getMessage();
     }
-    return parser.toMessage(line, offset, length);
+    return parser.toMessage(line);
   }
 
   private MessageParser readLine(JsonReader reader) throws IOException {
@@ -54,12 +52,10 @@ final class MessageParser {
             default -> {} // Maelstrom adds an "id", which nodes ignore.
           }
         });
-    bodyStart = reader.bytesBefore(bodyStart);
-    bodyEnd = reader.bytesBefore(bodyEnd);
     check(!reader.skipTrailingValue(), "more than one JSON value on a line");
     check(src != null, "src: missing");
     check(dest != null, "dest: missing");
-    check(bodyEnd > 0, "body: missing");
+    check(bodyLength > 0, "body: missing");
     check(type != null, "body.type: missing");
     return this;
   }
@@ -76,8 +72,8 @@ final class MessageParser {
     } else {
       reportProblem("body: not an object");
     }
-    bodyEnd = reader.skipValue();
-    bodyStart = start;
+    bodyLength = reader.skipValue() - start;
+    bodyOffset = start;
   }
 
   private void readReservedField(String name, JsonReader reader) throws IOException {
@@ -125,11 +121,7 @@ final class MessageParser {
     }
   }
 
-  private Message toMessage(byte[] line, int offset, int length) {
-    // The range is inexact if the line is not UTF-8, and may then exceed the line.
-    int start = Math.min(bodyStart, length);
-    int end = Math.min(bodyEnd, length);
-    return new Message(
-        src, dest, type, msgId, inReplyTo, line, offset + start, end - start, problem);
+  private Message toMessage(byte[] line) {
+    return new Message(src, dest, type, msgId, inReplyTo, line, bodyOffset, bodyLength, problem);
   }
 }

@@ -58,6 +58,13 @@ class JsonReaderTest {
         .isEqualTo("\"\\/\b\f\n\r\t€ä");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"9223372036854775808", "-9223372036854775809", "18446744073709551617"})
+  void integerThatOverflowsIsNoLong(String number) {
+    assertThatThrownBy(() -> read(number, JsonReader::readLong))
+        .isInstanceOf(JsonTypeException.class);
+  }
+
   @Test
   void leadingByteOrderMarkIsIgnored() {
     assertThat(Json.ofTrustedText("\ufeff7").as(Integer.class)).isEqualTo(7);
@@ -72,7 +79,7 @@ class JsonReaderTest {
         "{\"a\":[1}       | unexpected '}' in column 8",
         "{\"a\":+1}       | unexpected '+' in column 6",
         "{\"a\":01}       | unexpected '0' in column 6",
-        "{\"a\":\"b\tc\"} | unexpected character 9 in column 8",
+        "{\"a\":\"b\tc\"} | unexpected byte 9 in column 8",
         "{\"a\":\"b       | unexpected end in column 8",
         "{\"a\":1,        | unexpected end in column 8",
         "{\"a\":nil}      | unquoted text in column 6",
