@@ -169,8 +169,8 @@ public class ArchitectureTest {
 
   /**
    * Four kinds of cycles are intended: a workload and its checker share message types, Raft's roles
-   * hand over to each other, the JSON binding reads records that may contain raw JSON, and the fast
-   * binding hands values to Jackson's mapper or to a sorter, which may hand parts back.
+   * hand over to each other, Json converts itself with the binding that reads and writes it, and
+   * the fast binding hands values to Jackson's mapper or to a sorter, which may hand parts back.
    */
   @ArchTest
   static final ArchRule classesFormNoUnintendedDependencyCycles =

@@ -7,8 +7,8 @@ import dev.glomers.protocol.text.JsonReader.ValueReader;
 import dev.glomers.protocol.text.JsonTypeException;
 import dev.glomers.protocol.text.JsonTypeException.Problem;
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,17 +62,12 @@ public record Message(
    */
   public <R extends Record> R closedBody(Class<R> bodyClass) {
     RecordReader.Builder builder = Bindings.forRecord(bodyClass).newBuilder();
-    return readClosedBody(
-        reader -> {
-          reader.forEachField(
-              name -> {
-                if (!builder.readField(name, reader)) {
-                  requireReservedField(name, reader);
-                }
-              });
-          requireEnd(reader);
-          return bodyClass.cast(builder.build());
-        });
+    try {
+      readClosedBody(builder::readField);
+      return bodyClass.cast(builder.build());
+    } catch (IOException e) {
+      throw violation(e);
+    }
   }
 
   /**
@@ -83,31 +78,42 @@ public record Message(
    *     does
    */
   public <R> R closedBody(String fieldName, ValueReader<R> valueReader) {
-    Map<String, R> fields = new HashMap<>();
-    return readClosedBody(
-        reader -> {
-          reader.forEachField(
-              name -> {
-                if (name.equals(fieldName)) {
-                  fields.put(name, valueReader.read(reader));
-                } else {
-                  requireReservedField(name, reader);
-                }
-              });
-          requireEnd(reader);
-          R value = fields.get(fieldName);
-          if (value == null) {
-            throw JsonTypeException.missingField(fieldName);
-          }
-          return value;
-        });
+    List<R> values = new ArrayList<>();
+    try {
+      readClosedBody(
+          (name, reader) -> name.equals(fieldName) && values.add(valueReader.read(reader)));
+    } catch (IOException e) {
+      throw violation(e);
+    }
+    if (values.isEmpty()) {
+      throw violation(JsonTypeException.missingField(fieldName));
+    }
+    return values.get(values.size() - 1);
   }
 
-  private <R> R readClosedBody(ValueReader<R> bodyReader) {
-    try {
-      return JsonReader.read(line, bodyOffset, bodyLength, bodyReader);
-    } catch (IOException e) {
-      throw new IllegalArgumentException(e.getMessage(), e);
+  /** Reads the fields that a closed schema allows apart from the reserved ones. */
+  private interface SchemaFields {
+    /** Reads a field's value and returns true, or returns false if the schema lacks the field. */
+    boolean read(String name, JsonReader reader) throws IOException;
+  }
+
+  private void readClosedBody(SchemaFields fields) throws IOException {
+    boolean hasTrailingValue =
+        JsonReader.read(
+            line,
+            bodyOffset,
+            bodyLength,
+            reader -> {
+              reader.forEachField(
+                  name -> {
+                    if (!fields.read(name, reader)) {
+                      requireReservedField(name, reader);
+                    }
+                  });
+              return reader.skipTrailingValue();
+            });
+    if (hasTrailingValue) {
+      throw new JsonTypeException("more than one JSON value");
     }
   }
 
@@ -121,10 +127,8 @@ public record Message(
     }
   }
 
-  private static void requireEnd(JsonReader reader) throws IOException {
-    if (reader.skipTrailingValue()) {
-      throw new JsonTypeException("more than one JSON value");
-    }
+  private static IllegalArgumentException violation(IOException cause) {
+    return new IllegalArgumentException(cause.getMessage(), cause);
   }
 
   @Override
