@@ -33,6 +33,10 @@ public record EndState(
     return core.size() == nodes.size();
   }
 
+  public boolean anyNodeKilled() {
+    return !killTimesNanos.values().stream().allMatch(List::isEmpty);
+  }
+
   /** Returns whether an operation was sent to one of the nodes for which the faults ended. */
   public boolean isAtCoreNode(Operation operation) {
     return core.contains(operation.node());

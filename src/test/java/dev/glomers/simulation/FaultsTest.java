@@ -14,12 +14,15 @@ import dev.glomers.simulation.workload.Operation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that each fault of the nemesis has its intended effect on a simulated cluster. */
@@ -45,27 +48,38 @@ class FaultsTest {
                     });
           };
 
+  /**
+   * The stored name of one effect of each fault. A damaged record needs a kill, and its own test.
+   */
+  private static final Map<Fault, String> EFFECTS =
+      Map.ofEntries(
+          Map.entry(Fault.PARTITION, "partition: dropped"),
+          Map.entry(Fault.ONE_WAY, "one-way: dropped"),
+          Map.entry(Fault.KILL, "kill: killed"),
+          Map.entry(Fault.PAUSE, "pause: paused"),
+          Map.entry(Fault.LOSS, "loss: dropped"),
+          Map.entry(Fault.DUPLICATION, "duplication: duplicated"),
+          Map.entry(Fault.REORDERING, "reordering: delayed"),
+          Map.entry(Fault.LATENCY, "latency: delayed"),
+          Map.entry(Fault.CLOCK, "clock: jumped"),
+          Map.entry(Fault.SLOW_SERVICES, "slow-services: delayed"),
+          Map.entry(Fault.SERVICE_LOSS, "service-loss: dropped"),
+          Map.entry(Fault.SLOW_DISK, "slow-disk: delayed"),
+          Map.entry(Fault.FAILING_SYNC, "failing-sync: ended a process"),
+          Map.entry(Fault.FULL_DISK, "full-disk: refused"));
+
+  static Stream<Fault> faultsThatActAlone() {
+    return Stream.of(Fault.values())
+        .filter(fault -> fault.worksOn(NodeKind.JAVA) && fault != Fault.DAMAGED_RECORD);
+  }
+
   @ParameterizedTest
-  @CsvSource({
-    "partition, partition: dropped",
-    "one-way, one-way: dropped",
-    "kill, kill: killed",
-    "pause, pause: paused",
-    "loss, loss: dropped",
-    "duplication, duplication: duplicated",
-    "reordering, reordering: delayed",
-    "latency, latency: delayed",
-    "clock, clock: jumped",
-    "slow-services, slow-services: delayed",
-    "service-loss, service-loss: dropped",
-    "slow-disk, slow-disk: delayed",
-    "failing-sync, failing-sync: ended a process",
-    "full-disk, full-disk: refused",
-  })
-  void eachFaultHasAnEffectThatTheRunReports(String fault, String effect) {
-    Run run = run(fault);
-    assertThat(run.effects().get(fault + ": started")).isPositive();
-    assertThat(run.effects().get(effect)).isPositive();
+  @MethodSource("faultsThatActAlone")
+  void eachFaultHasAnEffectThatTheRunReports(Fault fault) {
+    assertThat(EFFECTS).as("the effects that this test expects").containsKey(fault);
+    Run run = run(fault.id());
+    assertThat(run.effects().get(fault.id() + ": started")).isPositive();
+    assertThat(run.effects().get(EFFECTS.get(fault))).isPositive();
   }
 
   @Test

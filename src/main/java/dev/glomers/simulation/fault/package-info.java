@@ -4,9 +4,10 @@
  * dev.glomers.simulation.fault.Nemesis} decides when that happens in a run. {@link
  * dev.glomers.simulation.fault.FaultEffects} summarizes for reports what the faults did.
  *
- * <p>To add a fault, declare it in {@code Fault}, and regenerate the manual with {@code
- * FaultsReferenceTest}. A fault that strikes single messages or disk operations also needs a hazard
- * or a delay in {@link dev.glomers.simulation.network.ActiveFaults}. The network or the disk then
- * consults that setting, and counts an effect under a key such as {@code duplication: duplicated}.
+ * <p>To add a fault, declare it in {@code Fault}, name its effect in {@code FaultsTest}, and
+ * regenerate the manual with {@code FaultsReferenceTest}. A fault that strikes single messages or
+ * disk operations also needs a hazard or a delay in {@link
+ * dev.glomers.simulation.network.ActiveFaults}. The network or the disk then consults that setting,
+ * and counts an effect under a key such as {@code duplication: duplicated}.
  */
 package dev.glomers.simulation.fault;

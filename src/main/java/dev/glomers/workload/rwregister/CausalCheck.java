@@ -21,7 +21,6 @@ import dev.glomers.workload.transaction.Transactions;
 import dev.glomers.workload.transaction.Write;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -166,7 +165,7 @@ final class CausalCheck {
   }
 
   /** Returns the writes that the nodes' timestamps do not order relative to a version. */
-  private Collection<Write> writesNotOrderedWith(KeyValue version) {
+  private List<Write> writesNotOrderedWith(KeyValue version) {
     KeyHistory history = transactions.keyHistory(version.key());
     return history.isOrdered(version.value()) ? history.unorderedWrites() : history.writes();
   }

@@ -44,7 +44,10 @@ final class FinalReadCheck {
   private final EndState endState;
   private final Findings findings;
 
-  /** The versions that were read at a node which did not lose its state afterward. */
+  /**
+   * The versions that were read at a node which did not lose its state afterward. The set stays
+   * empty if no node was killed, because then no write can have been lost in a kill.
+   */
   private final Set<KeyValue> versionsAtSurvivors = new HashSet<>();
 
   /** Maps each key to the first final read that returned each distinct value. */
@@ -64,8 +67,9 @@ final class FinalReadCheck {
   }
 
   void check() {
+    boolean anyNodeKilled = endState.anyNodeKilled();
     for (Transaction reader : transactions.committed()) {
-      if (!endState.lostStateAfter(reader.operation())) {
+      if (anyNodeKilled && !endState.lostStateAfter(reader.operation())) {
         collectVersionsAtSurvivor(reader);
       }
       // The last probe of each node writes a key, and its read of that key is no final read.

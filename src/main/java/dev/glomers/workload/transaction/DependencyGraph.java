@@ -59,7 +59,13 @@ public final class DependencyGraph {
    */
   public List<Integer> topologicalOrder(Set<Edge.Type> types) {
     int[] inDegrees = new int[vertexCount()];
-    edges(types).forEach(edge -> inDegrees[edge.to()]++);
+    for (Deque<Edge> edges : outgoing) {
+      for (Edge edge : edges) {
+        if (types.contains(edge.type())) {
+          inDegrees[edge.to()]++;
+        }
+      }
+    }
     List<Integer> order = new ArrayList<>();
     for (int vertex = 0; vertex < vertexCount(); vertex++) {
       if (inDegrees[vertex] == 0) {

@@ -1,10 +1,7 @@
 package dev.glomers.workload.transaction;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +10,14 @@ import org.jspecify.annotations.Nullable;
  * version order is known.
  */
 public final class KeyHistory {
-  private final NavigableMap<Integer, Write> writesByValue = new TreeMap<>();
+  /**
+   * The writes, indexed by their value, with null for each value that no transaction wrote. The
+   * list is dense, because the workloads write the values 1, 2, 3 and so on to each key. The checks
+   * look up a write for every read and every edge, which a map makes noticeably slower.
+   */
+  private final List<@Nullable Write> writesByValue = new ArrayList<>();
+
+  private final List<Write> writes = new ArrayList<>();
   private final List<Write> versionOrder = new ArrayList<>();
   private final List<Write> unorderedWrites = new ArrayList<>();
 
@@ -24,30 +28,40 @@ public final class KeyHistory {
    *     that no transaction wrote are ignored.
    */
   KeyHistory(List<Write> keyWrites, List<Integer> orderedValues) {
-    keyWrites.forEach(write -> writesByValue.put(write.value(), write));
+    keyWrites.forEach(this::put);
     for (int value : orderedValues) {
       Write write = writeOf(value);
       if (write != null && !write.isOrdered()) {
         Write ordered = write.withPosition(versionOrder.size());
-        writesByValue.put(value, ordered);
+        put(ordered);
         versionOrder.add(ordered);
       }
     }
-    for (Write write : writes()) {
-      if (!write.isOrdered()) {
-        unorderedWrites.add(write);
+    for (Write write : writesByValue) {
+      if (write != null) {
+        writes.add(write);
+        if (!write.isOrdered()) {
+          unorderedWrites.add(write);
+        }
       }
     }
+  }
+
+  private void put(Write write) {
+    while (writesByValue.size() <= write.value()) {
+      writesByValue.add(null);
+    }
+    writesByValue.set(write.value(), write);
   }
 
   /** Returns the write of a value, or null if no transaction wrote that value to this key. */
   public @Nullable Write writeOf(int value) {
-    return writesByValue.get(value);
+    return value >= 0 && value < writesByValue.size() ? writesByValue.get(value) : null;
   }
 
   /** Returns all writes to this key, including those of aborted transactions, by rising value. */
-  public Collection<Write> writes() {
-    return writesByValue.values();
+  public List<Write> writes() {
+    return writes;
   }
 
   /** Returns the writes whose position in the version order is known, oldest first. */
