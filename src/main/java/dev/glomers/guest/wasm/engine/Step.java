@@ -115,6 +115,7 @@ public final class Step {
       return outcome == Outcome.EXITED || outcome == Outcome.TRAPPED;
     }
 
+    @SuppressWarnings("EnumOrdinal") // wire.mjs numbers the outcomes in the same order.
     static Result readFrom(DataInputStream in) throws IOException {
       return new Result(
           Outcome.values()[in.readInt()],
