@@ -81,14 +81,12 @@ public class ArchitectureTest {
   public static final List<String> TESTER =
       List.of(
           "cli",
-          "maelstrom",
           "output",
           "session",
           "spec",
           "sweep",
           "guest",
           "explanation",
-          "limits",
           "nativeimage",
           "simulation",
           "workload");

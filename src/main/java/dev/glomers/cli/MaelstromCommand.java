@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
-import dev.glomers.maelstrom.Maelstrom;
-import dev.glomers.maelstrom.MaelstromSession;
 import dev.glomers.part.Part;
+import dev.glomers.session.maelstrom.Maelstrom;
+import dev.glomers.session.maelstrom.MaelstromSession;
 import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
-import dev.glomers.maelstrom.Maelstrom;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.StoreServer;
+import dev.glomers.session.maelstrom.Maelstrom;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
 import io.quarkus.runtime.Quarkus;

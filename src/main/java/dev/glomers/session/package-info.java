@@ -7,6 +7,7 @@
  *   <li>{@code simulate} runs tests in the simulator; begin reading there;
  *   <li>{@code process} runs tests as real processes;
  *   <li>{@code watch} serves simulated runs to the visualizer;
+ *   <li>{@code maelstrom} runs the official tests on the real Maelstrom;
  *   <li>{@code merge} combines the results that other sessions have printed as JSON.
  * </ul>
  *

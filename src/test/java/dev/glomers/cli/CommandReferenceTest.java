@@ -74,7 +74,7 @@ class CommandReferenceTest {
         "launcher/glomers                       ; \\$\\{?(\\w*JAVA\\w+)",
         "launcher/cache.sh                      ; \\$\\{?([A-Z_]+)",
         "java/dev/glomers/sweep/Shard.java  ; \"([A-Z_]+)\"",
-        "java/dev/glomers/maelstrom/Maelstrom.java ; \"([A-Z_]+)\"",
+        "java/dev/glomers/session/maelstrom/Maelstrom.java ; \"([A-Z_]+)\"",
         "java/dev/glomers/part/Parts.java       ; _VARIABLE = \"(\\w+)\""
       })
   void environmentVariablesThatAFileReadsAreListed(String file, String pattern) throws IOException {

@@ -3,7 +3,7 @@ package dev.glomers.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.cli.Shell.Result;
-import dev.glomers.limits.LargestTests;
+import dev.glomers.simulation.limits.LargestTests;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,13 +1,13 @@
 package dev.glomers.output.page;
 
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.spec.TestSpec;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,6 +1,5 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.limits.SizeLimits;
 import dev.glomers.output.files.OutputFiles;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
@@ -11,6 +10,7 @@ import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.simulation.search.Swarm;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;

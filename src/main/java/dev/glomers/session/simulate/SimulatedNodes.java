@@ -1,9 +1,9 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.limits.SizeLimits;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
 import java.util.List;

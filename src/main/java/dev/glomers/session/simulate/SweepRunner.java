@@ -6,6 +6,8 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.simulate.StopCondition.Reason;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.limits.MemoryEstimate;
+import dev.glomers.spec.TestCase;
 import dev.glomers.sweep.SeedRange;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepPlan;
@@ -71,10 +73,11 @@ final class SweepRunner {
   }
 
   private void runInParallel(Sweep sweep, LongFunction<Run> runSeed, Runnable afterEachRun) {
+    TestCase testCase = sweep.testCase();
     try {
       Workers.run(
           seeds,
-          Workers.count(sweep.testCase().test()),
+          Workers.count(MemoryEstimate.ofTesterAndNodes(testCase.part(), testCase.test())),
           runSeed,
           () -> shouldStop(sweep),
           run -> {

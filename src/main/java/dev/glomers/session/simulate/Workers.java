@@ -1,7 +1,7 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.sweep.SeedRange;
 import java.util.HashMap;
 import java.util.List;
@@ -18,29 +18,24 @@ import org.jline.utils.Signals;
 
 /** Runs seeds in parallel: one on each core, or fewer if the heap cannot hold that many runs. */
 final class Workers {
-  // These constants estimate the heap that one run needs; the measurements are in
-  // src/docs/results.md. A cluster of hundreds of nodes can need several times the estimate.
-  // BASE_BYTES also covers the test sizes that --swarm draws.
-  private static final long BASE_BYTES = 64 << 20;
-  private static final long BYTES_PER_NODE = 1 << 20;
-  private static final long BYTES_PER_CLIENT = 512 << 10;
-  private static final long BYTES_PER_OPERATION = 4 << 10;
+  /** The least heap for one run. It covers the test sizes that {@code --swarm} draws. */
+  private static final double MIN_BYTES_PER_RUN = 100e6;
+
+  /** In a nearly full heap, parallel runs would spend their time on garbage collection. */
+  private static final double USABLE_SHARE_OF_HEAP = 0.5;
 
   private Workers() {}
 
-  /** Returns how many runs of the test this JVM should execute at the same time. */
-  static int count(OfficialTest test) {
+  /** Returns how many runs of this size the JVM should execute at the same time. */
+  static int count(MemoryEstimate memory) {
     Runtime runtime = Runtime.getRuntime();
-    return count(test, runtime.availableProcessors(), runtime.maxMemory());
+    return count(memory.bytes(), runtime.availableProcessors(), runtime.maxMemory());
   }
 
-  static int count(OfficialTest test, int cores, long heapBytes) {
-    double bytesPerRun =
-        BASE_BYTES
-            + BYTES_PER_NODE * test.nodeCount()
-            + BYTES_PER_CLIENT * test.clients()
-            + BYTES_PER_OPERATION * test.rate() * test.timeLimit();
-    return (int) Math.max(1, Math.min(cores, heapBytes / bytesPerRun));
+  static int count(double bytesPerRun, int cores, long heapBytes) {
+    double runsThatFit =
+        USABLE_SHARE_OF_HEAP * heapBytes / Math.max(MIN_BYTES_PER_RUN, bytesPerRun);
+    return (int) Math.max(1, Math.min(cores, runsThatFit));
   }
 
   /**

@@ -1,6 +1,6 @@
-package dev.glomers.limits;
+package dev.glomers.simulation.limits;
 
-import static dev.glomers.limits.LargestTests.greatestValue;
+import static dev.glomers.simulation.limits.LargestTests.greatestValue;
 
 import dev.glomers.manual.GeneratedSection;
 import java.io.IOException;

@@ -1,6 +1,5 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
-import dev.glomers.maelstrom.MaelstromLog.Phase;
 import dev.glomers.output.report.ResultTable;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
@@ -8,6 +7,7 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
+import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;

@@ -1,6 +1,6 @@
-package dev.glomers.limits;
+package dev.glomers.simulation.limits;
 
-import static dev.glomers.limits.LargestTests.officialTestWith;
+import static dev.glomers.simulation.limits.LargestTests.officialTestWith;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

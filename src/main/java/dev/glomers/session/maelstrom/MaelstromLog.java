@@ -1,4 +1,4 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
 import java.nio.file.Path;
 import java.util.ArrayDeque;

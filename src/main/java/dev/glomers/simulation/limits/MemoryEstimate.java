@@ -1,4 +1,4 @@
-package dev.glomers.limits;
+package dev.glomers.simulation.limits;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;

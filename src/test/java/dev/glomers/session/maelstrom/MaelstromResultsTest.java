@@ -1,4 +1,4 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;

@@ -1,4 +1,4 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

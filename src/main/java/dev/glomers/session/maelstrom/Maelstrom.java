@@ -1,4 +1,4 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
 import dev.glomers.guest.UserEnvironment;
 import dev.glomers.support.error.UserError;

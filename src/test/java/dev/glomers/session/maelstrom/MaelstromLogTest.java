@@ -1,8 +1,8 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.maelstrom.MaelstromLog.Phase;
+import dev.glomers.session.maelstrom.MaelstromLog.Phase;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

@@ -1,4 +1,4 @@
-package dev.glomers.maelstrom;
+package dev.glomers.session.maelstrom;
 
 import static us.bpsm.edn.Keyword.newKeyword;
 
