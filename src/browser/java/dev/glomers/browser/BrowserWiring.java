@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces the simulator's injector in the browser build. The build resolves each challenge's beans
- * on the JVM and generates plain calls, so the browser needs neither the injector nor reflection.
+ * Replaces the simulator's injector in the browser build. The patches make {@link Wiring} call
+ * {@link #create} and {@link #describeCaveats}, whose bodies the package {@code wiring} generates.
+ * The browser therefore needs neither the injector nor reflection.
  */
 public final class BrowserWiring {
   private BrowserWiring() {}
@@ -26,6 +27,7 @@ public final class BrowserWiring {
     return new PartFactory(part.challenge(), part);
   }
 
+  /** Creates the challenge that has the given name, with a part's configuration. */
   private record PartFactory(String name, Part part) implements NodeFactory {
     @Override
     public Challenge create(Collaborators node) {

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates client proxies. A real node injects such a proxy instead of an {@link ApplicationScoped}
@@ -49,7 +48,7 @@ public final class ClientProxies {
   }
 
   /** Returns a new proxy that forwards each method call to the instance from the supplier. */
-  static Object create(Class<?> beanClass, Supplier<@Nullable Object> instance) {
+  static Object create(Class<?> beanClass, Supplier<Object> instance) {
     try {
       return proxyClass(beanClass).getConstructor(Supplier.class).newInstance(instance);
     } catch (InvocationTargetException e) {

@@ -92,12 +92,15 @@ public final class Container {
 
   /** Returns the object to inject for a bean: its client proxy if it has one, or an instance. */
   private @Nullable Object reference(Bean bean, InjectionPoint point) {
-    if (bean instanceof ClassBean classBean
-        && !proxies.containsKey(bean)
-        && ClientProxies.areUsedFor(classBean)) {
-      proxies.put(bean, ClientProxies.create(classBean.beanClass(), () -> instance(bean)));
+    if (proxies.containsKey(bean)) {
+      return proxies.get(bean);
+    } else if (bean instanceof ClassBean classBean && ClientProxies.areUsedFor(classBean)) {
+      Object proxy =
+          ClientProxies.create(classBean.beanClass(), () -> requireNonNull(instance(bean)));
+      proxies.put(bean, proxy);
+      return proxy;
     }
-    return proxies.containsKey(bean) ? proxies.get(bean) : instance(bean, point);
+    return instance(bean, point);
   }
 
   private @Nullable Object instance(Bean bean) {

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * @param values the values of the members that are not {@link Nonbinding}, ordered by their names
  */
 public record Qualifier(Class<? extends Annotation> type, List<Object> values) {
-  public static final Qualifier ANY = new Qualifier(Any.class, List.of());
+  static final Qualifier ANY = new Qualifier(Any.class, List.of());
   public static final Qualifier DEFAULT = new Qualifier(Default.class, List.of());
 
   public static Qualifier named(String name) {

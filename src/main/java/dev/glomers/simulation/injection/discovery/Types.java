@@ -34,7 +34,7 @@ public final class Types {
   }
 
   /** Returns the {@code T} of a type such as {@code Provider<T>}, or Object for a raw type. */
-  public static Type argument(Type type) {
+  static Type argument(Type type) {
     if (type instanceof ParameterizedType generic) {
       Type argument = generic.getActualTypeArguments()[0];
       return argument instanceof WildcardType wildcard ? wildcard.getUpperBounds()[0] : argument;

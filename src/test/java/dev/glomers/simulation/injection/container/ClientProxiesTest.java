@@ -1,8 +1,11 @@
 package dev.glomers.simulation.injection.container;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quarkus.arc.ClientProxy;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -81,6 +84,23 @@ class ClientProxiesTest {
     proxy.reset(1);
     assertThat(proxy.totalOfThisObject()).isEqualTo(10);
     assertThat(proxy).isNotEqualTo(bean);
+  }
+
+  /** An incarnation with static fields of its own has its own copy of each bean class. */
+  @Test
+  void copyOfABeanClassHasItsOwnProxyClass() throws IOException {
+    byte[] classFile;
+    try (InputStream in = Base.class.getResourceAsStream("ClientProxiesTest$Base.class")) {
+      classFile = requireNonNull(in).readAllBytes();
+    }
+    Class<?> copy =
+        new ClassLoader(Base.class.getClassLoader()) {
+          Class<?> define() {
+            return defineClass(Base.class.getName(), classFile, 0, classFile.length);
+          }
+        }.define();
+    assertThat(ClientProxies.create(Base.class, Base::new)).isInstanceOf(Base.class);
+    assertThat(ClientProxies.create(copy, Object::new)).isInstanceOf(copy);
   }
 
   @Test
