@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public enum Fault {
   PARTITION(
       "partition",
-      "Drops all messages between certain nodes, in one of [four" + " shapes](#partition-shapes).",
+      "Drops all messages between certain nodes, in one of [four shapes](#partition-shapes).",
       "missing retransmission, split brain, stale reads",
       NodeKind.ALL,
       InMaelstrom.YES,
