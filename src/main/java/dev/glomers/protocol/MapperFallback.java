@@ -10,7 +10,8 @@ import java.util.Map;
 
 /**
  * The only way from the fast binding to Jackson's mapper. No code here names a class of Jackson's
- * data binding, so a node loads those classes only when one of its types needs them.
+ * data binding, so a node loads those classes only when one of its types needs them. The browser
+ * build has no mapper, and replaces these methods.
  */
 public final class MapperFallback {
   private MapperFallback() {}
@@ -24,29 +25,29 @@ public final class MapperFallback {
   public static void requireReadable(Class<?> bodyClass) {
     if (!MapperCustomizations.isInfrastructure(bodyClass)) {
       for (Map.Entry<String, Type> use : BindingChoice.usesOfMapper(bodyClass).entrySet()) {
-        mapperFor(use.getValue()).requireReadable(use.getKey(), use.getValue());
+        mapper().requireReadable(use.getKey(), use.getValue());
       }
     }
   }
 
   /** Returns a function that reads a type with the mapper. */
   static ValueReader<?> reader(Type type) {
-    return reader -> mapperFor(type).read(reader.readRawValue(), type);
+    return reader -> mapper().read(reader.readRawValue(), type);
   }
 
   /** Returns a function that reads a message's body, without its reserved fields. */
   static ValueReader<?> bodyReader(Class<?> bodyClass) {
-    return reader -> mapperFor(bodyClass).readBody(reader, bodyClass);
+    return reader -> mapper().readBody(reader, bodyClass);
   }
 
   /** Returns a value's JSON text in UTF-8, as the mapper writes it. */
   static byte[] write(Object value) {
-    return mapperFor(value.getClass()).write(value);
+    return mapper().write(value);
   }
 
   /** Appends a body's fields to a message whose reserved fields have been written. */
   static void writeBodyFields(JsonWriter out, Object body) {
-    mapperFor(body.getClass()).writeBodyFields(out, MessageType.of(body.getClass()), body);
+    mapper().writeBodyFields(out, MessageType.of(body.getClass()), body);
   }
 
   /** Returns the name of the JSON field that represents a key of a map. */
@@ -58,14 +59,10 @@ public final class MapperFallback {
             || !(key instanceof Date
                 || BindingChoice.mapperTakesOver(type)
                 || Reflection.jsonValueMethod(type).isPresent());
-    return isPlain ? key.toString() : mapperFor(type).fieldName(key);
+    return isPlain ? key.toString() : mapper().fieldName(key);
   }
 
-  /**
-   * Returns the mapper. The browser build has none, and replaces this method with one that refuses
-   * the run and names the type.
-   */
-  static MessageMapper mapperFor(Type type) {
+  private static MessageMapper mapper() {
     return MessageMapper.current(
         new ProtocolTypes<>(
             Json.class, Json::ofTrustedText, Tuple.class, StableOrder::ofContainer));

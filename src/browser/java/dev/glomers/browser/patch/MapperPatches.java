@@ -2,9 +2,10 @@ package dev.glomers.browser.patch;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.glomers.protocol.BindingChoice;
+import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.MapperFallback;
 import dev.glomers.protocol.mapper.ApplicationMapper;
-import dev.glomers.protocol.mapper.MessageMapper;
+import dev.glomers.protocol.text.JsonReader.ValueReader;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.Optional;
@@ -72,8 +73,28 @@ public final class MapperPatches {
   public static void requireReadable(Class<?> bodyClass) {}
 
   @Patch(MapperFallback.class)
-  public static MessageMapper mapperFor(Type type) {
+  public static ValueReader<?> reader(Type type) {
     throw refuse(type);
+  }
+
+  @Patch(MapperFallback.class)
+  public static ValueReader<?> bodyReader(Class<?> bodyClass) {
+    throw refuse(bodyClass);
+  }
+
+  @Patch(MapperFallback.class)
+  public static byte[] write(Object value) {
+    throw refuse(value.getClass());
+  }
+
+  @Patch(MapperFallback.class)
+  public static void writeBodyFields(JsonWriter out, Object body) {
+    throw refuse(body.getClass());
+  }
+
+  @Patch(MapperFallback.class)
+  public static String fieldName(Object key) {
+    return key.toString();
   }
 
   /** Refuses a challenge that injects the mapper. */

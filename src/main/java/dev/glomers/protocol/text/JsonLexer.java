@@ -10,7 +10,8 @@ import java.util.Arrays;
  * the tokens nest, and so which token to ask for next.
  *
  * <p>Jackson's parser is not used, because its public API needs a new parser for every text, and a
- * simulation reads millions of short messages.
+ * simulation reads millions of short messages. A run of part 3d would take about 1.3 times the CPU
+ * time.
  */
 final class JsonLexer {
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Codec#encode}. The result is the message that {@link MessageParser} would return.
  *
  * <p>A receiver needs a message's type to choose the record for its body. Without this class, the
- * simulator would therefore parse every message twice.
+ * simulator would therefore parse every message twice, and a run of part 3d would take about 15 %
+ * more CPU time.
  */
 final class HeaderScanner {
   /** Any number with this many digits fits in a {@code long}. */
