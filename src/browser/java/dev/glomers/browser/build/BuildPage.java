@@ -11,7 +11,6 @@ import dev.glomers.part.Parts;
 import dev.glomers.protocol.Json;
 import java.io.File;
 import java.io.InputStream;
-import java.lang.reflect.Method;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -101,9 +100,6 @@ public final class BuildPage {
           new ConsoleTeaVMToolLog(false));
       throw new IllegalStateException(
           "TeaVM found the problems above; a missing method of the JDK belongs in JdkPatches");
-    }
-    for (Method patch : Patcher.unusedPatches(tool.getDependencyInfo())) {
-      System.err.println("[WARNING] glomers.html does not need the patch " + patch);
     }
     return Files.readAllBytes(Path.of("target/browser/classes.wasm"));
   }

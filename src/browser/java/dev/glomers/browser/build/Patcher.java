@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.teavm.classlib.java.lang.reflect.TRecordComponent;
-import org.teavm.dependency.DependencyInfo;
 import org.teavm.model.AccessLevel;
 import org.teavm.model.CallLocation;
 import org.teavm.model.ClassHierarchy;
@@ -42,11 +41,6 @@ public final class Patcher implements ClassHolderTransformer {
           .flatMap(declaringClass -> Stream.of(declaringClass.getDeclaredMethods()))
           .filter(method -> method.isAnnotationPresent(Patch.class))
           .toList();
-
-  /** Returns the patches that a compiled program never calls. */
-  static List<Method> unusedPatches(DependencyInfo program) {
-    return PATCHES.stream().filter(patch -> program.getMethod(referenceTo(patch)) == null).toList();
-  }
 
   @Override
   public void transformClass(ClassHolder target, ClassHolderTransformerContext context) {

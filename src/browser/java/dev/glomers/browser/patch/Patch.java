@@ -8,8 +8,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a public static method that, in the browser build, replaces the method with the same name
  * and signature in another class. The build fails if that class declares no such method, so a patch
- * cannot silently outlive a renaming or an upgrade. The build also warns about a patch that the
- * page never calls.
+ * cannot silently outlive a renaming or an upgrade.
  *
  * <p>If the static method's first parameter is named {@code self}, it patches an instance method,
  * and that parameter receives {@code this}. {@code Patcher} must list the class that declares the

@@ -1,9 +1,6 @@
 package dev.glomers.browser.patch;
 
-import com.fasterxml.jackson.core.base.ParserBase;
-import com.fasterxml.jackson.core.io.NumberInput;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.time.Instant;
 
@@ -86,34 +83,5 @@ public final class SizePatches {
     String filler = modifiers.startsWith("0") ? "0" : " ";
     String padding = filler.repeat(Math.max(0, width - text.length()));
     return modifiers.contains("-") ? text + padding : padding + text;
-  }
-
-  // Jackson's optional fast parsers for numbers would add 5 % to the size of the page.
-
-  @Patch(NumberInput.class)
-  public static BigInteger parseBigInteger(String text, boolean useFastParser) {
-    return new BigInteger(text);
-  }
-
-  @Patch(NumberInput.class)
-  public static BigDecimal parseBigDecimal(String text, boolean useFastParser) {
-    return new BigDecimal(text);
-  }
-
-  @Patch(NumberInput.class)
-  public static double parseDouble(String text, boolean useFastParser) {
-    return Double.parseDouble(text);
-  }
-
-  @Patch(NumberInput.class)
-  public static float parseFloat(String text, boolean useFastParser) {
-    return (float) Double.parseDouble(text);
-  }
-
-  // Only TeaVM calls a patch, so a @DoNotCall annotation would protect no caller.
-  @SuppressWarnings("DoNotCallSuggester")
-  @Patch(ParserBase.class)
-  public static void _parseSlowFloat(ParserBase self, int expectedType) {
-    throw new UnsupportedOperationException("the browser build reads decimals only as text");
   }
 }
