@@ -126,7 +126,7 @@ class SimulatorIT {
     "part=lin-kv&solution=textbook, lin-kv has no textbook solution",
     "part=3c&solution=flooding, flooding is no challenge",
     "part=3c&rate=many, rate: not a number",
-    "part=3b&node-count=100000, is 1500",
+    "part=3b&node-count=100000, Lower --node-count",
     "part=3c&glomers.colour=red, glomers.colour: no such property",
     "part=3c&glomers.gossip.interval=soon, interval: cannot be soon"
   })
