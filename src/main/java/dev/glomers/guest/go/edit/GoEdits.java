@@ -16,7 +16,6 @@ import java.util.Optional;
  *       only if the node exits with Go's error. Otherwise its failure counts as the node's own.
  *   <li>Without {@link GoPreemption}, the fault {@code preemption} is refused.
  *   <li>Without {@link GoObservation}, an explanation has only the source lines of a panic.
- *   <li>Without {@link GoJumps}, the same runs take longer.
  * </ul>
  *
  * @param preemptionObstacle why the goroutines cannot be preempted, or empty if they can
@@ -35,8 +34,7 @@ public record GoEdits(Optional<String> preemptionObstacle, boolean mayHaveFixedP
     boolean hasKnownAbi = GoAbi.isKnown(module);
     Optional<String> preemptionObstacle = GoPreemption.findObstacle(module);
 
-    // These two edits read the prologues, in front of which the last two edits put their code.
-    GoJumps.shorten(module);
+    // This edit reads the prologues, in front of which the last two edits put their code.
     if (preemptionObstacle.isEmpty()) {
       GoPreemption.addTo(module);
     }

@@ -115,22 +115,13 @@ final class GoPreemption {
 
   /** Returns whether a function's first instructions load {@code g.m}, and then {@code m.g0}. */
   private static boolean beginsByLoadingG0(WasmFunction function) {
-    ByteInput in = firstInstructionOf(function);
+    ByteInput in = GoPrologue.skip(function);
     return in.skipIfNext(GLOBAL_GET, G, I32_WRAP_I64, I64_LOAD, ALIGN_8, M_OFFSET_IN_G)
         && in.skipIfNext(LOCAL_TEE, 2, I32_WRAP_I64, I64_LOAD, ALIGN_8, G0_OFFSET_IN_M);
   }
 
   private static boolean usesStackPreempt(WasmFunction function) {
     return function.contains(new ByteOutput().bytes(I64_CONST).signed(STACK_PREEMPT));
-  }
-
-  /** Returns the code of a function, positioned behind its prologue. */
-  private static ByteInput firstInstructionOf(WasmFunction function) {
-    ByteInput in = new ByteInput(function.instructions());
-    if (GoPrologue.read(in).hasTable()) {
-      in.skipIfNext(END);
-    }
-    return in;
   }
 
   /** Adds preemption to a module for which {@link #findObstacle} has found no obstacle. */
@@ -186,7 +177,7 @@ final class GoPreemption {
 
   /** Returns the position of a function's stack check, or empty if it has none that can preempt. */
   private static OptionalInt findStackCheck(WasmFunction function) {
-    ByteInput in = firstInstructionOf(function);
+    ByteInput in = GoPrologue.skip(function);
     int position = in.position();
     boolean loadsStackGuard =
         in.skipIfNext(LOCAL_GET, CACHED_STACK_POINTER, GLOBAL_GET, G, I32_WRAP_I64)

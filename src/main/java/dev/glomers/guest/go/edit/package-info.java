@@ -1,6 +1,6 @@
 /**
  * Edits the code of a Go module before the engine runs it. Begin with {@link
- * dev.glomers.guest.go.edit.GoEdits}, which lists the five edits and says what happens without each
+ * dev.glomers.guest.go.edit.GoEdits}, which lists the four edits and says what happens without each
  * of them. {@code GoAbi} and {@code GoPrologue} describe the code that Go's compiler generates.
  *
  * <p>These details are private to Go, and any release may change them. Each edit therefore first

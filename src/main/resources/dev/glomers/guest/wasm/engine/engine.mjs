@@ -15,7 +15,6 @@
 
 import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
-import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
 import { canSwitchStacks, startOnOwnStack, startOnOwnThread } from "./suspension.mjs";
 import { readRequest, writeResult } from "./wire.mjs";
@@ -25,10 +24,6 @@ import { readRequest, writeResult } from "./wire.mjs";
 // Ctrl-C reaches every process of the terminal, but the simulator decides when the engine ends.
 process.on("SIGINT", () => {});
 process.on("SIGTERM", () => {});
-
-// V8 optimizes a function once one instance has run this many bytes of its code. The default is too
-// high, because each run has new instances, and a node spreads its time over many functions.
-setFlagsFromString("--wasm-tiering-budget=300000");
 
 /** The watchdog reads the number of the running step, or 0, and the ID of that step's thread. */
 const progress = new Int32Array(new SharedArrayBuffer(8));

@@ -57,7 +57,7 @@ class GoEditsTest {
   @ValueSource(strings = {"syscall.Getpid", "syscall.Getenv"})
   void changedCallingConventionLeavesTheSystemCallsAlone(String function) {
     rewrite("runtime.memequal64");
-    byte[] expected = GoJumps.shorten(instructionsOf(function));
+    byte[] expected = instructionsOf(function);
 
     assertThat(GoEdits.applyTo(module).mayHaveFixedProcessId()).isTrue();
     assertThat(instructionsOf(function)).isEqualTo(expected);
