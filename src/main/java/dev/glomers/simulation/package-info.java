@@ -28,6 +28,7 @@
  * <ul>
  *   <li>{@code injection}, {@code inspection} and {@code logging}: CDI and logging for simulated
  *       nodes, and the search of a challenge for static state, real time and threads;
+ *   <li>{@code limits}: the refusal of tests that are too large;
  *   <li>{@code check}: the verdict on a run;
  *   <li>{@code client}: the clients, which send the operations of a {@link
  *       dev.glomers.workload.Workload};

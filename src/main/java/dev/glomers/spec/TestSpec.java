@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * TestSpec again = spec.but().seed(8).build();
  * }</pre>
  *
+ * @param runner whether the nodes run in the simulator or as real processes
  * @param part the name or number of a part. A session also accepts the names that select several
  *     parts, such as {@code all}.
  * @param isWorkload whether {@code part} instead names a workload, which is tested with Maelstrom's
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     switched on maps to the empty string.
  * @param properties the configuration properties that override the part's files. They include the
  *     choice of a {@link Solution}.
+ * @param modes the switches that change how the seeds run. Options describe the clients and the
+ *     network, properties configure the nodes, and modes steer the tester.
  * @param seed the seed, or the first seed of a sweep; empty to let the session choose
  * @param interventions the faults and requests that the user has injected in the visualizer, such
  *     as {@code 2.5 kill n1}

@@ -18,24 +18,8 @@
  *                    end state -> checker -> findings: anomalies and figures
  * }</pre>
  *
- * <h2>Add a kind of anomaly</h2>
- *
- * <ol>
- *   <li>Declare an {@link dev.glomers.workload.AnomalyKind} in the {@link
- *       dev.glomers.workload.AnomalyCatalog} of the checker. Report it with {@link
- *       dev.glomers.workload.Findings#add}, together with a record that implements {@link
- *       dev.glomers.simulation.workload.Evidence}. If {@link
- *       dev.glomers.workload.EndState#expectsConvergence} is false, the faults never ended, and a
- *       missing value may still arrive.
- *   <li>Add a history that has the anomaly to {@code src/test/resources/anomaly-examples.md}.
- *       {@code AnomaliesReferenceTest} runs it through the checker, and regenerates the manual's
- *       page with {@code -Dmanual.update}.
- * </ol>
- *
- * <h2>Add a workload</h2>
- *
- * <p>Implement {@code Workload} and {@code Checker} in a new subpackage, and register them in
- * {@link dev.glomers.workload.catalog.Workloads}. Add an example of each kind of anomaly, and a
- * node that violates each guarantee to {@code PlantedBugsTest}.
+ * <p>Each checker declares its {@linkplain dev.glomers.workload.AnomalyKind kinds of anomalies} in
+ * an {@link dev.glomers.workload.AnomalyCatalog}. The page {@code src/docs/contributing.md} says
+ * how to add a kind or a workload.
  */
 package dev.glomers.workload;

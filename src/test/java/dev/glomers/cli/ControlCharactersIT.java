@@ -29,7 +29,8 @@ class ControlCharactersIT {
       """
       {"test":"1-echo, CLEAR@|blink x|@","seed":1,"official":false,"operations":1,\
       "server_messages":0,"faults":{"CLEAR: started":1},"anomalies":[{"kind":"lost",\
-      "words":"CLEAR"}],"log":["CLEAR"],"unchecked":["CLEAR"],"replay":"CLEAR --seed 1"}
+      "words":"CLEAR"}],"log":["CLEAR"],"unchecked":["CLEAR"],\
+      "replay":"glomers simulate 1-echo --solution CLEAR --seed 1"}
       """
           .replace("CLEAR", CLEAR);
 

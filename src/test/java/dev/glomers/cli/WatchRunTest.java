@@ -59,7 +59,7 @@ class WatchRunTest extends WatchServerFixture {
     "part=3c&glomers.gossip.interval=soon, glomers.gossip.interval",
     "part=all, one part",
     "part=3c&seed=x, --seed",
-    "part=3b&node-count=100000, 1500",
+    "part=3b&node-count=100000, Lower --node-count",
     "part=3c&do=4%20shoot%20n1, shoot n1",
     "part=3c&do=kill%20n1, 2.5 kill n1",
     "part=3c&do=4%20kill%20n5, n5",

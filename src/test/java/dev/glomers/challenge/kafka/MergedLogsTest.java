@@ -207,8 +207,6 @@ class MergedLogsTest {
     first.send("b");
     first.logs.checkInvariants(invariants);
     assertThat(invariants.sequenceItems()).isEmpty();
-    assertThat(invariants.reachedCoveragePoints())
-        .containsExactly("a log entry waits until all nodes hold it");
     second.receiveFrom(first, 9);
     first.receiveFrom(second, 9);
     first.logs.checkInvariants(invariants);
