@@ -45,7 +45,8 @@ public final class SizeLimits {
       throw new UserError(
           ("this test needs about %s of memory, and Java's heap has %s. Lower %s, or give Java a"
                   + " larger heap with its option -Xmx in JAVA_TOOL_OPTIONS")
-              .formatted(format(memory.bytes()), format((double) heapBytes), memory.costliestOptions()));
+              .formatted(
+                  format(memory.bytes()), format((double) heapBytes), memory.costliestOptions()));
     }
     if (nodeSeconds(test) > MAX_NODE_SECONDS) {
       throw new UserError("this test would take days to simulate. Lower " + NODE_SECONDS_OPTIONS);

@@ -120,8 +120,7 @@ public final class ClassIndex {
 
   private static IndexView readIndexes(ClassLoader loader) throws IOException {
     Path classes = Installation.isPackaged() ? null : Installation.find().classes();
-    if (classes != null
-        && Files.exists(classes.resolve(OWN_CLASS_FILE))) {
+    if (classes != null && Files.exists(classes.resolve(OWN_CLASS_FILE))) {
       return indexDirectory(classes, BUILT_IN_INDEX);
     }
     IndexView builtIn =

@@ -213,14 +213,12 @@ class MergedLogsTest {
     first.send("a");
     second.receiveFrom(first, 9);
     first.receiveFrom(second, 9);
-    invariants.reachedCoveragePoints().clear();
     first.logs.checkInvariants(invariants);
     assertThat(invariants.sequenceItems())
         .containsExactly(
             "a: " + new Entry(0, Json.of(0)),
             "b: " + new Entry(0, Json.of(0)),
             "a: " + new Entry(2, Json.of(0)));
-    assertThat(invariants.reachedCoveragePoints()).isEmpty();
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.glomers.guest.wasm.binary;
 
-
 /** The codes of the WebAssembly instructions and types that the edits of a module read or write. */
 public final class Opcodes {
   public static final int BLOCK = 0x02;
