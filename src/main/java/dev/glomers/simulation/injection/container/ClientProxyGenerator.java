@@ -12,6 +12,7 @@ import static org.objectweb.asm.Opcodes.IFNONNULL;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.IRETURN;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
@@ -20,7 +21,9 @@ import static org.objectweb.asm.Opcodes.V17;
 
 import dev.glomers.simulation.injection.discovery.Members;
 import io.quarkus.arc.ClientProxy;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -63,14 +66,20 @@ final class ClientProxyGenerator {
   private static final String FIELD = "instance";
   private static final Type SUPPLIER = Type.getType(Supplier.class);
   private static final String RETURNS_OBJECT = "()Ljava/lang/Object;";
+  private static final String FIND_METHOD_DESCRIPTOR =
+      MethodType.methodType(MethodHandle.class, Class.class, String.class, MethodType.class)
+          .toMethodDescriptorString();
 
   private final ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_FRAMES);
+
+  private final Class<?> beanClass;
 
   // These are internal names, such as org/example/Counter.
   private final String beanName;
   private final String proxyName;
 
   private ClientProxyGenerator(Class<?> beanClass) {
+    this.beanClass = beanClass;
     beanName = Type.getInternalName(beanClass);
     proxyName = proxyName(beanClass).replace('.', '/');
   }
@@ -112,9 +121,14 @@ final class ClientProxyGenerator {
       // As in Quarkus, a proxy keeps its own identity unless the bean overrides equals.
       return method.getName().equals("toString");
     }
-    // The JVM lets the proxy call a method of another package on the bean only if it is public.
     return (modifiers & (Modifier.STATIC | Modifier.FINAL | Modifier.PRIVATE)) == 0
-        && (Modifier.isPublic(modifiers) || declaring.getPackage().equals(beanClass.getPackage()));
+        && (Modifier.isProtected(modifiers) || isAccessible(method, beanClass));
+  }
+
+  /** Returns whether the JVM lets the proxy call a method on an object other than itself. */
+  private static boolean isAccessible(Method method, Class<?> beanClass) {
+    return Modifier.isPublic(method.getModifiers())
+        || method.getDeclaringClass().getPackage().equals(beanClass.getPackage());
   }
 
   private byte[] writeClass(List<Method> methods) {
@@ -154,9 +168,29 @@ final class ClientProxyGenerator {
     callAndReturn(code, INVOKESPECIAL, method);
 
     code.visitLabel(isConstructed);
-    loadBean(code);
-    callAndReturn(code, INVOKEVIRTUAL, method);
+    if (isAccessible(method, beanClass)) {
+      loadBean(code);
+      callAndReturn(code, INVOKEVIRTUAL, method);
+    } else {
+      callThroughHandleAndReturn(code, method);
+    }
     endMethod(code);
+  }
+
+  /** Calls a protected method of another package with the access rights of the bean class. */
+  private void callThroughHandleAndReturn(MethodVisitor code, Method method) {
+    String descriptor = Type.getMethodDescriptor(method);
+    code.visitLdcInsn(Type.getType(beanClass));
+    code.visitLdcInsn(method.getName());
+    code.visitLdcInsn(Type.getMethodType(descriptor));
+    String clientProxies = Type.getInternalName(ClientProxies.class);
+    code.visitMethodInsn(INVOKESTATIC, clientProxies, "findMethod", FIND_METHOD_DESCRIPTOR, false);
+    loadBean(code);
+    loadArguments(code, method);
+    String withReceiver = "(" + Type.getDescriptor(beanClass) + descriptor.substring(1);
+    String methodHandle = Type.getInternalName(MethodHandle.class);
+    code.visitMethodInsn(INVOKEVIRTUAL, methodHandle, "invoke", withReceiver, false);
+    code.visitInsn(Type.getReturnType(method).getOpcode(IRETURN));
   }
 
   private void loadSupplier(MethodVisitor code) {
@@ -172,14 +206,18 @@ final class ClientProxyGenerator {
 
   /** Calls a method on the object at the top of the stack, with the current method's arguments. */
   private void callAndReturn(MethodVisitor code, int invokeOpcode, Method method) {
+    loadArguments(code, method);
+    code.visitMethodInsn(
+        invokeOpcode, beanName, method.getName(), Type.getMethodDescriptor(method), false);
+    code.visitInsn(Type.getReturnType(method).getOpcode(IRETURN));
+  }
+
+  private static void loadArguments(MethodVisitor code, Method method) {
     int slot = 1;
     for (Type parameter : Type.getArgumentTypes(method)) {
       code.visitVarInsn(parameter.getOpcode(ILOAD), slot);
       slot += parameter.getSize();
     }
-    code.visitMethodInsn(
-        invokeOpcode, beanName, method.getName(), Type.getMethodDescriptor(method), false);
-    code.visitInsn(Type.getReturnType(method).getOpcode(IRETURN));
   }
 
   private MethodVisitor beginMethod(String name, String descriptor) {

@@ -79,6 +79,23 @@ class ClientProxiesTest {
     assertThat(proxy.toString()).isEqualTo(bean.toString());
   }
 
+  static class Names extends ArrayList<String> {
+    private static final long serialVersionUID = 1;
+
+    /** Calls a protected method of {@code java.util} on this very object, even if it is a proxy. */
+    final void removeFirstName() {
+      removeRange(0, 1);
+    }
+  }
+
+  @Test
+  void protectedMethodOfAnotherPackageReachesTheBean() {
+    Names names = new Names();
+    names.addAll(List.of("n1", "n2"));
+    ((Names) ClientProxies.create(Names.class, () -> names)).removeFirstName();
+    assertThat(names).containsExactly("n2");
+  }
+
   @Test
   void proxyKeepsItsOwnFieldsAndIdentity() {
     proxy.reset(1);
