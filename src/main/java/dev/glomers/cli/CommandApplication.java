@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.config.RequiredProperties;
 import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Terminal;
 import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.support.error.ErrorReport;
@@ -97,7 +98,7 @@ public class CommandApplication implements QuarkusApplication {
     try {
       return execute(commands.parseArgs(args));
     } catch (CommandLine.ParameterException e) {
-      System.err.println("glomers: " + UsageErrors.describe(e));
+      Notice.print(UsageErrors.describe(e));
     } catch (CommandLine.ExecutionException e) {
       ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
     } catch (CommandLine.InitializationException e) {
@@ -127,7 +128,7 @@ public class CommandApplication implements QuarkusApplication {
       if ("Broken pipe".equals(e.getMessage())) {
         return status;
       }
-      System.err.println("glomers: cannot write to stdout: " + e.getMessage());
+      Notice.print("cannot write to stdout: " + e.getMessage());
     }
     return ExitStatus.ERROR.code();
   }

@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.support.error.UserError;
@@ -86,8 +87,8 @@ final class SweepOptions {
   SweepPlan toPlan() {
     Shard thisShard = shard == null ? Shard.WHOLE : Shard.parse(shard, System.getenv());
     if (Shard.AUTO.equals(shard) && thisShard.count() == 1) {
-      System.err.println(
-          "glomers: --shard auto found only one shard, which runs all seeds;"
+      Notice.print(
+          "--shard auto found only one shard, which runs all seeds;"
               + " to rerun one of several shards, pass --shard i/n");
     }
     SweepPlan plan = new SweepPlan(seedCount, budget, maxFailedRuns, untilCovered, thisShard);
@@ -100,7 +101,7 @@ final class SweepOptions {
     test.modeIf(swarm, Mode.SWARM).modeIf(checkDeterminism, Mode.CHECK_DETERMINISM);
     if (RANDOM.equals(seed)) {
       long start = plan.pickRandomStart();
-      System.err.println("glomers: the first seed is " + (start + plan.shard().index()));
+      Notice.print("the first seed is " + (start + plan.shard().index()));
       test.seed(start);
     } else if (seed != null) {
       try {

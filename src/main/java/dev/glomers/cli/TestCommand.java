@@ -5,6 +5,7 @@ import dev.glomers.config.CommandLineProperties;
 import dev.glomers.output.page.LiveRun;
 import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.output.page.VisualizerServer;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.session.process.Observers;
 import dev.glomers.session.process.ProcessSession;
 import dev.glomers.spec.TestSpec;
@@ -134,9 +135,9 @@ final class TestCommand implements Callable<Integer> {
     }
     try (VisualizerServer server =
         listenOptions.toAddress().listen(VisualizerHtml.forLiveRun(), liveRun)) {
-      System.err.println("glomers: " + server.url());
+      Notice.print(server.url());
       ExitStatus status = ProcessSession.run(test, settings);
-      System.err.println("glomers: the visualizer stays available until Ctrl-C: " + server.url());
+      Notice.print("the visualizer stays available until Ctrl-C: " + server.url());
       Quarkus.waitForExit();
       return status.code();
     }

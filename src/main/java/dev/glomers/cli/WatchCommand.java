@@ -2,6 +2,7 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
 import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.Part;
 import dev.glomers.session.watch.WatchSession;
 import dev.glomers.spec.PartSelector;
@@ -103,9 +104,7 @@ final class WatchCommand implements Callable<Integer> {
     if (saved == null) {
       address = addressOfArgument();
     } else {
-      saved
-          .versionWarning(List.of())
-          .ifPresent(warning -> System.err.println("glomers: " + warning));
+      saved.versionWarning(List.of()).ifPresent(Notice::print);
       TestSpec test = saved.toSpec(program);
       program = test.program();
       address = withOptions(RunAddress.of(test).setStartTime("failure"));

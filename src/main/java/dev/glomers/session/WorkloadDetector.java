@@ -2,6 +2,7 @@ package dev.glomers.session;
 
 import static java.util.Map.entry;
 
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -99,12 +100,12 @@ public final class WorkloadDetector {
       implemented = implementedParts(program, parts);
     }
     if (implemented.isEmpty()) {
-      System.err.printf(
-          "glomers: %s implements no known workload; testing the first part to show why%n", name);
+      Notice.print(
+          "%s implements no known workload; testing the first part to show why".formatted(name));
       return parts.subList(0, 1);
     }
     String names = implemented.stream().map(Part::name).collect(Collectors.joining(", "));
-    System.err.printf("glomers: testing only the parts that %s implements: %s%n", name, names);
+    Notice.print("testing only the parts that %s implements: %s".formatted(name, names));
     return implemented;
   }
 

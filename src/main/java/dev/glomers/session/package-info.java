@@ -11,6 +11,20 @@
  *   <li>{@code merge} combines the results that other sessions have printed as JSON.
  * </ul>
  *
+ * <p>The sessions {@code simulate} and {@code process} take the same four steps:
+ *
+ * <ol>
+ *   <li><b>Plan.</b> The spec selects parts, and each part yields one or more {@linkplain
+ *       dev.glomers.spec.TestCase test cases}.
+ *   <li><b>Run.</b> The runs of one test case are added up in a {@link dev.glomers.sweep.Sweep}.
+ *   <li><b>Report.</b> A table, or a line of JSON for each run, goes to stdout.
+ *   <li><b>Explain.</b> One failed run of each sweep is shrunk and explained on stdout.
+ * </ol>
+ *
+ * <p>Stderr carries only what a pipe should not receive: a {@link
+ * dev.glomers.output.terminal.Notice}, the {@link dev.glomers.output.terminal.Progress} of a slow
+ * step, and the output of compilers and nodes.
+ *
  * <p>This package holds what simulated and real runs share. {@link
  * dev.glomers.session.WorkloadDetector} finds out which workloads a user's program implements, by
  * running short tests in a {@link dev.glomers.session.TestPool}. {@link

@@ -6,6 +6,7 @@ import dev.glomers.output.page.Recording;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.store.JepsenHistory;
 import dev.glomers.output.store.RunWriter;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import dev.glomers.simulation.network.Trace;
@@ -201,7 +202,7 @@ public final class OutputWriter {
     }
 
     private void reportFailure(String reason) {
-      System.err.println("glomers: cannot write " + path + ": " + reason);
+      Notice.print("cannot write " + path + ": " + reason);
       failed = true;
     }
   }

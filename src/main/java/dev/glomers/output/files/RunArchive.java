@@ -3,6 +3,7 @@ package dev.glomers.output.files;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.RunWriter;
 import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import java.io.IOException;
@@ -70,7 +71,7 @@ public final class RunArchive {
 
   private void warn(Path path, IOException failure) {
     if (!warned.getAndSet(true)) {
-      System.err.println("glomers: warning: cannot write " + path + ": " + reason(failure));
+      Notice.print("warning: cannot write " + path + ": " + reason(failure));
     }
   }
 

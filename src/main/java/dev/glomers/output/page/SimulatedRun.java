@@ -7,6 +7,7 @@ import dev.glomers.part.Part;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.spec.TestSpec;
 import java.util.Optional;
@@ -58,7 +59,7 @@ public record SimulatedRun(
     Simulation simulation;
     if (module == null) {
       simulation = Simulation.of(part, test);
-      SizeLimits.requireFeasible(part, simulation.test());
+      SizeLimits.requireFeasible(test, MemoryEstimate.ofTesterAndNodes(part, test));
     } else {
       simulation = module.simulationOf().apply(test, address.variation());
     }

@@ -1,5 +1,6 @@
 package dev.glomers.output.terminal;
 
+import static dev.glomers.output.terminal.Notice.PREFIX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
@@ -14,8 +15,6 @@ import java.util.List;
  * logs of nodes and lines of JSON, passes unchanged.
  */
 final class MessageWrapper extends OutputStream {
-  private static final String PREFIX = "glomers: ";
-
   private final OutputStream target;
 
   /** The start of a message whose line has not ended yet; {@code printf} writes several pieces. */

@@ -4,6 +4,7 @@ import dev.glomers.output.report.ResultTable;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
@@ -90,7 +91,7 @@ public final class MaelstromSession {
         outcomes.add(outcome);
         if (parts.size() > 1) {
           // The table has to wait, because Maelstrom's command lines would separate its rows.
-          System.err.println("glomers: " + testCase.name() + ": " + outcome.verdict.label);
+          Notice.print(testCase.name() + ": " + outcome.verdict.label);
         }
       }
     }
@@ -98,7 +99,7 @@ public final class MaelstromSession {
     ResultTable.print(rows, /* showsGoals= */ true, Console.stdout());
     for (Outcome outcome : outcomes) {
       for (String note : outcome.notes) {
-        System.err.println("glomers: " + outcome.testCase.name() + ": " + note);
+        Notice.print(outcome.testCase.name() + ": " + note);
       }
     }
     return outcomes.stream()
@@ -128,7 +129,7 @@ public final class MaelstromSession {
       if (!inconclusive || attempt >= maxAttempts) {
         return evaluate(testCase, results.get(), partitioned);
       }
-      System.err.println("glomers: the partitions had no effect, so the test runs again");
+      Notice.print("the partitions had no effect, so the test runs again");
     }
   }
 

@@ -21,6 +21,7 @@ import dev.glomers.session.RunProgress;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.PartSelector;
@@ -143,7 +144,7 @@ public final class ProcessSession {
   private Sweep runTest(TestCase testCase, String fileSuffix) throws IOException {
     Executable executable =
         usersExecutable == null ? Executable.ofSolution(testCase.part()) : usersExecutable;
-    SizeLimits.requireFeasible(testCase.test());
+    SizeLimits.requireFeasible(testCase.test(), MemoryEstimate.ofTester(testCase.test()));
     long firstSeed =
         spec.seed().orElseGet(() -> ThreadLocalRandom.current().nextLong(RANDOM_SEED_BOUND));
     Sweep sweep = new Sweep(testCase);

@@ -1,5 +1,6 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
@@ -45,7 +46,7 @@ public final class ModuleReplay {
     }
     boolean hasModuleChanged = !saved.sha256().equals(module.sha256());
     if (hasModuleChanged) {
-      System.err.println("glomers: the module has changed since this failure was saved");
+      Notice.print("the module has changed since this failure was saved");
     }
     return hasModuleChanged || !failure.isFromThisVersion()
         ? Optional.of(new ModuleReplay(failure, module, hasModuleChanged))

@@ -1,5 +1,6 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.spec.PartSelector;
@@ -65,8 +66,6 @@ public final class ReplaySession {
   }
 
   private static void warnAboutVersion(SavedFailure saved, SimulateSession session) {
-    saved
-        .versionWarning(session.lastAnomalies())
-        .ifPresent(warning -> System.err.println("glomers: " + warning));
+    saved.versionWarning(session.lastAnomalies()).ifPresent(Notice::print);
   }
 }

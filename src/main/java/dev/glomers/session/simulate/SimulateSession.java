@@ -5,11 +5,13 @@ import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.SweepReport;
 import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.simulation.search.Swarm;
 import dev.glomers.simulation.workload.Anomaly;
@@ -151,7 +153,9 @@ public final class SimulateSession {
     }
     // Swarm testing replaces the configured sizes with small random sizes, so no limit applies.
     if (!spec.has(Mode.SWARM)) {
-      plannedTests.forEach(nodes::requireFeasible);
+      for (TestCase testCase : plannedTests) {
+        SizeLimits.requireFeasible(testCase.test(), nodes.memory(testCase));
+      }
     }
   }
 
@@ -161,7 +165,7 @@ public final class SimulateSession {
       step.run();
     } catch (NoSuchElementException | ConfigValidationException e) {
       String message = ErrorReport.userMessage(e).orElseThrow(() -> e);
-      System.err.println("glomers: " + part + " cannot run: " + message);
+      Notice.print(part + " cannot run: " + message);
       misconfiguredCount++;
     }
   }
@@ -180,19 +184,20 @@ public final class SimulateSession {
       }
     }
     if (!remaining.isEmpty()) {
-      System.err.printf(
-          "glomers: %s, so these tests did not run: %s%n",
-          stopCondition.commandStopReason().orElseThrow().description(),
-          remaining.stream().map(TestCase::name).collect(Collectors.joining("; ")));
+      Notice.print(
+          "%s, so these tests did not run: %s"
+              .formatted(
+                  stopCondition.commandStopReason().orElseThrow().description(),
+                  remaining.stream().map(TestCase::name).collect(Collectors.joining("; "))));
     }
   }
 
   private void runTest(TestCase testCase, SweepRunner runner, Progress progress) {
     SimulatedTest test = new SimulatedTest(new Sweep(testCase), simulationOfSeed(testCase));
-    SizeLimits.warning(testCase.part(), testCase.test())
-        .ifPresent(warning -> System.err.println("glomers: " + warning));
+    MemoryEstimate memory = nodes.memory(testCase);
+    SizeLimits.warning(testCase.part(), testCase.test(), memory).ifPresent(Notice::print);
     try {
-      runner.run(test, progress);
+      runner.run(test, Workers.count(memory), progress);
     } catch (CannotSimulateException e) {
       missingVerdict = e; // The results of the earlier seeds are still worth a report.
       stopCondition.stopCommand(StopCondition.Reason.NO_VERDICT);

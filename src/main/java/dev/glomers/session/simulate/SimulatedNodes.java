@@ -3,7 +3,7 @@ package dev.glomers.session.simulate;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.limits.SizeLimits;
+import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
 import java.util.List;
@@ -14,8 +14,8 @@ import java.util.function.ToIntFunction;
  * The nodes that {@code glomers simulate} tests: each part's Java solution, or the user's module.
  */
 sealed interface SimulatedNodes {
-  /** Throws if a test is too large for these nodes. */
-  void requireFeasible(TestCase testCase);
+  /** Estimates the Java heap that one run of a test needs with these nodes. */
+  MemoryEstimate memory(TestCase testCase);
 
   Simulation simulation(TestCase testCase);
 
@@ -28,8 +28,8 @@ sealed interface SimulatedNodes {
   /** The challenges that the configuration of each part selects. */
   record Solutions() implements SimulatedNodes {
     @Override
-    public void requireFeasible(TestCase testCase) {
-      SizeLimits.requireFeasible(testCase.part(), testCase.test());
+    public MemoryEstimate memory(TestCase testCase) {
+      return MemoryEstimate.ofTesterAndNodes(testCase.part(), testCase.test());
     }
 
     @Override
@@ -56,8 +56,8 @@ sealed interface SimulatedNodes {
   record OwnModule(UserModule module, ToIntFunction<OfficialTest> variationOf)
       implements SimulatedNodes {
     @Override
-    public void requireFeasible(TestCase testCase) {
-      SizeLimits.requireFeasible(testCase.test());
+    public MemoryEstimate memory(TestCase testCase) {
+      return MemoryEstimate.ofTester(testCase.test());
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.TestText;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -93,9 +94,9 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
       run = run(run.seed() + 1, trace);
     }
     if (run.seed() > 1) {
-      System.err.printf(
-          "glomers: %s: seed %d was used, because the faults of earlier seeds had no effect%n",
-          sweep.testCase().name(), run.seed());
+      Notice.print(
+          "%s: seed %d was used, because the faults of earlier seeds had no effect"
+              .formatted(sweep.testCase().name(), run.seed()));
     }
     return run;
   }

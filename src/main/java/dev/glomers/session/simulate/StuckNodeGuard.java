@@ -1,5 +1,6 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.simulation.world.StallMonitor;
 import dev.glomers.support.error.ExitStatus;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class StuckNodeGuard {
       thread.start();
       return task.get();
     } catch (CancellationException e) {
-      System.err.println("glomers: the simulation cannot continue, because a node is blocked");
+      Notice.print("the simulation cannot continue, because a node is blocked");
       return ExitStatus.TEST_FAILED;
     } catch (ExecutionException e) {
       if (e.getCause() instanceof Error error) {

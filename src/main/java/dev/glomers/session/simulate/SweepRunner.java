@@ -1,13 +1,12 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.output.terminal.Progress.Position;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.simulate.StopCondition.Reason;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.limits.MemoryEstimate;
-import dev.glomers.spec.TestCase;
 import dev.glomers.sweep.SeedRange;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepPlan;
@@ -45,12 +44,16 @@ final class SweepRunner {
     this.listener = listener;
   }
 
-  /** Runs the seeds that the plan asks for. An interrupt may leave the sweep without any run. */
-  void run(SimulatedTest test, Progress progress) {
+  /**
+   * Runs the seeds that the plan asks for. An interrupt may leave the sweep without any run.
+   *
+   * @param workers the number of seeds that may run at the same time
+   */
+  void run(SimulatedTest test, int workers, Progress progress) {
     Sweep sweep = test.sweep();
     if (plan.isSweep()) {
       progress.show(position(sweep));
-      runInParallel(sweep, test::run, () -> progress.show(position(sweep)));
+      runInParallel(sweep, workers, test::run, () -> progress.show(position(sweep)));
       return;
     }
     OfficialTest settings = test.simulationOfSeed().apply(seeds.first()).test();
@@ -59,7 +62,7 @@ final class SweepRunner {
     if (sweep.testCase().spec().seed().isEmpty()) {
       addResult(sweep, test.runUntilFaultsHaveEffect(trace));
     } else {
-      runInParallel(sweep, seed -> test.run(seed, trace), () -> {});
+      runInParallel(sweep, workers, seed -> test.run(seed, trace), () -> {});
     }
   }
 
@@ -72,12 +75,12 @@ final class SweepRunner {
             "%d of %d seeds, %s".formatted(count, seeds.count(), failed), count, seeds.count());
   }
 
-  private void runInParallel(Sweep sweep, LongFunction<Run> runSeed, Runnable afterEachRun) {
-    TestCase testCase = sweep.testCase();
+  private void runInParallel(
+      Sweep sweep, int workers, LongFunction<Run> runSeed, Runnable afterEachRun) {
     try {
       Workers.run(
           seeds,
-          Workers.count(MemoryEstimate.ofTesterAndNodes(testCase.part(), testCase.test())),
+          workers,
           runSeed,
           () -> shouldStop(sweep),
           run -> {
@@ -115,12 +118,13 @@ final class SweepRunner {
     if (sweep.runCount() >= seeds.count() || tableSuffices || System.out.checkError()) {
       return;
     }
-    System.err.printf(
-        "glomers: %s: %s, seeds run: %d%s, failed: %d%n",
-        sweep.testCase().name(),
-        reason.map(Reason::description).orElse("every coverage point was reached"),
-        sweep.runCount(),
-        plan.isUnbounded() ? "" : " of " + seeds.count(),
-        sweep.failedCount());
+    Notice.print(
+        "%s: %s, seeds run: %d%s, failed: %d"
+            .formatted(
+                sweep.testCase().name(),
+                reason.map(Reason::description).orElse("every coverage point was reached"),
+                sweep.runCount(),
+                plan.isUnbounded() ? "" : " of " + seeds.count(),
+                sweep.failedCount()));
   }
 }

@@ -10,6 +10,7 @@ import dev.glomers.part.Part;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.SavedModule;
@@ -43,7 +44,7 @@ public final class UserModule implements AutoCloseable {
    * @throws UserError if the module cannot take this test
    */
   public Simulation simulation(OfficialTest test, int variation) {
-    SizeLimits.requireFeasible(test);
+    SizeLimits.requireFeasible(test, MemoryEstimate.ofTester(test));
     UserError.throwUnless(
         test.nodeCount() <= MAX_NODES,
         "--node-count: a WebAssembly module can run as at most " + MAX_NODES + " nodes");

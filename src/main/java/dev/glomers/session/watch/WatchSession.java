@@ -6,6 +6,7 @@ import dev.glomers.output.page.RunAddress;
 import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.output.page.VisualizerServer;
+import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Parts;
 import dev.glomers.session.simulate.ModuleReplay;
@@ -55,7 +56,7 @@ public final class WatchSession {
   private static void selectModule(
       RunAddress address, UserModule module, @Nullable SavedFailure saved) {
     if (!address.acceptsModule(module.sha256())) {
-      System.err.println("glomers: the module has changed since this URL was made");
+      Notice.print("the module has changed since this URL was made");
     }
     address.setModule(module.sha256());
     Optional<ModuleReplay> inexact =

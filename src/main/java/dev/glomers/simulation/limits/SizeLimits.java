@@ -23,21 +23,12 @@ public final class SizeLimits {
   private SizeLimits() {}
 
   /**
-   * Checks a test whose nodes are Java objects in this process.
+   * Checks a test against the heap of this process.
    *
    * @throws UserError if the test is too large; the message names the options to lower
    */
-  public static void requireFeasible(Part part, OfficialTest test) {
-    requireFeasible(test, MemoryEstimate.ofTesterAndNodes(part, test), heapBytes());
-  }
-
-  /**
-   * Checks a test whose nodes run outside of this process.
-   *
-   * @throws UserError if the test is too large; the message names the options to lower
-   */
-  public static void requireFeasible(OfficialTest test) {
-    requireFeasible(test, MemoryEstimate.ofTester(test), heapBytes());
+  public static void requireFeasible(OfficialTest test, MemoryEstimate memory) {
+    requireFeasible(test, memory, Runtime.getRuntime().maxMemory());
   }
 
   static void requireFeasible(OfficialTest test, MemoryEstimate memory, long heapBytes) {
@@ -54,8 +45,7 @@ public final class SizeLimits {
   }
 
   /** Returns a message for the user if a run of the test takes more than a few seconds. */
-  public static Optional<String> warning(Part part, OfficialTest test) {
-    MemoryEstimate memory = MemoryEstimate.ofTesterAndNodes(part, test);
+  public static Optional<String> warning(Part part, OfficialTest test, MemoryEstimate memory) {
     boolean needsMuchMemory = memory.bytes() > LARGE_BYTES;
     if (!needsMuchMemory && nodeSeconds(test) <= LARGE_NODE_SECONDS) {
       return Optional.empty();
@@ -69,10 +59,6 @@ public final class SizeLimits {
   /** Measures the simulated time. Even an idle node costs time, because its timers fire. */
   private static double nodeSeconds(OfficialTest test) {
     return test.nodeCount() * ((double) test.timeLimit() + test.get(TestOption.RECOVERY));
-  }
-
-  private static long heapBytes() {
-    return Runtime.getRuntime().maxMemory();
   }
 
   private static String format(double bytes) {

@@ -36,7 +36,8 @@ class SizeLimitsTest {
         .withMessageContainingAll("--" + option, "1000 MB", "-Xmx");
     assertThatCode(() -> SizeLimits.requireFeasible(test, memory, 20 * GIGABYTE))
         .doesNotThrowAnyException();
-    assertThat(SizeLimits.warning(part, test).orElseThrow()).contains("--" + option, partName);
+    assertThat(SizeLimits.warning(part, test, memory).orElseThrow())
+        .contains("--" + option, partName);
   }
 
   @Test
@@ -44,7 +45,12 @@ class SizeLimitsTest {
     Parts parts = Parts.find();
     assertThat(parts.names().stream().map(parts::get))
         .isNotEmpty()
-        .allSatisfy(part -> assertThat(SizeLimits.warning(part, part.tests().get(0))).isEmpty());
+        .allSatisfy(
+            part -> {
+              OfficialTest test = part.tests().get(0);
+              MemoryEstimate memory = MemoryEstimate.ofTesterAndNodes(part, test);
+              assertThat(SizeLimits.warning(part, test, memory)).isEmpty();
+            });
   }
 
   @Test
@@ -58,7 +64,7 @@ class SizeLimitsTest {
   void extremelyLongTestIsRefusedEvenWithoutClientOperations() {
     OfficialTest test = OfficialTest.of("echo").rate(0).timeLimit(Integer.MAX_VALUE).build();
     assertThatExceptionOfType(UserError.class)
-        .isThrownBy(() -> SizeLimits.requireFeasible(test))
+        .isThrownBy(() -> SizeLimits.requireFeasible(test, MemoryEstimate.ofTester(test)))
         .withMessageContainingAll("days", "--time-limit");
   }
 }
