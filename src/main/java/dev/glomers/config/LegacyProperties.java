@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.error.InvalidSettingException;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.ConfigValue;
@@ -208,7 +209,7 @@ final class LegacyProperties implements ConfigSourceFactory {
         allowedValues.add(rule.valuePattern());
       }
     }
-    throw new IllegalArgumentException(
+    throw new InvalidSettingException(
         "%s: no such value: %s (allowed: %s)"
             .formatted(name, value, String.join(", ", allowedValues)));
   }

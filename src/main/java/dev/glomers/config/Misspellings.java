@@ -1,5 +1,6 @@
 package dev.glomers.config;
 
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.text.Spelling;
 import io.smallrye.config.common.utils.StringUtil;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ public final class Misspellings {
       if (closest.isEmpty()) {
         warnings.add(variable + " matches no property and is ignored");
       } else if (!closest.get().equals(name)) {
-        throw new IllegalArgumentException(
+        throw new InvalidSettingException(
             variable + ": no such property; did you mean " + closest.get() + "?");
       }
     }

@@ -14,6 +14,7 @@ import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.support.error.InvalidSettingException;
 import jakarta.inject.Provider;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -119,7 +120,7 @@ public final class Consensus {
     ConfigChecks.requireAtLeast(
         Duration.ZERO, config.shortInterval(), "glomers.consensus.short-interval");
     if (config.durability() != Durability.MEMORY && config.durability() != Durability.DISK) {
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           "glomers.durability: consensus supports only memory and disk, not "
               + config.durability());
     }

@@ -3,6 +3,7 @@ package dev.glomers.node;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Messenger;
 import dev.glomers.runtime.Node;
+import dev.glomers.support.error.UserError;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.enterprise.inject.literal.NamedLiteral;
@@ -16,7 +17,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -86,10 +86,10 @@ public final class StdioNode {
   public void run() {
     Instance<Challenge> selected = challenges.select(NamedLiteral.of(config.challenge()));
     if (!selected.isResolvable() && config.solution().equals("textbook")) {
-      throw new NoSuchElementException("--solution: this part has no textbook solution");
+      throw new UserError("--solution: this part has no textbook solution");
     }
     if (!selected.isResolvable()) {
-      throw new NoSuchElementException(
+      throw new UserError(
           "glomers.challenge: no challenge %s; a challenge needs @Singleton and @Named"
               .formatted(config.challenge()));
     }

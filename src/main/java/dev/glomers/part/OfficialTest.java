@@ -1,5 +1,6 @@
 package dev.glomers.part;
 
+import dev.glomers.support.error.InvalidSettingException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -37,7 +38,7 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     this.values = Map.copyOf(values);
     TestOption.ALL.forEach(this::requireInRange);
     if (find(TestOption.FAULTS).isPresent() != find(TestOption.OPERATIONS).isPresent()) {
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           "glomers.part.faults and glomers.part.operations must be given together");
     }
     if (requestedClients() < 1 || requestedClients() > Integer.MAX_VALUE) {

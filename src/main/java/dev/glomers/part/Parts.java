@@ -6,6 +6,7 @@ import dev.glomers.config.Misspellings;
 import dev.glomers.config.Ordinals;
 import dev.glomers.config.Profiles;
 import dev.glomers.config.RequiredProperties;
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.LaunchMode;
@@ -76,7 +77,7 @@ public final class Parts {
         optionValue == null ? System.getenv().getOrDefault(DIRECTORY_VARIABLE, "") : optionValue;
     Path directory = value.isEmpty() ? null : Path.of(value).toAbsolutePath();
     if (directory != null && FileNames.profilesIn(directory).isEmpty()) {
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           "%s: %s must be a directory that contains a file named %s"
               .formatted(
                   optionValue == null ? DIRECTORY_VARIABLE : DIRECTORY_OPTION,

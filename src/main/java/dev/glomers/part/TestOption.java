@@ -1,5 +1,6 @@
 package dev.glomers.part;
 
+import dev.glomers.support.error.InvalidSettingException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -356,7 +357,7 @@ public record TestOption<T>(
     return ALL.stream()
         .filter(option -> option.name.equals(name))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("--" + name + ": no such option"));
+        .orElseThrow(() -> new InvalidSettingException("--" + name + ": no such option"));
   }
 
   /**
@@ -396,7 +397,7 @@ public record TestOption<T>(
   IllegalArgumentException invalidValue(String problem, String value) {
     String allowed =
         validator instanceof AllowedRange<T> range ? " (allowed: " + range.description + ")" : "";
-    return new IllegalArgumentException(
+    return new InvalidSettingException(
         "glomers.part." + name + ": " + problem + ": " + value + allowed);
   }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runtime;
 
+import dev.glomers.support.error.InvalidSettingException;
+
 /** Validates configuration properties, so that a node with an invalid value fails at startup. */
 public final class ConfigChecks {
   private ConfigChecks() {}
@@ -12,7 +14,7 @@ public final class ConfigChecks {
    */
   public static <T extends Comparable<T>> void requireAtLeast(T min, T value, String property) {
     if (value.compareTo(min) < 0) {
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           property + ": too small: " + value + " (allowed: at least " + min + ")");
     }
   }

@@ -1,10 +1,12 @@
 package dev.glomers.runtime;
 
+import dev.glomers.support.error.UserFacing;
+
 /**
  * Signals that a node cannot read or write its {@linkplain Storage journal}. The exception's
  * message is a single line that is shown to the user.
  */
-public class StorageException extends RuntimeException {
+public class StorageException extends RuntimeException implements UserFacing {
   public StorageException(String message) {
     super(message);
   }

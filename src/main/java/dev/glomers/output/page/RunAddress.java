@@ -6,6 +6,7 @@ import dev.glomers.part.Solution;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.network.LatencyDistribution;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.support.error.InvalidSettingException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.ArrayList;
@@ -239,7 +240,7 @@ public final class RunAddress {
     try {
       return values(name).isEmpty() ? defaultValue : Long.parseLong(get(name));
     } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("--" + name + ": not a number: " + get(name), e);
+      throw new InvalidSettingException("--" + name + ": not a number: " + get(name), e);
     }
   }
 

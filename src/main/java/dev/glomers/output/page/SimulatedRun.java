@@ -10,6 +10,7 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
 import dev.glomers.simulation.limits.SizeLimits;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.support.error.InvalidSettingException;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ public record SimulatedRun(
   public static SimulatedRun of(
       RunAddress address, Function<String, Part> partByName, @Nullable ModuleView servedModule) {
     if (address.needsModule() && servedModule == null) {
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           "--go or --bin is missing: this run is of your own node, so glomers watch needs that node");
     }
     ModuleView module = address.needsModule() ? servedModule : null;
@@ -52,8 +53,7 @@ public record SimulatedRun(
     TestSpec spec = address.toSpec(unchanged::declares);
     Part part = unchanged.with(spec.properties());
     if (part.lacksSelectedSolution()) {
-      throw new IllegalArgumentException(
-          "--solution: " + part.name() + " has no textbook solution");
+      throw new InvalidSettingException("--solution: " + part.name() + " has no textbook solution");
     }
     OfficialTest test = spec.applyTo(part.tests().get(0));
     Simulation simulation;
@@ -76,7 +76,7 @@ public record SimulatedRun(
     try {
       return simulation.with(spec.interventions().stream().map(Intervention::parse).toList());
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("--do: " + e.getMessage(), e);
+      throw new InvalidSettingException("--do: " + e.getMessage(), e);
     }
   }
 

@@ -2,6 +2,7 @@ package dev.glomers.simulation.fault;
 
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.text.Spelling;
 import java.util.List;
 
@@ -24,7 +25,7 @@ public final class FaultOptions {
       String id = occurrence.split(" ", 2)[0];
       requireSupported("glomers.part.faults", id, supported);
       if (!occurrence.matches("\\S+ \\d+")) {
-        throw new IllegalArgumentException(
+        throw new InvalidSettingException(
             "glomers.part.faults: %s needs a number: the fault's first occurrence is '%s 0'"
                 .formatted(occurrence, id));
       }
@@ -33,7 +34,7 @@ public final class FaultOptions {
 
   private static void requireSupported(String property, String id, List<String> supported) {
     if (!supported.contains(id)) {
-      throw new IllegalArgumentException(property + ": " + whyUnsupported(id, supported));
+      throw new InvalidSettingException(property + ": " + whyUnsupported(id, supported));
     }
   }
 

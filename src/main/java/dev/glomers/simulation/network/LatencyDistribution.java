@@ -1,5 +1,6 @@
 package dev.glomers.simulation.network;
 
+import dev.glomers.support.error.InvalidSettingException;
 import java.util.random.RandomGenerator;
 
 /** The probability distribution of message latencies, as {@code --latency-dist} selects it. */
@@ -25,7 +26,7 @@ public interface LatencyDistribution {
           random -> toNanos((long) (-meanMillis * Math.log(1 - random.nextDouble())));
       case "jdk-exponential" -> random -> toNanos((long) (meanMillis * random.nextExponential()));
       default ->
-          throw new IllegalArgumentException(
+          throw new InvalidSettingException(
               "glomers.part.latency-dist: " + name + " is not constant, uniform or exponential");
     };
   }

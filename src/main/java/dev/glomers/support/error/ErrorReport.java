@@ -1,26 +1,19 @@
 package dev.glomers.support.error;
 
-import dev.glomers.runtime.StorageException;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Explains why a process failed. An error that the user can correct takes one message; any other
  * exception is a bug and gets its full stack trace.
  */
 public final class ErrorReport {
-  /**
-   * Matches a message that begins with the name of a property, environment variable or option. The
-   * other packages reject an invalid setting with a plain JDK exception, so this prefix is the only
-   * sign that the user can correct the error.
-   */
-  private static final Pattern NAMES_A_SETTING = Pattern.compile("(?is)(glomers[._]|--).*");
-
   /** Matches SmallRye Config's message about an unknown property, with its name and its source. */
   private static final String UNKNOWN_PROPERTY = "(\\S+) in (.*) does not map to any root";
 
@@ -51,19 +44,23 @@ public final class ErrorReport {
       if (cause instanceof IOException) {
         return Optional.of(cause.toString());
       }
-      if (hasMessageForUsers(cause)) {
+      if (cause instanceof UserFacing
+          || cause instanceof ConfigurationException
+          || isSettingRejectedByUserCode(cause)) {
         return Optional.ofNullable(cause.getMessage());
       }
     }
     return Optional.empty();
   }
 
-  private static boolean hasMessageForUsers(Throwable failure) {
-    String message = failure.getMessage();
-    return failure instanceof UserError
-        || failure instanceof StorageException
-        || failure instanceof ConfigurationException
-        || (message != null && NAMES_A_SETTING.matcher(message).matches());
+  /**
+   * Returns whether a message begins with the name of a property, variable or option. Users'
+   * challenges and commands reject a setting in this way, because {@link UserFacing} is no part of
+   * the released API. This project's own code must not rely on the wording of a message.
+   */
+  private static boolean isSettingRejectedByUserCode(Throwable failure) {
+    String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
+    return Stream.of("glomers.", "glomers_", "--").anyMatch(message::startsWith);
   }
 
   private static String describeProblems(ConfigValidationException invalid) {

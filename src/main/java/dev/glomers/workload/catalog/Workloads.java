@@ -1,5 +1,6 @@
 package dev.glomers.workload.catalog;
 
+import dev.glomers.support.error.UserFacing;
 import dev.glomers.support.text.Spelling;
 import dev.glomers.workload.AnomalyCatalog;
 import dev.glomers.workload.Workload;
@@ -79,6 +80,15 @@ public final class Workloads {
         Spelling.closestMatch(name, names)
             .map(suggestion -> "; did you mean " + suggestion + "?")
             .orElse("; the workloads are " + String.join(", ", names));
-    return new NoSuchElementException("glomers.part.workload: no workload " + name + hint);
+    return new UnknownWorkloadException("glomers.part.workload: no workload " + name + hint);
+  }
+
+  private static final class UnknownWorkloadException extends NoSuchElementException
+      implements UserFacing {
+    private static final long serialVersionUID = 1L;
+
+    UnknownWorkloadException(String message) {
+      super(message);
+    }
   }
 }

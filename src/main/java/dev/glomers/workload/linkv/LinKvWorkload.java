@@ -6,6 +6,7 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.workload.JepsenForm;
 import dev.glomers.simulation.workload.Operation;
 import dev.glomers.simulation.workload.Outcome;
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.workload.Checker;
 import dev.glomers.workload.Client;
 import dev.glomers.workload.Connection;
@@ -86,7 +87,7 @@ public final class LinKvWorkload implements Workload {
     this.groupSize = 2 * nodeCount;
     int threadCount = context.test().clients();
     if (threadCount % groupSize != 0) {
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           "glomers.part.concurrency: lin-kv needs a multiple of %d (twice the node count), not %d"
               .formatted(groupSize, threadCount));
     }

@@ -1,5 +1,6 @@
 package dev.glomers.workload.set;
 
+import dev.glomers.support.error.InvalidSettingException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class Topologies {
       case "tree3" -> tree(3);
       case "tree4" -> tree(4);
       default ->
-          throw new IllegalArgumentException(
+          throw new InvalidSettingException(
               "glomers.part.topology: unknown topology "
                   + topology
                   + "; the topologies are grid, line, total, tree, tree2, tree3, tree4");

@@ -17,6 +17,7 @@ import static dev.glomers.workload.transaction.TransactionAnomalies.INCOMPATIBLE
 import static dev.glomers.workload.transaction.TransactionAnomalies.INTERNAL;
 import static dev.glomers.workload.transaction.TransactionAnomalies.LOST_UPDATE;
 
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.workload.AnomalyKind;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -165,7 +166,7 @@ public final class ConsistencyModels {
       // The list leaves out Adya's level numbers, which are synonyms.
       List<String> knownModels =
           FORBIDDEN_BY_MODEL.keySet().stream().filter(name -> !name.contains("PL-")).toList();
-      throw new IllegalArgumentException(
+      throw new InvalidSettingException(
           "glomers.part.consistency-models: unknown model %s; the known models are %s"
               .formatted(model, String.join(", ", knownModels)));
     }

@@ -1,13 +1,11 @@
 package dev.glomers.simulation.injection.resolution;
 
 import dev.glomers.runtime.NodeStack;
+import dev.glomers.support.error.UserFacing;
 import java.util.NoSuchElementException;
 
-/**
- * Reports that the simulator cannot create a challenge. The message begins with the name of a
- * property, which makes the command line print it as one line and exit with status 2.
- */
-public final class InjectionException extends NoSuchElementException {
+/** Reports that the simulator cannot create a challenge. The message begins with a property. */
+public final class InjectionException extends NoSuchElementException implements UserFacing {
   private static final long serialVersionUID = 1;
 
   private static final String PREFIX = "glomers.challenge: ";
