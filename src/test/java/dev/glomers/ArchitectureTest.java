@@ -189,7 +189,8 @@ public class ArchitectureTest {
               })
           .should()
           .beFreeOfCycles()
-          .ignoreDependency(nameMatching(".*[.]protocol[.]\\w*"), nameMatching(".*[.]Json"))
+          .ignoreDependency(
+              nameMatching(".*[.]Json"), nameMatching(".*[.](JsonWriter|ValueReaders)"))
           .ignoreDependency(alwaysTrue(), nameMatching(".*[.](MapperFallback|StableOrder)"));
 
   @ArchTest

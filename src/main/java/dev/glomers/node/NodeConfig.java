@@ -1,6 +1,6 @@
 package dev.glomers.node;
 
-import dev.glomers.config.NeverDeferred;
+import dev.glomers.config.required.NeverDeferred;
 import dev.glomers.runtime.Durability;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;

@@ -57,7 +57,7 @@ public final class StdioNode {
 
   /**
    * Reserves stdout for messages and starts the thread that reads stdin. That thread runs on a
-   * second core while Quarkus starts, so {@code init} is already decoded when {@link #run} is
+   * second core while Quarkus starts, so {@code init} is already queued when {@link #run} is
    * called.
    */
   public static void startReadingStdin() {

@@ -14,11 +14,12 @@
  *                                   storage thread
  * }</pre>
  *
- * <p>The reader thread reads and decodes lines. The event loop runs every handler and timer, and
- * encodes the messages that they send. The writer thread writes those messages. The threads
- * exchange batches, so a busy node passes on many messages together, while an idle node passes on
- * each message immediately. The storage thread exists only if the challenge opens a journal, whose
- * layout {@link JournalFormat} describes.
+ * <p>The reader thread reads lines, checks their syntax and decodes only their headers: the
+ * addresses, the type and the message IDs. The event loop converts each body to a record, runs
+ * every handler and timer, and encodes the messages that they send. The writer thread writes those
+ * messages. The threads exchange batches, so a busy node passes on many messages together, while an
+ * idle node passes on each message immediately. The storage thread exists only if the challenge
+ * opens a journal, whose layout {@link JournalFormat} describes.
  *
  * <h2>Startup time</h2>
  *

@@ -3,6 +3,7 @@ package dev.glomers.protocol;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.type.TypeReference;
+import dev.glomers.protocol.text.CanonicalJson;
 import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
 import java.util.Arrays;
@@ -126,7 +127,7 @@ public final class Json {
     if (smallInteger != NOT_SMALL && type == Integer.class) {
       return type.cast(smallInteger);
     }
-    return Bindings.read(text, 0, text.length, Bindings.of(type));
+    return ValueReaders.read(text, 0, text.length, ValueReaders.of(type));
   }
 
   /**
@@ -138,7 +139,7 @@ public final class Json {
    */
   @SuppressWarnings("unchecked") // The reader for a type returns an instance of that type.
   public <T> T as(TypeReference<T> type) {
-    return (T) Bindings.read(text, 0, text.length, Bindings.forType(type.getType()));
+    return (T) ValueReaders.read(text, 0, text.length, ValueReaders.forType(type.getType()));
   }
 
   /**

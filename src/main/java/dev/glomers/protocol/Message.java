@@ -50,7 +50,7 @@ public record Message(
    *     the body does not fit the record
    */
   public <T> T body(Class<T> bodyClass) {
-    return Bindings.read(line, bodyOffset, bodyLength, Bindings.forBody(bodyClass));
+    return ValueReaders.read(line, bodyOffset, bodyLength, ValueReaders.forBody(bodyClass));
   }
 
   /**
@@ -61,7 +61,7 @@ public record Message(
    *     JsonTypeException}, unless the body is not even well-formed JSON.
    */
   public <R extends Record> R closedBody(Class<R> bodyClass) {
-    RecordReader.Builder builder = Bindings.forRecord(bodyClass).newBuilder();
+    RecordReader.Builder builder = ValueReaders.forRecord(bodyClass).newBuilder();
     try {
       readClosedBody(builder::readField);
       return bodyClass.cast(builder.build());

@@ -1,25 +1,23 @@
-package dev.glomers.protocol;
+package dev.glomers.protocol.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonToken;
-import dev.glomers.protocol.text.JsonReader;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Rewrites a JSON text in a canonical form, so that equal values have identical bytes. {@link Json}
+ * Rewrites a JSON text in a canonical form, so that equal values have identical bytes. {@code Json}
  * defines which values are equal.
  *
  * <p>The canonical form has no whitespace, sorts the fields of objects by name, uses only necessary
  * escapes, and writes every decimal as digits and an exponent, such as {@code 15E-1}.
  */
-final class CanonicalJson {
+public final class CanonicalJson {
   /** Values nested more deeply keep their original text, which bounds the recursion. */
   private static final int MAX_DEPTH = 500;
 
@@ -29,14 +27,12 @@ final class CanonicalJson {
   private CanonicalJson() {}
 
   /** Returns the canonical form, or the given text itself if that cannot be parsed. */
-  static byte[] of(byte[] text) {
+  public static byte[] of(byte[] text) {
     if (isObviouslyCanonical(text)) {
       return text;
     }
     try {
-      Object normalized = JsonReader.read(text, 0, text.length, reader -> normalize(reader, 0));
-      JsonWriter out = new JsonWriter().value(normalized);
-      return Arrays.copyOf(out.bytes(), out.length());
+      return JsonReader.read(text, 0, text.length, reader -> canonicalText(reader, 0));
     } catch (IOException e) {
       return text;
     }
@@ -61,25 +57,39 @@ final class CanonicalJson {
     };
   }
 
-  /** Reads the current value as a Java object that {@link JsonWriter} writes in canonical form. */
-  private static Object normalize(JsonReader reader, int depth) throws IOException {
+  /** Reads the current value, and returns its canonical form. */
+  private static byte[] canonicalText(JsonReader reader, int depth) throws IOException {
+    JsonBuffer out = new JsonBuffer();
+    append(reader, depth, out);
+    return Arrays.copyOf(out.bytes(), out.length());
+  }
+
+  private static void append(JsonReader reader, int depth, JsonBuffer out) throws IOException {
     JsonToken token = reader.token();
     if (token == JsonToken.VALUE_STRING) {
-      return reader.readStringUnchecked();
+      out.string(reader.readStringUnchecked());
     } else if (token == JsonToken.START_OBJECT && depth < MAX_DEPTH) {
-      Map<String, Object> fields = new TreeMap<>();
-      reader.forEachField(name -> fields.put(name, normalize(reader, depth + 1)));
-      return fields;
+      Map<String, byte[]> fields = new TreeMap<>();
+      reader.forEachField(name -> fields.put(name, canonicalText(reader, depth + 1)));
+      out.put('{');
+      fields.forEach((name, value) -> out.commaUnlessFirst().string(name).put(':').raw(value));
+      out.put('}');
     } else if (token == JsonToken.START_ARRAY && depth < MAX_DEPTH) {
-      List<Object> elements = new ArrayList<>();
-      reader.forEachElement(index -> elements.add(normalize(reader, depth + 1)));
-      return elements;
+      out.put('[');
+      reader.forEachElement(index -> append(reader, depth + 1, out.commaUnlessFirst()));
+      out.put(']');
+    } else {
+      String text = new String(reader.readRawValue(), UTF_8);
+      out.raw(normalizeNumber(token, text).getBytes(UTF_8));
     }
-    String text = new String(reader.readRawValue(), UTF_8);
+  }
+
+  /** Returns the canonical form of a number, and the text of any other value unchanged. */
+  private static String normalizeNumber(@Nullable JsonToken token, String text) {
     if (token == JsonToken.VALUE_NUMBER_FLOAT && text.length() <= MAX_DECIMAL_LENGTH) {
-      return Json.ofTrustedText(normalizeDecimal(text));
+      return normalizeDecimal(text);
     }
-    return Json.ofTrustedText(text.equals("-0") ? "0" : text);
+    return text.equals("-0") ? "0" : text;
   }
 
   private static String normalizeDecimal(String text) {

@@ -22,14 +22,14 @@ import java.util.Optional;
  * <p>JSON's {@code null} is a value only for {@link Json}. For an {@code Optional} of any other
  * type it means that the field is absent, and everywhere else it is an error.
  */
-final class Bindings {
+final class ValueReaders {
   private static final ClassValue<ValueReader<?>> CACHE =
-      Reflection.cachePerClass(Bindings::forType);
+      Reflection.cachePerClass(ValueReaders::forType);
 
   private static final ClassValue<RecordReader> RECORD_READERS =
-      Reflection.cachePerClass(type -> new RecordReader(type, Bindings::forType));
+      Reflection.cachePerClass(type -> new RecordReader(type, ValueReaders::forType));
 
-  private Bindings() {}
+  private ValueReaders() {}
 
   /**
    * Reads a value from a UTF-8 text.
