@@ -43,13 +43,13 @@ final class TestOptions implements IModelTransformer {
         option.description() + (defaultText == null ? "" : " Default: " + defaultText + ".");
     OptionSpec.Builder spec =
         OptionSpec.builder("--" + option.name()).description(description).userObject(option);
-    if (TestSpec.isFlag(option)) {
+    if (option.isFlag()) {
       return spec.type(boolean.class).build();
     }
     spec.paramLabel(option.placeholder()).arity("1").type(String.class);
     if (option.parser() instanceof TestOption.OneOf choices) {
       spec.completionCandidates(choices.keywords());
-    } else if (TestSpec.isList(option)) {
+    } else if (option.isList()) {
       spec.type(List.class).auxiliaryTypes(String.class).splitRegex(",");
     }
     if (option.equals(TestOption.NEMESIS)) {

@@ -10,13 +10,17 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The specification of a test: a workload and the values of its {@linkplain TestOption options},
- * with the names and units of the command {@code maelstrom test}. Despite its name, this record
- * describes any test. The official tests are those that a part's file prescribes.
+ * The parameters of any test, official or not: a workload and the values of its {@linkplain
+ * TestOption options}, with the names and units of the command {@code maelstrom test}.
+ *
+ * <p>The name is released API, and is narrower than the meaning. Only the instances from {@link
+ * Part#tests} are official tests. A test with the user's options, a random test of a swarm and a
+ * shrunk test are instances of this record too.
  *
  * <pre>{@code
- * OfficialTest test = OfficialTest.of("broadcast").nodeCount(25).rate(100).build();
- * OfficialTest partitioned = test.but().nemesis(List.of("partition")).build();
+ * OfficialTest official = Parts.find().get("3d").tests().get(0);
+ * OfficialTest custom = OfficialTest.of("broadcast").nodeCount(25).rate(100).build();
+ * OfficialTest partitioned = official.but().nemesis(List.of("partition")).build();
  * }</pre>
  *
  * @param workload the name of the Maelstrom workload, such as {@code broadcast}, which determines

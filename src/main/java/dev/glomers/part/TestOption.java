@@ -360,6 +360,16 @@ public record TestOption<T>(
         .orElseThrow(() -> new InvalidSettingException("--" + name + ": no such option"));
   }
 
+  /** Returns whether this option takes no value. */
+  public boolean isFlag() {
+    return placeholder.isEmpty();
+  }
+
+  /** Returns whether this option takes several values, which are separated by commas. */
+  public boolean isList() {
+    return parser instanceof ListOf;
+  }
+
   /**
    * Parses a value of this option, without checking its range.
    *

@@ -28,9 +28,10 @@ public final class PartSelector {
    */
   public static List<Part> select(TestSpec spec) {
     if (spec.isWorkload()) {
-      return List.of(configure(Parts.find().ofWorkload(spec.part()), spec));
+      return List.of(withProperties(Parts.find().ofWorkload(spec.part()), spec));
     }
-    List<Part> parts = lookUp(spec.part()).stream().map(part -> configure(part, spec)).toList();
+    List<Part> parts =
+        lookUp(spec.part()).stream().map(part -> withProperties(part, spec)).toList();
     if (spec.part().equals(ALL) && !parts.stream().allMatch(Part::lacksSelectedSolution)) {
       parts = parts.stream().filter(part -> !part.lacksSelectedSolution()).toList();
     }
@@ -58,7 +59,7 @@ public final class PartSelector {
    * Applies a test's properties. Those from this command's own {@code -D} options are in force
    * already, with the priority and the source that error messages should name.
    */
-  private static Part configure(Part part, TestSpec spec) {
+  private static Part withProperties(Part part, TestSpec spec) {
     Map<String, String> properties = new HashMap<>(spec.properties());
     properties.entrySet().removeAll(CommandLineProperties.get().entrySet());
     return properties.isEmpty() ? part : part.with(properties);

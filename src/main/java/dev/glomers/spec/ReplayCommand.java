@@ -80,7 +80,7 @@ public final class ReplayCommand {
   private static List<String> settingsOf(TestSpec spec) {
     List<String> words = new ArrayList<>();
     spec.options().forEach((option, text) -> words.addAll(wordsOf(option, text)));
-    spec.modes().forEach(mode -> words.add(mode.option));
+    spec.modes().forEach(mode -> words.add(mode.flag));
     for (Map.Entry<String, String> property : spec.properties().entrySet()) {
       words.addAll(
           property.getKey().equals(Solution.PROPERTY)
@@ -93,7 +93,7 @@ public final class ReplayCommand {
 
   private static List<String> wordsOf(TestOption<?> option, String text) {
     String name = "--" + option.name();
-    if (TestSpec.isFlag(option)) {
+    if (option.isFlag()) {
       return List.of(text.isEmpty() ? name : name + "=" + text);
     }
     return List.of(name, text);
@@ -139,7 +139,7 @@ public final class ReplayCommand {
   /** Reads a mode, a property or a test option. */
   private static void parseSetting(String word, Deque<String> rest, TestSpec.Builder spec) {
     for (Mode mode : Mode.values()) {
-      if (word.equals(mode.option)) {
+      if (word.equals(mode.flag)) {
         spec.modeIf(true, mode);
         return;
       }
@@ -156,7 +156,7 @@ public final class ReplayCommand {
             .filter(known -> name.equals("--" + known.name()))
             .findFirst()
             .orElseThrow(() -> new UserError("unknown option: " + name));
-    boolean isComplete = nameAndValue.length == 2 || TestSpec.isFlag(option);
+    boolean isComplete = nameAndValue.length == 2 || option.isFlag();
     spec.option(option, isComplete ? attachedValue : takeValue(word, rest));
   }
 

@@ -26,7 +26,7 @@ public record TestCase(TestSpec spec, Part part, String name, OfficialTest test)
     TestSpec ofPart = spec.isWorkload() ? spec : spec.but().part(part.name()).build();
     List<TestCase> testCases = new ArrayList<>();
     for (OfficialTest official : part.tests()) {
-      OfficialTest test = spec.applyTo(official);
+      OfficialTest test = spec.applyOptionsTo(official);
       String faults = test.nemesis().isEmpty() ? "none" : String.join(",", test.nemesis());
       String name = testCases.isEmpty() ? part.name() : part.name() + SEPARATOR + faults;
       testCases.add(new TestCase(ofPart, part, name, test));

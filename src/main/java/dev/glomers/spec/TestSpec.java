@@ -20,6 +20,21 @@ import org.jspecify.annotations.Nullable;
  * failures, sweep lines and the visualizer's addresses are all read into this record and written
  * from it.
  *
+ * <p>A spec names a part, and lists only the deviations from that part's file. There are three
+ * kinds of deviations, which are independent because each has a different recipient:
+ *
+ * <ul>
+ *   <li><b>Options</b>, such as {@code --rate 100}, change <em>the test</em>: the cluster's size,
+ *       the clients, the network and the faults. {@link #applyOptionsTo} applies them.
+ *   <li><b>Properties</b>, such as {@code -Dglomers.gossip.interval=1s}, change <em>the nodes'
+ *       configuration</em>. {@code PartSelector} applies them to the part.
+ *   <li><b>Modes</b>, such as {@code --swarm}, change <em>how the tester runs the seeds</em>. The
+ *       session asks for them with {@link #has}.
+ * </ul>
+ *
+ * <p>The one overlap is that a property such as {@code glomers.part.rate} redefines the part's
+ * official test. The properties are applied first, so the option {@code --rate} overrides it.
+ *
  * <pre>{@code
  * TestSpec spec = TestSpec.of("3d").option(TestOption.NEMESIS, "kill").seed(7).build();
  * TestSpec again = spec.but().seed(8).build();
@@ -36,8 +51,7 @@ import org.jspecify.annotations.Nullable;
  *     switched on maps to the empty string.
  * @param properties the configuration properties that override the part's files. They include the
  *     choice of a {@link Solution}.
- * @param modes the switches that change how the seeds run. Options describe the clients and the
- *     network, properties configure the nodes, and modes steer the tester.
+ * @param modes the modes that are switched on
  * @param seed the seed, or the first seed of a sweep; empty to let the session choose
  * @param interventions the faults and requests that the user has injected in the visualizer, such
  *     as {@code 2.5 kill n1}
@@ -71,7 +85,9 @@ public record TestSpec(
     }
   }
 
-  /** A switch that changes what a seed runs or how its run is judged, but is no test option. */
+  /**
+   * A switch for the tester. Unlike a {@link TestOption}, a mode cannot be set in a part's file.
+   */
   public enum Mode {
     /** Each seed also picks the size of the test and a subset of the faults. */
     SWARM("--swarm"),
@@ -82,10 +98,10 @@ public record TestSpec(
     /** A run of real processes continues even after it is certain to fail. */
     RUN_TO_END("--run-to-end");
 
-    final String option;
+    final String flag;
 
-    Mode(String option) {
-      this.option = option;
+    Mode(String flag) {
+      this.flag = flag;
     }
   }
 
@@ -125,7 +141,7 @@ public record TestSpec(
    *
    * @throws IllegalArgumentException if an option has an invalid value; the message names it
    */
-  public OfficialTest applyTo(OfficialTest official) {
+  public OfficialTest applyOptionsTo(OfficialTest official) {
     OfficialTest.Builder test = official.but();
     options.forEach((option, text) -> test.read(option, text));
     return test.build();
@@ -183,10 +199,10 @@ public record TestSpec(
      */
     public Builder option(TestOption<?> option, String text) {
       String earlier = options.getOrDefault(option, "none");
-      if (isList(option) && !earlier.equals("none")) {
+      if (option.isList() && !earlier.equals("none")) {
         options.put(option, earlier + "," + text);
       } else {
-        options.put(option, isFlag(option) && text.equals("true") ? "" : text);
+        options.put(option, option.isFlag() && text.equals("true") ? "" : text);
       }
       return this;
     }
@@ -240,7 +256,7 @@ public record TestSpec(
       return this;
     }
 
-    /** Returns the test. The values of its options are checked only by {@link #applyTo}. */
+    /** Returns the test. The values of its options are checked only by {@link #applyOptionsTo}. */
     public TestSpec build() {
       Map<TestOption<?>, String> effective = new LinkedHashMap<>(options);
       if (effective.containsKey(TestOption.NODE_COUNT)) {
@@ -258,15 +274,5 @@ public record TestSpec(
           List.copyOf(interventions),
           savedIn);
     }
-  }
-
-  /** Returns whether an option takes no value. */
-  public static boolean isFlag(TestOption<?> option) {
-    return option.placeholder().isEmpty();
-  }
-
-  /** Returns whether an option takes several values, which are separated by commas. */
-  public static boolean isList(TestOption<?> option) {
-    return option.parser() instanceof TestOption.ListOf;
   }
 }

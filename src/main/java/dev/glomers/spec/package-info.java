@@ -1,7 +1,7 @@
 /**
  * Says what to test. Begin with {@link dev.glomers.spec.TestSpec}, which holds a whole test as one
  * value: the part, the solution or {@linkplain dev.glomers.spec.UserProgram program}, the options,
- * the properties and the seed.
+ * the properties, the modes and the seed.
  *
  * <p>A test has three written forms, and each form has one class that both reads and writes it:
  *
@@ -14,8 +14,12 @@
  *
  * <p>Users keep all three forms, so every later version must be able to read them.
  *
- * <p>To run a test, {@link dev.glomers.spec.PartSelector} finds the parts that it names, and {@link
- * dev.glomers.spec.TestCase} applies it to each official test of such a part. The simulator in the
- * browser uses {@code TestSpec} too, so that class must stay within TeaVM's subset of the JDK.
+ * <p>A spec becomes runnable in two steps. {@link dev.glomers.spec.PartSelector} finds the parts
+ * that the spec names, and applies the spec's <em>properties</em> to them. {@link
+ * dev.glomers.spec.TestCase} then applies the spec's <em>options</em> to each official test of such
+ * a part. The session that runs the test cases obeys the spec's <em>modes</em>.
+ *
+ * <p>The simulator in the browser uses {@code TestSpec} too, so that class must stay within TeaVM's
+ * subset of the JDK.
  */
 package dev.glomers.spec;

@@ -111,10 +111,10 @@ public final class RunAddress {
   }
 
   private void applyOption(TestOption<?> option, String text) {
-    if (TestSpec.isList(option)) {
+    if (option.isList()) {
       add(option.name(), text);
     } else {
-      set(option.name(), TestSpec.isFlag(option) && text.isEmpty() ? "true" : text);
+      set(option.name(), option.isFlag() && text.isEmpty() ? "true" : text);
     }
   }
 

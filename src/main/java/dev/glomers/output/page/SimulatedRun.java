@@ -55,7 +55,7 @@ public record SimulatedRun(
     if (part.lacksSelectedSolution()) {
       throw new InvalidSettingException("--solution: " + part.name() + " has no textbook solution");
     }
-    OfficialTest test = spec.applyTo(part.tests().get(0));
+    OfficialTest test = spec.applyOptionsTo(part.tests().get(0));
     Simulation simulation;
     if (module == null) {
       simulation = Simulation.of(part, test);
