@@ -2,7 +2,7 @@ package dev.glomers;
 
 import dev.glomers.cli.CommandApplication;
 import dev.glomers.config.CommandLineProperties;
-import dev.glomers.config.RequiredProperties;
+import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
 import dev.glomers.startup.JvmSettings;
 import dev.glomers.startup.NodeApplication;
@@ -29,15 +29,7 @@ public final class Main {
     PrintStream stdout = System.out;
     PrintStream stderr = System.err;
     try {
-      StartOptions options = StartOptions.parse(args);
-      if (options.runsNode()) {
-        NodeApplication.prepare(options);
-        Quarkus.run(NodeApplication.class, Main::exit, args);
-      } else {
-        CommandApplication.setUpTerminal();
-        ProcessConfig.selectForCommand(options);
-        Quarkus.run(CommandApplication.class, Main::exit, args);
-      }
+      start(args);
     } catch (RuntimeException failure) {
       exit(ExitStatus.ERROR.code(), failure);
     } finally {
@@ -45,6 +37,28 @@ public final class Main {
       System.setOut(stdout);
       System.setErr(stderr);
       CommandLineProperties.clear();
+    }
+  }
+
+  private static void start(String... args) {
+    StartOptions options = StartOptions.parse(args);
+    // Reading the configuration may print notices, so the streams come first.
+    if (options.runsNode()) {
+      NodeApplication.setUpStderr();
+    } else {
+      CommandApplication.setUpTerminal();
+    }
+
+    CommandLineProperties.set(options.properties());
+    Parts.setUserDirectory(options.partsDirectory());
+    ProcessConfig.select(options);
+    JvmSettings.hideEnvFileFromQuarkus();
+
+    if (options.runsNode()) {
+      NodeApplication.startReadingEarly();
+      Quarkus.run(NodeApplication.class, Main::exit, args);
+    } else {
+      Quarkus.run(CommandApplication.class, Main::exit, args);
     }
   }
 
@@ -60,7 +74,7 @@ public final class Main {
     }
     int exitCode = status;
     if (failure != null) {
-      ErrorReport.print(RequiredProperties.explain(failure));
+      ErrorReport.print(ProcessConfig.explain(failure));
       exitCode =
           (failure instanceof StorageException ? ExitStatus.STORAGE_FAILURE : ExitStatus.ERROR)
               .code();

@@ -2,11 +2,11 @@ package dev.glomers.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.glomers.config.RequiredProperties;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Terminal;
 import dev.glomers.output.terminal.TerminalWidth;
+import dev.glomers.startup.ProcessConfig;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.index.ClassIndex;
@@ -103,7 +103,7 @@ public class CommandApplication implements QuarkusApplication {
       ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
     } catch (CommandLine.InitializationException e) {
       // A user's command could not be created, for example because it lacks a property.
-      ErrorReport.print(RequiredProperties.explain(e));
+      ErrorReport.print(ProcessConfig.explain(e));
     }
     return ExitStatus.ERROR.code();
   }

@@ -1,5 +1,8 @@
 package dev.glomers.config;
 
+import dev.glomers.config.required.OmittedMappings;
+import dev.glomers.config.required.RequiredProperties;
+import dev.glomers.config.source.LegacyProperties;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigMappings.ConfigClass;
@@ -8,7 +11,6 @@ import io.smallrye.config.ConfigValidationException;
 import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -26,9 +28,8 @@ public final class Configuration {
   private @Nullable SmallRyeConfig unvalidated;
   private @Nullable Validated validated;
 
-  /** A configuration, with the problem of each mapping that the configuration had to omit. */
-  private record Validated(
-      SmallRyeConfig config, Map<ConfigClass, ConfigurationException> omittedMappings) {}
+  /** A configuration, with the mappings that it had to omit. */
+  private record Validated(SmallRyeConfig config, OmittedMappings omittedMappings) {}
 
   /**
    * Creates a configuration.
@@ -47,9 +48,9 @@ public final class Configuration {
 
   /**
    * Adds this configuration to a builder, and removes each mapping that the builder could then not
-   * build. Returns the problems of these mappings.
+   * build. Returns the removed mappings.
    */
-  public Map<ConfigClass, ConfigurationException> addTo(SmallRyeConfigBuilder builder) {
+  public OmittedMappings addTo(SmallRyeConfigBuilder builder) {
     addSourcesTo(builder);
     return RequiredProperties.omitIncompleteMappings(builder, this::buildUnvalidated);
   }
@@ -91,10 +92,7 @@ public final class Configuration {
     // A mapping that is declared in a test is not in the index of the application's classes.
     Validated result =
         DeclaredProperties.mappings().contains(mapping) ? validated() : validate(List.of(mapping));
-    ConfigurationException problem = result.omittedMappings().get(mapping);
-    if (problem != null) {
-      throw new ConfigurationException(String.valueOf(problem.getMessage()));
-    }
+    result.omittedMappings().requireNotOmitted(mapping);
     return result.config().getConfigMapping(type);
   }
 
@@ -114,7 +112,7 @@ public final class Configuration {
     DeclaredProperties.mappings().forEach(builder::withMapping);
     additionalMappings.forEach(builder::withMapping);
     knownProperties.get().forEach(builder::withMappingIgnore);
-    Map<ConfigClass, ConfigurationException> omittedMappings = addTo(builder);
+    OmittedMappings omittedMappings = addTo(builder);
     return new Validated(builder.build(), omittedMappings);
   }
 }

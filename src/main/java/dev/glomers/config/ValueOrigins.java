@@ -1,5 +1,7 @@
 package dev.glomers.config;
 
+import dev.glomers.config.source.FileNames;
+import dev.glomers.config.source.Ordinals;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.ConfigValue;
 import io.smallrye.config.SmallRyeConfig;

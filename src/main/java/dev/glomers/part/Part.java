@@ -2,9 +2,9 @@ package dev.glomers.part;
 
 import dev.glomers.config.Configuration;
 import dev.glomers.config.DeclaredProperties;
-import dev.glomers.config.Ordinals;
-import dev.glomers.config.RequiredProperties;
 import dev.glomers.config.ValueOrigins;
+import dev.glomers.config.required.RequiredProperties;
+import dev.glomers.config.source.Ordinals;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.ConfigValidationException;

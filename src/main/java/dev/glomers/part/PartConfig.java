@@ -1,6 +1,6 @@
 package dev.glomers.part;
 
-import dev.glomers.config.NeverDeferred;
+import dev.glomers.config.required.NeverDeferred;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;

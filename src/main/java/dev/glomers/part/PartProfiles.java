@@ -1,7 +1,7 @@
 package dev.glomers.part;
 
-import dev.glomers.config.ConfigFiles;
-import dev.glomers.config.Profiles;
+import dev.glomers.config.source.ConfigFiles;
+import dev.glomers.config.source.Profiles;
 import io.quarkus.runtime.LaunchMode;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -35,7 +35,7 @@ final class PartProfiles {
     }
     return !OF_LAUNCH_MODES.contains(profile)
         && !files.readProfiles(List.of(profile)).isEmpty()
-        && selectChallengeOrWorkload(files.sharedSources());
+        && anySetsChallengeOrWorkload(files.sharedSources());
   }
 
   /** Returns whether a profile's own file or keys make it a part. */
@@ -43,18 +43,18 @@ final class PartProfiles {
     List<ConfigSource> ownFiles = files.readProfiles(List.of(profile));
     if (OF_LAUNCH_MODES.contains(profile)) {
       // Earlier releases allowed a part to have one of these names. Such a part has a test.
-      return set(ownFiles, PartConfig.WORKLOAD);
+      return anySets(ownFiles, PartConfig.WORKLOAD);
     }
-    return selectChallengeOrWorkload(ownFiles)
+    return anySetsChallengeOrWorkload(ownFiles)
         || profiles.hasKey(profile, Solution.CHALLENGE_PROPERTY)
         || profiles.hasKey(profile, PartConfig.WORKLOAD);
   }
 
-  private static boolean selectChallengeOrWorkload(List<ConfigSource> sources) {
-    return set(sources, Solution.CHALLENGE_PROPERTY) || set(sources, PartConfig.WORKLOAD);
+  private static boolean anySetsChallengeOrWorkload(List<ConfigSource> sources) {
+    return anySets(sources, Solution.CHALLENGE_PROPERTY) || anySets(sources, PartConfig.WORKLOAD);
   }
 
-  private static boolean set(List<ConfigSource> sources, String property) {
+  private static boolean anySets(List<ConfigSource> sources, String property) {
     for (ConfigSource source : sources) {
       if (source.getValue(property) != null) {
         return true;

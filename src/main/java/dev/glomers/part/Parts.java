@@ -1,11 +1,11 @@
 package dev.glomers.part;
 
-import dev.glomers.config.ConfigFiles;
-import dev.glomers.config.FileNames;
-import dev.glomers.config.Misspellings;
-import dev.glomers.config.Ordinals;
-import dev.glomers.config.Profiles;
-import dev.glomers.config.RequiredProperties;
+import dev.glomers.config.required.RequiredProperties;
+import dev.glomers.config.source.ConfigFiles;
+import dev.glomers.config.source.FileNames;
+import dev.glomers.config.source.Misspellings;
+import dev.glomers.config.source.Ordinals;
+import dev.glomers.config.source.Profiles;
 import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;

@@ -7,7 +7,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.graalvm.nativeimage.VMRuntime;
 
-/** The global settings that every process needs before any other code runs. */
+/** The global settings of the JVM that every process needs before Quarkus starts. */
 public final class JvmSettings {
   private JvmSettings() {}
 
@@ -25,6 +25,17 @@ public final class JvmSettings {
     Logger.getLogger("").setLevel(Level.INFO);
     if (Installation.isPackaged()) {
       FatalErrors.install();
+    }
+  }
+
+  /**
+   * Points the system property {@code user.dir} at a directory without a {@code .env} file. {@code
+   * ConfigFiles} reads that file, so Quarkus must not read it too. Call this method after the files
+   * have been read: the JDK has then cached the original directory for resolving relative paths.
+   */
+  public static void hideEnvFileFromQuarkus() {
+    if (Installation.isPackaged()) {
+      System.setProperty("user.dir", Installation.find().launchers().toString());
     }
   }
 

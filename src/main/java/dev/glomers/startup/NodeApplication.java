@@ -21,11 +21,13 @@ public class NodeApplication implements QuarkusApplication {
     this.node = node;
   }
 
-  /** Selects the node's configuration and sets up its streams, before Quarkus starts. */
-  public static void prepare(StartOptions options) {
-    // The node's log quotes the messages that it receives, and may go to a terminal.
+  /** Escapes control characters on stderr, where the node's log quotes the received messages. */
+  public static void setUpStderr() {
     System.setErr(new PrintStream(new EscapingStream(System.err), true, UTF_8));
-    ProcessConfig.selectForNode(options);
+  }
+
+  /** Starts to read stdin while Quarkus starts. In dev mode and tests, {@link #run} does that. */
+  public static void startReadingEarly() {
     if (Installation.isPackaged()) {
       StdioNode.startReadingStdin();
     }

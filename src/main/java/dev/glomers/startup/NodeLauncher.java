@@ -1,7 +1,7 @@
 package dev.glomers.startup;
 
 import dev.glomers.config.CommandLineProperties;
-import dev.glomers.config.ConfigFiles;
+import dev.glomers.config.source.ConfigFiles;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;

@@ -1,27 +1,24 @@
 package dev.glomers.startup;
 
-import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.ConfigTemplate;
-import dev.glomers.config.RequiredProperties;
+import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;
-import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.Installation;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives Quarkus the configuration of this process. The main method first selects the sources with
- * one of the static methods. Quarkus then finds this class as a service, and calls {@link
- * #configBuilder}.
+ * Gives Quarkus the configuration of this process. The main method first calls {@link #select}.
+ * Quarkus then finds this class as a service, and calls {@link #configBuilder}. Quarkus creates the
+ * instance itself, so static fields carry the sources to it and the omitted mappings back.
  */
 public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /**
@@ -35,64 +32,34 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   private static final AtomicReference<@Nullable Supplier<List<ConfigSource>>> SELECTED =
       new AtomicReference<>();
 
-  /** Selects the configuration that all parts share. */
-  public static void selectForCommand(StartOptions options) {
-    Parts parts = apply(options);
-    select(() -> parts.sourcesOf(null));
-  }
-
-  /** Selects the configuration of the part that the arguments or else the profile names. */
-  static void selectForNode(StartOptions options) {
-    Parts parts = apply(options);
-    select(() -> parts.sourcesOf(partOfNode(options, parts)));
-  }
-
-  private static Parts apply(StartOptions options) {
-    CommandLineProperties.set(options.properties());
-    Parts.setUserDirectory(options.partsDirectory());
-    Parts parts = Parts.find();
-    parts.files().checkVariables();
-    if (Installation.isPackaged()) {
-      // ConfigFiles reads .env, so Quarkus must not find that file in the directory user.dir.
-      // Relative paths are not affected, because the JDK has already cached the original value.
-      System.setProperty("user.dir", Installation.find().launchers().toString());
-    }
-    return parts;
-  }
+  /** The mappings that {@link #configBuilder} has left out of the configuration. */
+  private static volatile OmittedMappings omittedMappings = OmittedMappings.NONE;
 
   /**
-   * Reads the sources at once if the program is packaged, so that an error comes before any other
-   * work. In dev mode and in tests the active profiles depend on Quarkus's launch mode, which is
-   * known only once Quarkus is starting.
+   * Selects the sources that {@link #configBuilder} will add: those of a node's part, or for a
+   * command those that all parts share.
+   *
+   * @throws IllegalArgumentException if an environment variable is misspelled
    */
-  private static void select(Supplier<List<ConfigSource>> sources) {
+  public static void select(StartOptions options) {
+    Parts parts = Parts.find();
+    parts.files().checkVariables();
+    Supplier<List<ConfigSource>> sources =
+        () -> parts.sourcesOf(options.runsNode() ? options.partOfNode(parts) : null);
     if (Installation.isPackaged()) {
+      // Read the files at once, so that an error comes before any other work.
       List<ConfigSource> alreadyRead = sources.get();
       SELECTED.set(() -> alreadyRead);
     } else {
+      // In dev mode and in tests the active profiles depend on Quarkus's launch mode, which is
+      // known only once Quarkus is starting.
       SELECTED.set(sources);
     }
   }
 
-  /** Returns the part of a node, or null if {@code glomers.challenge} is set without a part. */
-  private static @Nullable String partOfNode(StartOptions options, Parts parts) {
-    String name = options.namedPart();
-    if (name != null) {
-      return parts.resolveName(name).orElseThrow(() -> new UserError(parts.describeUnknown(name)));
-    }
-    Optional<String> requested = parts.requestedByProfile();
-    if (requested.isPresent() || parts.hasChallengeWithoutPart()) {
-      return requested.orElse(null);
-    }
-    List<String> profiles = parts.requestedProfiles();
-    UserError.throwUnless(
-        profiles.isEmpty(),
-        "no command is given, and quarkus.profile=%s names no part; see glomers parts"
-            .formatted(String.join(",", profiles)));
-    throw new UserError(
-        options.otherArguments().isEmpty()
-            ? "no command is given; see glomers --help"
-            : "no part is given; see glomers node --help");
+  /** Returns a failure that names the missing property, if one has caused the given failure. */
+  public static Throwable explain(Throwable failure) {
+    return omittedMappings.explain(failure);
   }
 
   @Override
@@ -103,13 +70,7 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     if (isBuildTime) {
       PartProperties.configurationOf(List.of()).addSourcesTo(builder);
     } else {
-      ConfigTemplate.record(builder);
-      List<ConfigSource> sources = takeSelectedSources();
-      RequiredProperties.deferProblems(PartProperties.configurationOf(sources).addTo(builder));
-      if (setsUnmappedProperty(builder, sources)) {
-        // Only the class index knows the names in @ConfigProperty, and reading it takes time.
-        PartProperties.names().forEach(builder::withMappingIgnore);
-      }
+      addSelectedSources(builder);
     }
     for (String prefix : UNCHECKED_PREFIXES) {
       builder.withMappingIgnore(prefix + "**");
@@ -121,6 +82,16 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   @Override
   public int priority() {
     return Integer.MAX_VALUE;
+  }
+
+  private static void addSelectedSources(SmallRyeConfigBuilder builder) {
+    ConfigTemplate.record(builder);
+    List<ConfigSource> sources = takeSelectedSources();
+    omittedMappings = PartProperties.configurationOf(sources).addTo(builder);
+    if (setsUnmappedProperty(builder, sources)) {
+      // Only the class index knows the names in @ConfigProperty, and reading it takes time.
+      PartProperties.names().forEach(builder::withMappingIgnore);
+    }
   }
 
   private static List<ConfigSource> takeSelectedSources() {

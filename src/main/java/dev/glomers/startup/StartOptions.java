@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +86,34 @@ public record StartOptions(
         || namedPart() != null;
   }
 
+  /**
+   * Returns the part of a node: the part that the arguments name, or else the part that the profile
+   * names. Returns null if {@code glomers.challenge} is set without a part.
+   *
+   * @throws UserError if the part is unknown, or if nothing selects a part or a challenge
+   */
+  @Nullable String partOfNode(Parts parts) {
+    String name = namedPart();
+    if (name != null) {
+      return parts.resolveName(name).orElseThrow(() -> new UserError(parts.describeUnknown(name)));
+    }
+    Optional<String> requested = parts.requestedByProfile();
+    if (requested.isPresent() || parts.hasChallengeWithoutPart()) {
+      return requested.orElse(null);
+    }
+    List<String> profiles = parts.requestedProfiles();
+    UserError.throwUnless(
+        profiles.isEmpty(),
+        "no command is given, and quarkus.profile=%s names no part; see glomers parts"
+            .formatted(String.join(",", profiles)));
+    throw new UserError(
+        otherArguments.isEmpty()
+            ? "no command is given; see glomers --help"
+            : "no part is given; see glomers node --help");
+  }
+
   /** Returns the part in the arguments {@code node <part>}, or null for any other arguments. */
-  @Nullable String namedPart() {
+  private @Nullable String namedPart() {
     boolean namesPart =
         otherArguments.size() == 2
             && otherArguments.get(0).equals("node")

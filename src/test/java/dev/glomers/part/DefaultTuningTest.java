@@ -2,9 +2,9 @@ package dev.glomers.part;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.config.ConfigFile;
 import dev.glomers.config.DeclaredProperties;
-import dev.glomers.config.Ordinals;
+import dev.glomers.config.source.ConfigFile;
+import dev.glomers.config.source.Ordinals;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;

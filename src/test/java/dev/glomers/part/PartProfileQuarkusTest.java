@@ -3,7 +3,7 @@ package dev.glomers.part;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.RequiredProperties;
+import dev.glomers.startup.ProcessConfig;
 import io.quarkus.arc.Unremovable;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.QuarkusTestProfile;
@@ -116,7 +116,7 @@ class PartProfileQuarkusTest {
   @Test
   void incompleteMappingFailsOnlyTheBeanThatInjectsIt() {
     assertThatThrownBy(() -> beans.select(NeedsAbsentMapping.class).get())
-        .extracting(RequiredProperties::explain)
+        .extracting(ProcessConfig::explain)
         .asString()
         .contains("absent.mapping.name", PART_FILE);
   }

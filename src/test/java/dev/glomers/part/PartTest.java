@@ -3,7 +3,7 @@ package dev.glomers.part;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.glomers.config.ConfigFile;
+import dev.glomers.config.source.ConfigFile;
 import dev.glomers.part.Figures.Figure;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;

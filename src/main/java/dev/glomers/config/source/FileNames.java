@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.source;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Translates between profiles and the names of their files. */
 public final class FileNames {
   /** The name of the properties file whose settings apply to all profiles. */
-  static final String SHARED = "application.properties";
+  public static final String SHARED = "application.properties";
 
   /** The name of a file whose keys are the names of environment variables. */
   static final String ENV = ".env";

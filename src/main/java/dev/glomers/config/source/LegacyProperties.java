@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.source;
 
 import dev.glomers.support.error.InvalidSettingException;
 import io.smallrye.config.ConfigSourceContext;
@@ -23,7 +23,7 @@ import org.eclipse.microprofile.config.spi.ConfigSource;
  * <p>SmallRye Config's relocation of properties is not enough here: it maps one name to one other
  * name, whereas a translation depends on the value and on the challenge.
  */
-final class LegacyProperties implements ConfigSourceFactory {
+public final class LegacyProperties implements ConfigSourceFactory {
   private static final String PREFIX = "glomers.";
 
   private static final String ANY_VALUE = ".+";
@@ -112,7 +112,7 @@ final class LegacyProperties implements ConfigSourceFactory {
           new Rule("txn.retry-interval", ANY_VALUE, "gossip.retry-interval=$0"));
 
   /** Makes a configuration translate the deprecated properties instead of rejecting them. */
-  static SmallRyeConfigBuilder addTo(SmallRyeConfigBuilder builder) {
+  public static SmallRyeConfigBuilder addTo(SmallRyeConfigBuilder builder) {
     for (String name : names()) {
       builder.withMappingIgnore(name);
     }

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.source;
 
 import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.text.Spelling;

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.source;
 
 /**
  * The priorities of the configuration sources, in ascending order. The source with the highest
@@ -22,7 +22,7 @@ public final class Ordinals {
   static final int USER_DIRECTORY = 262;
 
   /** {@code config/application.properties} in the working directory. */
-  static final int WORKING_DIRECTORY = 280;
+  public static final int WORKING_DIRECTORY = 280;
 
   /** {@code .env} in the project. */
   static final int PROJECT_ENV_FILE = 293;
@@ -52,7 +52,7 @@ public final class Ordinals {
    * Returns the ordinal for the translations of a source's deprecated properties. If one source has
    * both a deprecated and the current name, the current name wins.
    */
-  static int ofTranslation(int source) {
+  public static int ofTranslation(int source) {
     return source - 1;
   }
 }

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.source;
 
 import dev.glomers.support.text.TextFiles;
 import io.quarkus.runtime.configuration.ConfigurationException;

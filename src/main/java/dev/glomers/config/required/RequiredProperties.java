@@ -1,5 +1,6 @@
-package dev.glomers.config;
+package dev.glomers.config.required;
 
+import dev.glomers.config.source.FileNames;
 import dev.glomers.support.error.ErrorReport;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigMappings;
@@ -22,31 +23,22 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Makes a property that has no default value required only in the parts that use it.
- *
- * <p>Quarkus checks the required properties of all beans when it starts. One application contains
- * many challenges, so a property that only one part sets would stop every other part. This class
- * postpones the check of a {@code @ConfigMapping} until a bean injects the mapping, and {@link
- * RequiredPropertyExtension} does the same for a {@code @ConfigProperty}.
+ * Checks the properties that have no default value, and says in which file to set a missing one.
  */
 public final class RequiredProperties {
   /** The property that names the file to which the user should add a missing property. */
   public static final String FILE_TO_EDIT = "dev.glomers.part-file";
 
-  /** The problem of each mapping that was left out of the configuration of this process. */
-  private static volatile Map<ConfigClass, ConfigurationException> deferred = Map.of();
-
   private RequiredProperties() {}
 
   /**
-   * Removes each mapping that a builder could not build, and returns the problems of these
-   * mappings.
+   * Removes each mapping that a builder could not build, and returns the removed mappings.
    *
    * @param withoutMappings builds a configuration with the builder's values, to try a mapping on
    */
-  static Map<ConfigClass, ConfigurationException> omitIncompleteMappings(
+  public static OmittedMappings omitIncompleteMappings(
       SmallRyeConfigBuilder builder, Supplier<SmallRyeConfig> withoutMappings) {
-    Map<ConfigClass, ConfigurationException> problems = new HashMap<>();
+    Map<ConfigClass, String> problems = new HashMap<>();
     Set<ConfigClass> mappings = builder.getMappingsBuilder().getMappings();
     // A node that has only the built-in mappings never pays for this second configuration.
     SmallRyeConfig trial = null;
@@ -63,34 +55,13 @@ public final class RequiredProperties {
         }
       }
     }
-    return problems;
+    return new OmittedMappings(problems);
   }
 
   private static boolean mayRequireProperty(ConfigClass mapping) {
     return !mapping.getPrefix().startsWith("quarkus")
         && !NeverDeferred.class.isAssignableFrom(mapping.getType())
         && mapping.getProperties().containsValue(null);
-  }
-
-  /** Remembers the problems of the mappings that this process lacks, for {@link #explain}. */
-  public static void deferProblems(Map<ConfigClass, ConfigurationException> omittedMappings) {
-    deferred = omittedMappings;
-  }
-
-  /**
-   * Returns the problem of the omitted mapping whose injection caused a failure, or the failure
-   * itself if it has another cause. SmallRye Config itself says only that it knows no such mapping.
-   */
-  public static Throwable explain(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      for (Map.Entry<ConfigClass, ConfigurationException> entry : deferred.entrySet()) {
-        if (cause instanceof NoSuchElementException
-            && String.valueOf(cause.getMessage()).endsWith(entry.getKey().getType().getName())) {
-          return entry.getValue();
-        }
-      }
-    }
-    return failure;
   }
 
   /**
@@ -107,12 +78,12 @@ public final class RequiredProperties {
     }
   }
 
-  private static ConfigurationException describe(ConfigValidationException invalid, Config config) {
+  private static String describe(ConfigValidationException invalid, Config config) {
     List<String> problems = new ArrayList<>();
     for (int i = 0; i < invalid.getProblemCount(); i++) {
       problems.add(reword(invalid.getProblem(i).getMessage(), config));
     }
-    return new ConfigurationException(String.join("; ", problems));
+    return String.join("; ", problems);
   }
 
   /** Rewords SmallRye Config's message about a missing property, to say where to set it. */

@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.required;
 
 import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Instance;
@@ -29,9 +29,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
  * A CDI build extension that postpones the check of a required {@code @ConfigProperty} until its
- * bean is created, for the reason that {@link RequiredProperties} gives. The extension replaces the
- * qualifier by {@link Deferred}, which Quarkus does not check at startup, and adds the beans that
- * supply the values. Quarkus finds this class as a service, and runs it during the build.
+ * bean is created. The extension replaces the qualifier by {@link Deferred}, which Quarkus does not
+ * check at startup, and adds the beans that supply the values. Quarkus finds this class as a
+ * service, and runs it during the build.
  */
 public final class RequiredPropertyExtension implements BuildCompatibleExtension {
   /** Matches the types that can represent a missing value, which Quarkus never checks. */

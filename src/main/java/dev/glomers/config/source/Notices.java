@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.source;
 
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

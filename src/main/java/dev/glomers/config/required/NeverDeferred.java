@@ -1,4 +1,4 @@
-package dev.glomers.config;
+package dev.glomers.config.required;
 
 /**
  * Marks a {@code @ConfigMapping} that every part needs, so that {@link RequiredProperties} does not
