@@ -89,7 +89,8 @@ public final class NativeFeature implements Feature {
     }
     for (String name : ClassIndex.classNames()) {
       Class<?> type = access.findClassByName(name);
-      if (type != null && type != NativeFeature.class) {
+      // This class, with the nested classes that javac generates, exists only during the build.
+      if (type != null && type.getNestHost() != NativeFeature.class) {
         registerForReflection(type);
         // Jackson creates arrays by reflection.
         RuntimeReflection.register(type.arrayType());
