@@ -5,9 +5,6 @@ import dev.glomers.simulation.injection.discovery.BeanCatalog;
 import dev.glomers.simulation.injection.discovery.ClassBean;
 import io.quarkus.runtime.ImageMode;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -60,13 +57,6 @@ public final class ClientProxies {
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
-  }
-
-  /** Returns a method of a bean. Generated proxies call this for the methods they cannot access. */
-  public static MethodHandle findMethod(Class<?> beanClass, String name, MethodType type)
-      throws ReflectiveOperationException {
-    return MethodHandles.privateLookupIn(beanClass, MethodHandles.lookup())
-        .findVirtual(beanClass, name, type);
   }
 
   /** Defines the proxy classes of all beans of the application, for the native executable. */

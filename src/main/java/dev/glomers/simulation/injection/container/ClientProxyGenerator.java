@@ -183,8 +183,8 @@ final class ClientProxyGenerator {
     code.visitLdcInsn(Type.getType(beanClass));
     code.visitLdcInsn(method.getName());
     code.visitLdcInsn(Type.getMethodType(descriptor));
-    String clientProxies = Type.getInternalName(ClientProxies.class);
-    code.visitMethodInsn(INVOKESTATIC, clientProxies, "findMethod", FIND_METHOD_DESCRIPTOR, false);
+    String owner = Type.getInternalName(ProtectedMethods.class);
+    code.visitMethodInsn(INVOKESTATIC, owner, "find", FIND_METHOD_DESCRIPTOR, false);
     loadBean(code);
     loadArguments(code, method);
     String withReceiver = "(" + Type.getDescriptor(beanClass) + descriptor.substring(1);
