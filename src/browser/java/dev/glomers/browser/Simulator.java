@@ -1,9 +1,12 @@
 package dev.glomers.browser;
 
+import dev.glomers.browser.config.PartTable;
 import dev.glomers.browser.patch.MapperPatches;
+import dev.glomers.browser.patch.PartPatches;
 import dev.glomers.output.page.EventSink;
 import dev.glomers.output.page.RunAddress;
 import dev.glomers.output.page.SimulatedRun;
+import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.JsonLinesTrace;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSFunctor;
@@ -61,6 +64,8 @@ public final class Simulator {
 
   private static SimulatedRun runAt(String address, String partTableJson) {
     MapperPatches.startRun();
-    return SimulatedRun.of(RunAddress.parse(address), PartTable.install(partTableJson)::findPart);
+    PartTable table = Json.ofTrustedText(partTableJson).as(PartTable.class);
+    PartPatches.install(table);
+    return SimulatedRun.of(RunAddress.parse(address), table::findPart);
   }
 }

@@ -6,8 +6,8 @@
  *
  * <ul>
  *   <li>This package. Start with {@link dev.glomers.browser.Simulator}, which the visualizer's
- *       JavaScript calls. {@link dev.glomers.browser.PartTable} stands in for the configuration
- *       files, and {@link dev.glomers.browser.BrowserWiring} for the injector.
+ *       JavaScript calls. {@link dev.glomers.browser.BrowserWiring} stands in for the injector.
+ *   <li>{@code config} stands in for the configuration files.
  *   <li>{@code patch} adds or replaces single methods of the JDK, of libraries and of the
  *       simulator.
  *   <li>{@code org.teavm.classlib} has the classes of the JDK that TeaVM lacks altogether. TeaVM

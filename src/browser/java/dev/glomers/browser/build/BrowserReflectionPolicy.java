@@ -1,7 +1,7 @@
 package dev.glomers.browser.build;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import dev.glomers.browser.PartTable;
+import dev.glomers.browser.config.PartProperties;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
@@ -13,7 +13,7 @@ import org.teavm.extension.spi.reflection.SimpleReflectionPolicy;
 
 /**
  * Selects the classes that support reflection in the browser build; TeaVM removes the metadata of
- * all others. The JSON mapping needs records, and {@link PartTable} needs the configuration
+ * all others. The JSON mapping needs records, and {@link PartProperties} needs the configuration
  * interfaces.
  */
 public final class BrowserReflectionPolicy extends SimpleReflectionPolicy {

@@ -3,8 +3,8 @@ package dev.glomers.browser.build;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.glomers.browser.PartTable;
 import dev.glomers.browser.Simulator;
+import dev.glomers.browser.config.PartTable;
 import dev.glomers.output.page.VisualizerHtml;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;

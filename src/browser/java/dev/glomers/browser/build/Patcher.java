@@ -1,10 +1,10 @@
 package dev.glomers.browser.build;
 
 import dev.glomers.browser.BrowserWiring;
-import dev.glomers.browser.PartTable;
 import dev.glomers.browser.patch.JdkPatches;
 import dev.glomers.browser.patch.MapperPatches;
 import dev.glomers.browser.patch.MonitoringPatches;
+import dev.glomers.browser.patch.PartPatches;
 import dev.glomers.browser.patch.Patch;
 import dev.glomers.browser.patch.RandomPatches;
 import dev.glomers.browser.patch.SizePatches;
@@ -31,10 +31,10 @@ public final class Patcher implements ClassHolderTransformer {
   private static final List<Method> PATCHES =
       Stream.of(
               BrowserWiring.class,
-              PartTable.class,
               JdkPatches.class,
               MapperPatches.class,
               MonitoringPatches.class,
+              PartPatches.class,
               RandomPatches.class,
               SizePatches.class,
               TRecordComponent.class)

@@ -12,6 +12,7 @@
  *   <li>{@link dev.glomers.browser.patch.MapperPatches}: TeaVM cannot compile Jackson's mapper.
  *   <li>{@link dev.glomers.browser.patch.MonitoringPatches}: the browser has neither a log manager
  *       nor a second thread.
+ *   <li>{@link dev.glomers.browser.patch.PartPatches}: the browser has no configuration files.
  * </ul>
  */
 package dev.glomers.browser.patch;

@@ -1,5 +1,6 @@
 package dev.glomers.browser.wiring;
 
+import dev.glomers.browser.patch.PartPatches;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.MessageBus;
@@ -33,8 +34,6 @@ import org.teavm.model.emit.ValueEmitter;
  * Each method here appends instructions, and returns the variable that holds their result.
  */
 final class GraphCompiler {
-  private static final String PART_TABLE = "dev.glomers.browser.PartTable";
-
   private final BeanGraph graph;
   private final ProgramEmitter code;
 
@@ -135,7 +134,7 @@ final class GraphCompiler {
     String defaultValue = InjectedConfig.defaultValue(point);
     boolean isOptional = point.rawType() == Optional.class;
     return code.invoke(
-        PART_TABLE,
+        PartPatches.class.getName(),
         isOptional ? "optionalProperty" : "requiredProperty",
         ValueType.parse(isOptional ? Optional.class : Object.class),
         part,
