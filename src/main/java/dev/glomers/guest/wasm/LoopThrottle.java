@@ -1,11 +1,9 @@
 package dev.glomers.guest.wasm;
 
 import dev.glomers.guest.StdoutLine;
-import dev.glomers.protocol.Json;
 import dev.glomers.simulation.network.Packet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -16,22 +14,46 @@ import org.jspecify.annotations.Nullable;
  * such a loop sends so many messages that the simulation would take minutes to reach the client's
  * timeout. A real network would slow the loop down too.
  *
- * <p>The throttle engages only if a message is repeated faster than any timer could send it, and
- * the repetitions have brought the waiting clients hardly any reply. It delays only such messages,
- * and disengages as soon as one of the clients that were waiting gets its reply.
+ * <p>A {@link RepetitionCounter} decides which messages are repetitions. The throttle delays only
+ * those, and only while it is engaged:
+ *
+ * <pre>{@code
+ *                more than 200 repetitions in a
+ *                second for each waiting client                   after 10 s
+ * +------------+ -------------------------------> +---------+ ----------------> +-------------+
+ * | disengaged |                                  | engaged |                   | engaged and |
+ * +------------+ <------------------------------- +---------+                   |   endless   |
+ *       ^         a stuck request gets its reply                                +-------------+
+ *       |                                                                              |
+ *       +------------------------ a stuck request gets its reply ----------------------+
+ * }</pre>
+ *
+ * <p>A <i>stuck</i> request is a client's request that was unanswered when the throttle engaged. A
+ * reply to any client also discounts some repetitions, so contention between clients that are being
+ * served does not engage the throttle.
+ *
+ * <p>For example, one client waits while its node retries a cas every 0.1 ms:
+ *
+ * <pre>
+ * time     attempts       effect
+ * 0 s         1 to  500   none: the counter does not parse these messages
+ * 0.05 s    501 to 1500   none: a timer could send 1000 copies in a second
+ * 0.15 s   1501 to 1700   counted as 200 repetitions
+ * 0.17 s   1701           the throttle engages: this attempt and each later one waits 5 ms
+ * 10.17 s                 the loop is endless, and the node reports that to the simulation
+ * </pre>
+ *
+ * <p>If the cas instead succeeds at 6 s, the reply disengages the throttle. The client has timed
+ * out by then, perhaps only because of the delays, so {@link WasmLimits#checkThrottledLoop} gives
+ * no verdict on a run whose only anomalies are failed operations.
  */
 final class LoopThrottle {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  /** Most requests never see this many messages in a second, so their messages are not parsed. */
-  private static final int UNEXAMINED_MESSAGES = 500;
-
-  /** The most copies of a message that a timer sends in a second, because a sleep lasts 1 ms. */
-  private static final int MAX_COPIES_OF_TIMER = 1000;
-
   /** The repetitions within a second, for each waiting client, at which the throttle engages. */
   private static final int REPETITIONS_PER_CLIENT = 200;
 
+  /** Further waiting clients do not raise the threshold. */
   private static final int MAX_COUNTED_CLIENTS = 10;
 
   /**
@@ -51,23 +73,17 @@ final class LoopThrottle {
 
   private final Map<String, Long> latestRequestByClient = new HashMap<>();
 
-  /** The counts since {@link #countingSinceNanos}. */
-  private final Map<String, Integer> copiesByContent = new HashMap<>();
+  private final RepetitionCounter counter = new RepetitionCounter();
 
   /**
-   * The contents that have had more copies than a timer sends. Each further copy is a repetition.
+   * The engaged state.
+   *
+   * @param stuckRequests the IDs of the requests that were unanswered when the throttle engaged
    */
-  private final Set<String> loopContents = new HashSet<>();
+  private record Engagement(long sinceNanos, Set<Long> stuckRequests) {}
 
-  private long countingSinceNanos;
-  private int messageCount;
-  private int repetitionCount;
-
-  private boolean isEngaged;
-  private long engagedAtNanos;
-
-  /** The IDs of the requests that were unanswered when the throttle engaged. */
-  private Set<Long> stuckRequests = Set.of();
+  /** Null while the throttle is disengaged. */
+  private @Nullable Engagement engagement;
 
   private @Nullable StdoutLine latestDelayed;
 
@@ -91,21 +107,15 @@ final class LoopThrottle {
       onReply(message.dest());
       return 0;
     }
-    if (nowNanos - countingSinceNanos >= NANOS_PER_SECOND) {
-      restartCounting(nowNanos);
-    }
-    boolean isExamined = ++messageCount > UNEXAMINED_MESSAGES || isEngaged;
-    if (!isExamined || !countAsRepetition(message)) {
+    if (!counter.count(message, nowNanos, /* isThrottled= */ engagement != null)) {
       return 0;
     }
-    int clientCount = Math.min(MAX_COUNTED_CLIENTS, unansweredRequests.size());
-    if (!isEngaged && repetitionCount > REPETITIONS_PER_CLIENT * clientCount) {
-      isEngaged = true;
-      engagedAtNanos = nowNanos;
-      stuckRequests = new HashSet<>(unansweredRequests);
-    }
-    if (!isEngaged) {
-      return 0;
+    if (engagement == null) {
+      int clientCount = Math.min(MAX_COUNTED_CLIENTS, unansweredRequests.size());
+      if (counter.repetitionCount() <= REPETITIONS_PER_CLIENT * clientCount) {
+        return 0;
+      }
+      engagement = new Engagement(nowNanos, Set.copyOf(unansweredRequests));
     }
     latestDelayed = message;
     latestSendNanos = Math.max(latestSendNanos, nowNanos) + SPACING_NANOS;
@@ -117,55 +127,23 @@ final class LoopThrottle {
     if (request == null) {
       return;
     }
-    int justified = REPETITIONS_PER_REPLY * unansweredRequests.size();
-    messageCount = Math.max(0, messageCount - justified);
-    repetitionCount = Math.max(0, repetitionCount - justified);
+    counter.discount(REPETITIONS_PER_REPLY * unansweredRequests.size());
     unansweredRequests.remove(request);
-    if (stuckRequests.contains(request)) {
-      isEngaged = false;
+    if (engagement != null && engagement.stuckRequests().contains(request)) {
+      engagement = null;
     }
-  }
-
-  private void restartCounting(long nowNanos) {
-    countingSinceNanos = nowNanos;
-    messageCount = 0;
-    repetitionCount = 0;
-    copiesByContent.clear();
-    if (!isEngaged) {
-      loopContents.clear();
-    }
-  }
-
-  /** Counts a message, and returns whether it is a repetition. A reply never is one. */
-  private boolean countAsRepetition(StdoutLine message) {
-    Map<String, Json> fields = new LinkedHashMap<>(Json.fieldsOf(message.body()).orElse(Map.of()));
-    if (fields.containsKey("in_reply_to")) {
-      return false;
-    }
-    // Each retry has a new ID, and the retry of a cas usually has new values.
-    fields.remove("msg_id");
-    if (!Packet.isNode(message.dest())) {
-      fields.keySet().retainAll(Set.of("type", "key"));
-    }
-    String content = message.src() + " " + message.dest() + " " + fields;
-    if (copiesByContent.merge(content, 1, Integer::sum) > MAX_COPIES_OF_TIMER) {
-      loopContents.add(content);
-    }
-    boolean isRepetition = loopContents.contains(content);
-    repetitionCount += isRepetition ? 1 : 0;
-    return isRepetition;
   }
 
   /** Returns whether a loop has run for so long that it will never answer its client. */
   boolean hasEndlessLoop(long nowNanos) {
-    return isEngaged && nowNanos - engagedAtNanos >= ENDLESS_NANOS;
+    return engagement != null && nowNanos - engagement.sinceNanos() >= ENDLESS_NANOS;
   }
 
   /**
    * Returns a message of a loop that was delayed and has then ended by itself, if there was one.
    */
   Optional<StdoutLine> messageOfFinishedLoop(long nowNanos) {
-    boolean isRunning = isEngaged && nowNanos - latestSendNanos < NANOS_PER_SECOND;
+    boolean isRunning = engagement != null && nowNanos - latestSendNanos < NANOS_PER_SECOND;
     return isRunning ? Optional.empty() : Optional.ofNullable(latestDelayed);
   }
 }

@@ -10,7 +10,7 @@
  *   <li>{@code WasmNode} turns the steps of one instance into a node of the simulation. Its {@code
  *       StepScheduler} decides when each step happens, with times from {@code WasmTiming} and
  *       {@code Stalls}. The nodes of a run share a {@code WasmCluster}, whose {@code LoopThrottle}
- *       slows down endless retries.
+ *       slows down the endless retries that its {@code RepetitionCounter} finds.
  *   <li>{@code WasmLimits} ends a run without a verdict if a node may have failed only because it
  *       is simulated.
  * </ol>

@@ -51,6 +51,19 @@ class LoopThrottleTest {
   }
 
   @Test
+  void throttleEngagesAsInTheExampleOfItsDocumentation() {
+    receiveRequest(1, "c1");
+    for (int attempt = 1; attempt <= 1700; attempt++) {
+      assertThat(send("lin-kv", retry(attempt))).isZero();
+    }
+    long engagedAtNanos = nowNanos;
+
+    assertThat(send("lin-kv", retry(1701))).isEqualTo(5_000_000);
+    assertThat(throttle.hasEndlessLoop(engagedAtNanos + 10 * SECOND - 1)).isFalse();
+    assertThat(throttle.hasEndlessLoop(engagedAtNanos + 10 * SECOND)).isTrue();
+  }
+
+  @Test
   void manyDifferentRequestsAreNoLoop() {
     receiveRequest(1, "c1");
 
