@@ -38,6 +38,7 @@ public final class Engine implements AutoCloseable {
           "stack-trace.mjs",
           "suspension.mjs",
           "wasi.mjs",
+          "wasi-calls.mjs",
           "wasi-files.mjs",
           "wasi-paths.mjs",
           "wasi-process.mjs",

@@ -4,11 +4,10 @@ import { posix } from "node:path";
 import { ROOT_FD } from "./descriptors.mjs";
 import { Errno, failUnless } from "./errno.mjs";
 import { ownFunctionIn } from "./stack-trace.mjs";
+import { WasiCalls } from "./wasi-calls.mjs";
 import { NO_TIMEOUT, Outcome } from "./wire.mjs";
 
-/** @import { Descriptors } from "./descriptors.mjs" */
 /** @import { Inode } from "./files.mjs" */
-/** @import { Guest } from "./guest.mjs" */
 /** @import { GuestMemory } from "./memory.mjs" */
 
 const MAX_TOTAL_FILE_BYTES = 256 << 20;
@@ -19,49 +18,32 @@ const ALL_RIGHTS = (1 << 30) - 1;
 const FILESTAT_BYTES = 64;
 const DIRENT_BYTES = 24;
 
-/** Each public method is the WASI call of the same name. Results go to "Out" addresses. */
-export class FileCalls {
-  #guest;
-  #memory;
-  #files;
-  #descriptors;
-
-  /**
-   * @param {Guest} guest
-   * @param {Descriptors} descriptors
-   */
-  constructor(guest, descriptors) {
-    this.#guest = guest;
-    this.#memory = guest.memory;
-    this.#files = guest.files;
-    this.#descriptors = descriptors;
-  }
-
+export class FileCalls extends WasiCalls {
   /**
    * @type {(fd: number, iovecs: number, count: number, sizeOut: number) =>
    *     number | Promise<number>}
    */
   fd_read(fd, iovecs, count, sizeOut) {
-    const open = this.#descriptors.get(fd);
+    const open = this.descriptors.get(fd);
     if ("inode" in open) {
       open.position += this.#readFile(open.inode, open.position, iovecs, count, sizeOut);
       return Errno.SUCCESS;
     }
-    failUnless(open.stream === this.#guest.stdin, Errno.BADF);
-    this.#guest.hooks.onReadOfStdin?.();
+    failUnless(open.stream === this.guest.stdin, Errno.BADF);
+    this.guest.hooks.onReadOfStdin?.();
     if (open.stream.length === 0) {
       const reason = { outcome: Outcome.BLOCKS_ON_STDIN, value: NO_TIMEOUT };
       return open.flags & DescriptorFlag.NON_BLOCKING
         ? Errno.AGAIN
-        : this.#guest.wait(reason, () => this.fd_read(fd, iovecs, count, sizeOut));
+        : this.guest.wait(reason, () => this.fd_read(fd, iovecs, count, sizeOut));
     }
     let size = 0;
-    for (const buffer of this.#memory.buffers(iovecs, count)) {
+    for (const buffer of this.memory.buffers(iovecs, count)) {
       const input = open.stream.take(buffer.length);
       buffer.set(input);
       size += input.length;
     }
-    this.#memory.setU32(sizeOut, size);
+    this.memory.setU32(sizeOut, size);
     return Errno.SUCCESS;
   }
 
@@ -69,54 +51,54 @@ export class FileCalls {
   fd_write(fd, iovecs, count, sizeOut) {
     if (fd < 0 && count === 0) {
       // This is no write, but a report from code that an edit has added to the module.
-      this.#guest.hooks.onReport?.(fd, iovecs);
+      this.guest.hooks.onReport?.(fd, iovecs);
       return;
     }
-    const open = this.#descriptors.get(fd);
+    const open = this.descriptors.get(fd);
     if ("inode" in open) {
       const start = open.flags & DescriptorFlag.APPEND ? open.inode.size : open.position;
       open.position = start + this.#writeFile(open.inode, start, iovecs, count, sizeOut);
       return;
     }
-    failUnless(open.stream !== this.#guest.stdin, Errno.BADF);
+    failUnless(open.stream !== this.guest.stdin, Errno.BADF);
     let size = 0;
-    for (const buffer of this.#memory.buffers(iovecs, count)) {
-      this.#guest.append(open.stream, buffer);
-      if (open.stream === this.#guest.stdout) {
-        this.#guest.hooks.onWriteToStdout?.(buffer);
+    for (const buffer of this.memory.buffers(iovecs, count)) {
+      this.guest.append(open.stream, buffer);
+      if (open.stream === this.guest.stdout) {
+        this.guest.hooks.onWriteToStdout?.(buffer);
       }
       size += buffer.length;
     }
-    this.#memory.setU32(sizeOut, size);
+    this.memory.setU32(sizeOut, size);
   }
 
   /** @type {(fd: number, iovecs: number, count: number, offset: bigint, out: number) => void} */
   fd_pread(fd, iovecs, count, offset, out) {
-    this.#readFile(this.#descriptors.getFile(fd).inode, Number(offset), iovecs, count, out);
+    this.#readFile(this.descriptors.getFile(fd).inode, Number(offset), iovecs, count, out);
   }
 
   /** @type {(fd: number, iovecs: number, count: number, offset: bigint, out: number) => void} */
   fd_pwrite(fd, iovecs, count, offset, out) {
-    this.#writeFile(this.#descriptors.getFile(fd).inode, Number(offset), iovecs, count, out);
+    this.#writeFile(this.descriptors.getFile(fd).inode, Number(offset), iovecs, count, out);
   }
 
   /** @type {(fd: number, offset: bigint, whence: number, positionOut: number) => void} */
   fd_seek(fd, offset, whence, positionOut) {
-    const file = this.#descriptors.getFile(fd);
+    const file = this.descriptors.getFile(fd);
     const position = [0, file.position, file.inode.size][whence] + Number(offset);
     failUnless(position >= 0, Errno.INVAL);
     file.position = position;
-    this.#memory.setU64(positionOut, position);
+    this.memory.setU64(positionOut, position);
   }
 
   /** @type {(fd: number, positionOut: number) => void} */
   fd_tell(fd, positionOut) {
-    this.#memory.setU64(positionOut, this.#descriptors.getFile(fd).position);
+    this.memory.setU64(positionOut, this.descriptors.getFile(fd).position);
   }
 
   /** @type {(fd: number) => void} */
   fd_close(fd) {
-    this.#descriptors.close(fd);
+    this.descriptors.close(fd);
   }
 
   /** A write survives a kill even without a sync, as it does when a real process is killed. */
@@ -126,50 +108,50 @@ export class FileCalls {
 
   /** @type {(fd: number, statOut: number) => void} */
   fd_fdstat_get(fd, statOut) {
-    const open = this.#descriptors.get(fd);
-    this.#memory.view.setUint8(statOut, fileTypeOf("inode" in open ? open.inode : undefined));
-    this.#memory.view.setUint16(statOut + 2, open.flags, true);
-    this.#memory.setU64(statOut + 8, ALL_RIGHTS);
-    this.#memory.setU64(statOut + 16, ALL_RIGHTS);
+    const open = this.descriptors.get(fd);
+    this.memory.view.setUint8(statOut, fileTypeOf("inode" in open ? open.inode : undefined));
+    this.memory.view.setUint16(statOut + 2, open.flags, true);
+    this.memory.setU64(statOut + 8, ALL_RIGHTS);
+    this.memory.setU64(statOut + 16, ALL_RIGHTS);
   }
 
   /** @type {(fd: number, flags: number) => void} */
   fd_fdstat_set_flags(fd, flags) {
-    this.#descriptors.get(fd).flags = flags;
+    this.descriptors.get(fd).flags = flags;
   }
 
   /** @type {(fd: number, statOut: number) => void} */
   fd_filestat_get(fd, statOut) {
-    const open = this.#descriptors.get(fd);
-    writeFilestat(this.#memory, "inode" in open ? open.inode : undefined, statOut);
+    const open = this.descriptors.get(fd);
+    writeFilestat(this.memory, "inode" in open ? open.inode : undefined, statOut);
   }
 
   /** @type {(fd: number, size: bigint) => void} */
   fd_filestat_set_size(fd, size) {
-    const { inode } = this.#descriptors.getFile(fd);
+    const { inode } = this.descriptors.getFile(fd);
     failUnless(size >= 0n, Errno.INVAL);
     this.#requireSpace(inode, Number(size));
     inode.resize(Number(size));
-    inode.modifiedNanos = this.#guest.wallClockNanos;
+    inode.modifiedNanos = this.guest.wallClockNanos;
   }
 
   /** @type {(fd: number, statOut: number) => number} */
   fd_prestat_get(fd, statOut) {
-    this.#memory.setU32(statOut, 0);
-    this.#memory.setU32(statOut + 4, "/".length);
+    this.memory.setU32(statOut, 0);
+    this.memory.setU32(statOut + 4, "/".length);
     return fd === ROOT_FD ? Errno.SUCCESS : Errno.BADF;
   }
 
   /** @type {(fd: number, nameOut: number) => void} */
   fd_prestat_dir_name(_fd, nameOut) {
-    this.#memory.view.setUint8(nameOut, "/".charCodeAt(0));
+    this.memory.view.setUint8(nameOut, "/".charCodeAt(0));
   }
 
   /** @type {(fd: number, out: number, length: number, cookie: bigint, sizeOut: number) => void} */
   fd_readdir(fd, out, length, cookie, sizeOut) {
-    const { path } = this.#descriptors.getFile(fd);
-    const entries = this.#files.list(path).map((name, index) => {
-      const inode = this.#files.get(posix.join(path, name));
+    const { path } = this.descriptors.getFile(fd);
+    const entries = this.files.list(path).map((name, index) => {
+      const inode = this.files.get(posix.join(path, name));
       const entry = Buffer.concat([Buffer.alloc(DIRENT_BYTES), Buffer.from(name)]);
       entry.writeBigUInt64LE(BigInt(index + 1), 0);
       entry.writeBigUInt64LE(BigInt(inode.number), 8);
@@ -178,29 +160,29 @@ export class FileCalls {
       return entry;
     });
     const page = Buffer.concat(entries.slice(Number(cookie))).subarray(0, length);
-    this.#memory.bytes(out, length).set(page);
-    this.#memory.setU32(sizeOut, page.length);
+    this.memory.bytes(out, length).set(page);
+    this.memory.setU32(sizeOut, page.length);
   }
 
   /** @type {(inode: Inode, start: number, iovecs: number, count: number, out: number) => number} */
   #readFile(inode, start, iovecs, count, sizeOut) {
     failUnless(!inode.isDirectory, Errno.ISDIR);
     let size = 0;
-    for (const buffer of this.#memory.buffers(iovecs, count)) {
-      size += inode.read(buffer, start + size, this.#guest);
+    for (const buffer of this.memory.buffers(iovecs, count)) {
+      size += inode.read(buffer, start + size, this.guest);
     }
-    this.#memory.setU32(sizeOut, size);
+    this.memory.setU32(sizeOut, size);
     return size;
   }
 
   /** @type {(inode: Inode, start: number, iovecs: number, count: number, out: number) => number} */
   #writeFile(inode, start, iovecs, count, sizeOut) {
     failUnless(!inode.isDirectory, Errno.ISDIR);
-    const bytes = Buffer.concat(this.#memory.buffers(iovecs, count));
+    const bytes = Buffer.concat(this.memory.buffers(iovecs, count));
     this.#requireSpace(inode, start + bytes.length);
     inode.write(bytes, start);
-    inode.modifiedNanos = this.#guest.wallClockNanos;
-    this.#memory.setU32(sizeOut, bytes.length);
+    inode.modifiedNanos = this.guest.wallClockNanos;
+    this.memory.setU32(sizeOut, bytes.length);
     return bytes.length;
   }
 
@@ -213,13 +195,13 @@ export class FileCalls {
   #requireSpace(inode, size) {
     const growth = size - inode.size;
     if (growth > 0 && this.#totalSize() + growth > MAX_TOTAL_FILE_BYTES) {
-      this.#guest.end({ outcome: Outcome.TOO_MUCH_DATA, detail: ownFunctionIn(new Error()) });
+      this.guest.end({ outcome: Outcome.TOO_MUCH_DATA, detail: ownFunctionIn(new Error()) });
     }
   }
 
   /** Returns the size of all files together. An unlinked file exists for as long as it is open. */
   #totalSize() {
-    const inodes = new Set([...this.#files.inodes(), ...this.#descriptors.openInodes()]);
+    const inodes = new Set([...this.files.inodes(), ...this.descriptors.openInodes()]);
     return [...inodes].reduce((sum, inode) => sum + inode.size, 0);
   }
 }

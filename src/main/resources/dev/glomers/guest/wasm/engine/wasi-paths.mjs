@@ -2,32 +2,14 @@
 
 import { posix } from "node:path";
 import { Errno, failUnless } from "./errno.mjs";
+import { WasiCalls } from "./wasi-calls.mjs";
 import { writeFilestat } from "./wasi-files.mjs";
 
-/** @import { Descriptors } from "./descriptors.mjs" */
 /** @import { Inode } from "./files.mjs" */
-/** @import { Guest } from "./guest.mjs" */
 
 const OpenFlag = { CREATE: 1, DIRECTORY: 2, EXCLUSIVE: 4, TRUNCATE: 8 };
 
-/** Each public method is the WASI call of the same name. Results go to "Out" addresses. */
-export class PathCalls {
-  #guest;
-  #memory;
-  #files;
-  #descriptors;
-
-  /**
-   * @param {Guest} guest
-   * @param {Descriptors} descriptors
-   */
-  constructor(guest, descriptors) {
-    this.#guest = guest;
-    this.#memory = guest.memory;
-    this.#files = guest.files;
-    this.#descriptors = descriptors;
-  }
-
+export class PathCalls extends WasiCalls {
   /**
    * @type {(fd: number, lookupFlags: number, name: number, length: number, openFlags: number,
    *     rights: bigint, inheritedRights: bigint, flags: number, fdOut: number) => void}
@@ -38,34 +20,34 @@ export class PathCalls {
     const open = stream
       ? { stream, flags }
       : { inode: this.#findOrCreate(path, openFlags), path, position: 0, flags };
-    this.#memory.setU32(fdOut, this.#descriptors.add(open));
+    this.memory.setU32(fdOut, this.descriptors.add(open));
   }
 
   /** @type {(fd: number, flags: number, name: number, length: number, statOut: number) => void} */
   path_filestat_get(fd, _flags, name, length, statOut) {
-    writeFilestat(this.#memory, this.#files.get(this.#resolve(fd, name, length)), statOut);
+    writeFilestat(this.memory, this.files.get(this.#resolve(fd, name, length)), statOut);
   }
 
   /** @type {(fd: number, name: number, length: number) => void} */
   path_create_directory(fd, name, length) {
-    const directory = this.#files.create(this.#resolve(fd, name, length), true);
-    directory.modifiedNanos = this.#guest.wallClockNanos;
+    const directory = this.files.create(this.#resolve(fd, name, length), true);
+    directory.modifiedNanos = this.guest.wallClockNanos;
   }
 
   /** @type {(fd: number, name: number, length: number) => number} */
   path_readlink(fd, name, length) {
-    this.#files.get(this.#resolve(fd, name, length));
+    this.files.get(this.#resolve(fd, name, length));
     return Errno.INVAL; // The file exists, and no file is a symbolic link.
   }
 
   /** @type {(fd: number, name: number, length: number) => void} */
   path_remove_directory(fd, name, length) {
-    this.#files.remove(this.#resolve(fd, name, length), true);
+    this.files.remove(this.#resolve(fd, name, length), true);
   }
 
   /** @type {(fd: number, name: number, length: number) => void} */
   path_unlink_file(fd, name, length) {
-    this.#files.remove(this.#resolve(fd, name, length), false);
+    this.files.remove(this.#resolve(fd, name, length), false);
   }
 
   /**
@@ -73,30 +55,30 @@ export class PathCalls {
    *     newLength: number) => void}
    */
   path_rename(fd, name, length, newFd, newName, newLength) {
-    this.#files.rename(this.#resolve(fd, name, length), this.#resolve(newFd, newName, newLength));
+    this.files.rename(this.#resolve(fd, name, length), this.#resolve(newFd, newName, newLength));
   }
 
   /** @param {string} path */
   #standardStreamAt(path) {
-    const { stdin, stdout, stderr } = this.#guest;
+    const { stdin, stdout, stderr } = this.guest;
     return { "/dev/stdin": stdin, "/dev/stdout": stdout, "/dev/stderr": stderr }[path];
   }
 
   /** @type {(directoryFd: number, name: number, length: number) => string} */
   #resolve(directoryFd, name, length) {
-    const directory = this.#descriptors.getFile(directoryFd);
-    return posix.resolve(directory.path, this.#memory.text(name, length));
+    const directory = this.descriptors.getFile(directoryFd);
+    return posix.resolve(directory.path, this.memory.text(name, length));
   }
 
   /** @type {(path: string, openFlags: number) => Inode} */
   #findOrCreate(path, openFlags) {
-    const isNew = !this.#files.has(path) || (openFlags & OpenFlag.EXCLUSIVE) !== 0;
+    const isNew = !this.files.has(path) || (openFlags & OpenFlag.EXCLUSIVE) !== 0;
     const creates = isNew && (openFlags & OpenFlag.CREATE) !== 0;
-    const inode = creates ? this.#files.create(path, false) : this.#files.get(path);
+    const inode = creates ? this.files.create(path, false) : this.files.get(path);
     failUnless(inode.isDirectory || (openFlags & OpenFlag.DIRECTORY) === 0, Errno.NOTDIR);
     if (creates || openFlags & OpenFlag.TRUNCATE) {
       inode.resize(0);
-      inode.modifiedNanos = this.#guest.wallClockNanos;
+      inode.modifiedNanos = this.guest.wallClockNanos;
     }
     return inode;
   }

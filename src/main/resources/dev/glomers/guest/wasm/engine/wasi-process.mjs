@@ -2,10 +2,8 @@
 
 import { GUEST_ENVIRONMENT } from "./environment.mjs";
 import { Errno } from "./errno.mjs";
+import { WasiCalls } from "./wasi-calls.mjs";
 import { NO_TIMEOUT, Outcome } from "./wire.mjs";
-
-/** @import { Descriptors } from "./descriptors.mjs" */
-/** @import { Guest } from "./guest.mjs" */
 
 /**
  * @typedef {object} Subscription An event that `poll_oneoff` waits for.
@@ -24,23 +22,8 @@ const EVENT_BYTES = 32;
 
 const ENVIRONMENT = [...GUEST_ENVIRONMENT].map(([name, value]) => `${name}=${value}`);
 
-/** Each public method is the WASI call of the same name. Results go to "Out" addresses. */
-export class ProcessCalls {
-  #guest;
-  #memory;
-  #descriptors;
-  #args;
-
-  /**
-   * @param {Guest} guest
-   * @param {Descriptors} descriptors
-   */
-  constructor(guest, descriptors) {
-    this.#guest = guest;
-    this.#memory = guest.memory;
-    this.#descriptors = descriptors;
-    this.#args = ["node", ...guest.program.args];
-  }
+export class ProcessCalls extends WasiCalls {
+  #args = ["node", ...this.guest.program.args];
 
   /** @type {(countOut: number, sizeOut: number) => void} */
   args_sizes_get(countOut, sizeOut) {
@@ -64,26 +47,26 @@ export class ProcessCalls {
 
   /** @type {(clock: number, resolutionOut: number) => void} */
   clock_res_get(_clock, resolutionOut) {
-    this.#memory.setU64(resolutionOut, 1);
+    this.memory.setU64(resolutionOut, 1);
   }
 
   /** @type {(clock: number, precision: bigint, timeOut: number) => void} */
   clock_time_get(clock, _precision, timeOut) {
-    this.#guest.advanceClock();
-    this.#memory.setU64(timeOut, this.#timeOf(clock));
+    this.guest.advanceClock();
+    this.memory.setU64(timeOut, this.#timeOf(clock));
   }
 
   /** @type {(bufferOut: number, length: number) => void} */
   random_get(bufferOut, length) {
-    this.#memory.bytes(bufferOut, length).set(this.#guest.randomBytes(length));
+    this.memory.bytes(bufferOut, length).set(this.guest.randomBytes(length));
   }
 
   sched_yield() {}
 
   /** @type {(status: number) => void} */
   proc_exit(status) {
-    this.#guest.hooks.onExit?.();
-    this.#guest.end({ outcome: Outcome.EXITED, value: BigInt(status) });
+    this.guest.hooks.onExit?.();
+    this.guest.end({ outcome: Outcome.EXITED, value: BigInt(status) });
   }
 
   /** @type {(address: number, eventsOut: number, count: number, countOut: number) => unknown} */
@@ -105,7 +88,7 @@ export class ProcessCalls {
    * @returns {number | Promise<number>}
    */
   #poll(subscriptions, eventsOut, countOut) {
-    const now = this.#guest.monotonicNanos;
+    const now = this.guest.monotonicNanos;
     let eventCount = 0;
     let outcome = Outcome.SLEEPS;
     let timeout = NO_TIMEOUT;
@@ -113,7 +96,7 @@ export class ProcessCalls {
       const { deadline, isStdin } = subscription;
       if (deadline !== undefined && deadline > now) {
         timeout = timeout === NO_TIMEOUT || deadline - now < timeout ? deadline - now : timeout;
-      } else if (isStdin && this.#guest.stdin.length === 0) {
+      } else if (isStdin && this.guest.stdin.length === 0) {
         outcome = Outcome.POLLS_STDIN;
       } else {
         this.#writeEvent(subscription, eventsOut + eventCount++ * EVENT_BYTES);
@@ -121,15 +104,15 @@ export class ProcessCalls {
     }
     if (eventCount === 0) {
       const pollAgain = () => this.#poll(subscriptions, eventsOut, countOut);
-      return this.#guest.wait({ outcome, value: timeout }, pollAgain);
+      return this.guest.wait({ outcome, value: timeout }, pollAgain);
     }
-    this.#memory.setU32(countOut, eventCount);
+    this.memory.setU32(countOut, eventCount);
     return Errno.SUCCESS;
   }
 
   /** @type {(subscription: Subscription, eventOut: number) => void} */
   #writeEvent({ userData, type }, eventOut) {
-    const { view } = this.#memory;
+    const { view } = this.memory;
     view.setBigUint64(eventOut, userData, true);
     view.setUint16(eventOut + 8, Errno.SUCCESS, true);
     view.setUint8(eventOut + 10, type);
@@ -142,37 +125,37 @@ export class ProcessCalls {
    * @returns {Subscription}
    */
   #readSubscription(address) {
-    const { view } = this.#memory;
+    const { view } = this.memory;
     const userData = view.getBigUint64(address, true);
     const type = view.getUint8(address + 8);
     const clockOrFd = view.getUint32(address + 16, true);
     if (type !== CLOCK_EVENT) {
-      const isStdin = this.#descriptors.refersTo(clockOrFd, this.#guest.stdin);
+      const isStdin = this.descriptors.refersTo(clockOrFd, this.guest.stdin);
       return { userData, type, isStdin: isStdin && type === READ_EVENT };
     }
     const time = view.getBigUint64(address + 24, true);
     const isAbsolute = (view.getUint16(address + 40, true) & ABSOLUTE_TIME_FLAG) !== 0;
     const timeout = isAbsolute ? time - this.#timeOf(clockOrFd) : time;
-    return { userData, type, isStdin: false, deadline: this.#guest.monotonicNanos + timeout };
+    return { userData, type, isStdin: false, deadline: this.guest.monotonicNanos + timeout };
   }
 
   /** @param {number} clock */
   #timeOf(clock) {
-    return clock === WALL_CLOCK ? this.#guest.wallClockNanos : this.#guest.monotonicNanos;
+    return clock === WALL_CLOCK ? this.guest.wallClockNanos : this.guest.monotonicNanos;
   }
 
   /** @type {(strings: string[], countOut: number, sizeOut: number) => void} */
   #measureStrings(strings, countOut, sizeOut) {
-    this.#memory.setU32(countOut, strings.length);
-    this.#memory.setU32(sizeOut, Buffer.byteLength(strings.join("")) + strings.length);
+    this.memory.setU32(countOut, strings.length);
+    this.memory.setU32(sizeOut, Buffer.byteLength(strings.join("")) + strings.length);
   }
 
   /** @type {(strings: string[], pointersOut: number, textOut: number) => void} */
   #copyStrings(strings, pointersOut, textOut) {
     strings.forEach((string, index) => {
       const bytes = Buffer.from(string + "\0");
-      this.#memory.setU32(pointersOut + 4 * index, textOut);
-      this.#memory.bytes(textOut, bytes.length).set(bytes);
+      this.memory.setU32(pointersOut + 4 * index, textOut);
+      this.memory.bytes(textOut, bytes.length).set(bytes);
       textOut += bytes.length;
     });
   }

@@ -34,7 +34,7 @@ export function wasiImports(guest, suspendable) {
       guest.refusals.add(`make the system call ${name}`);
       return Errno.NOSYS;
     };
-    const provider = providers.find((each) => name in each);
+    const provider = providers.find((each) => typeof Reflect.get(each, name) === "function");
     const call = provider === undefined ? refuse : returningErrno(provider, name);
     return [name, BLOCKING_CALLS.includes(name) ? suspendable(call) : call];
   });
