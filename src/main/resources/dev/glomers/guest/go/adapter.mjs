@@ -1,5 +1,6 @@
 // Adapts the engine to a Go module. The engine's language.mjs explains the exports. This file is
 // the counterpart of the edits in the Java package guest.go.edit, any of which a module may lack.
+// The package-info.java of guest.go has a map of the edits and of the scripts in this directory.
 
 import { observeGoroutines } from "./go-observer.mjs";
 
