@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node that exchanges lines of JSON on stdin and stdout. This class applies Maelstrom's rules to
- * those lines and to {@code init}, and a subclass runs the program.
+ * those lines and to {@code init}. A subclass runs the program: it implements the abstract methods
+ * below, and passes each line of the program's stdout to {@link #handleStdoutLine}.
  */
 public abstract class ProgramNode extends ServerNode {
   /** How long Maelstrom waits for the reply to {@code init}. */
@@ -25,7 +26,6 @@ public abstract class ProgramNode extends ServerNode {
 
   private final Duration initTimeout;
 
-  /** The number of incarnations so far, which identifies the latest one. */
   private int startCount;
 
   /** Whether the latest incarnation has replied to {@code init}. */
@@ -42,8 +42,14 @@ public abstract class ProgramNode extends ServerNode {
   /** Starts the program of a new incarnation. */
   protected abstract void startProgram();
 
-  /** Suspends the program until {@link #proceed}. */
-  protected abstract void suspendProgram();
+  /** Kills the program, as SIGKILL does. Also called at the end of the run, even on a dead node. */
+  protected abstract void killProgram();
+
+  /** Pauses the program, as SIGSTOP does. */
+  protected abstract void pauseProgram();
+
+  /** Resumes a paused program, as SIGCONT does. */
+  protected abstract void resumeProgram();
 
   /** Passes the line of a packet, which includes its newline, to the program's stdin. */
   protected abstract void writeToStdin(Packet packet, byte[] line);
@@ -54,6 +60,13 @@ public abstract class ProgramNode extends ServerNode {
   /** Returns the lines of the program's stderr that best explain a failure. */
   protected abstract List<String> lastStderrLines();
 
+  /** Returns the number of incarnations so far, which identifies the latest one. */
+  protected final int startCount() {
+    return startCount;
+  }
+
+  // The next four names are released API of ServerNode. They mean start, kill, pause and resume.
+
   @Override
   protected final void begin() {
     startCount++;
@@ -62,14 +75,20 @@ public abstract class ProgramNode extends ServerNode {
     startInitTimer(startCount);
   }
 
-  protected final int startCount() {
-    return startCount;
+  @Override
+  protected final void end() {
+    killProgram();
   }
 
   @Override
   protected final void halt() {
     pausedDuringInit = true;
-    suspendProgram();
+    pauseProgram();
+  }
+
+  @Override
+  protected final void proceed() {
+    resumeProgram();
   }
 
   /** Ends the run if {@code init} gets no reply in time. A pause restarts the timer. */

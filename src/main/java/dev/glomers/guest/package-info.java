@@ -10,10 +10,11 @@
  * </ul>
  *
  * <p>This package has what both platforms share. Begin with {@link dev.glomers.guest.ProgramNode},
- * the base class of their nodes. {@link dev.glomers.guest.LineSplitter} turns a program's output
- * into lines, and {@link dev.glomers.guest.StdoutLine} parses each line of stdout. Two classes read
- * stderr: {@link dev.glomers.guest.StderrErrors} finds the exceptions of a program that keeps
- * running, and {@link dev.glomers.guest.StderrBuffer} explains why a program has stopped.
+ * the base class of their nodes, which declares how a program is started, killed, paused and
+ * resumed. {@link dev.glomers.guest.LineSplitter} turns a program's output into lines, and {@link
+ * dev.glomers.guest.StdoutLine} parses each line of stdout. Two classes read stderr: {@link
+ * dev.glomers.guest.StderrErrors} finds the exceptions of a program that keeps running, and {@link
+ * dev.glomers.guest.StderrBuffer} explains why a program has stopped.
  *
  * <p>Both platforms treat a node as Maelstrom does:
  *

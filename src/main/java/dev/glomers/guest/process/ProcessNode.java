@@ -169,17 +169,17 @@ final class ProcessNode extends ProgramNode {
   }
 
   @Override
-  protected void suspendProgram() {
+  protected void pauseProgram() {
     latest().process().signal("STOP");
   }
 
   @Override
-  protected void proceed() {
+  protected void resumeProgram() {
     latest().process().signal("CONT");
   }
 
   @Override
-  protected void end() {
+  protected void killProgram() {
     if (latest != null) {
       latest.process().kill();
     }

@@ -72,12 +72,12 @@ final class WasmNode extends ProgramNode {
   }
 
   @Override
-  protected void suspendProgram() {
-    // A step that becomes due during the pause waits for proceed().
+  protected void pauseProgram() {
+    // A step that becomes due during the pause waits for resumeProgram().
   }
 
   @Override
-  protected void proceed() {
+  protected void resumeProgram() {
     scheduler.onResume();
   }
 
@@ -199,7 +199,7 @@ final class WasmNode extends ProgramNode {
 
   /** The engine discards the guest when the node's next incarnation or run takes its first step. */
   @Override
-  protected void end() {
+  protected void killProgram() {
     scheduler.cancel();
   }
 

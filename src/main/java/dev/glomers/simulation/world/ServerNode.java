@@ -18,9 +18,17 @@ import org.jspecify.annotations.Nullable;
  * <p>One object represents the node for the whole run. Each start begins a new <i>incarnation</i>:
  * one run of the node's process, with empty memory, that lasts until the next kill.
  *
- * <p>The final methods of this class keep the network, the trace and the checkers informed. A
- * subclass supplies the process itself, which may be an object in this JVM or a real process, by
- * implementing {@link #begin}, {@link #end}, {@link #halt}, {@link #proceed} and {@link #receive}.
+ * <p>The simulation calls the final methods of this class, which keep the network, the trace and
+ * the checkers informed. A subclass supplies the process itself, which may be an object in this JVM
+ * or a real process. It implements {@link #receive}, and one hook for each change of the process's
+ * state. The names of the hooks are released API:
+ *
+ * <ul>
+ *   <li>{@link #start} calls {@link #begin};
+ *   <li>{@link #kill} calls {@link #end};
+ *   <li>{@link #pause} calls {@link #halt};
+ *   <li>{@link #resume} calls {@link #proceed}.
+ * </ul>
  */
 public abstract class ServerNode {
   /** The longest time between the start of a simulated process and its {@code init} request. */
