@@ -3,7 +3,8 @@ package dev.glomers.simulation;
 import dev.glomers.simulation.network.RealClock;
 
 /**
- * An opaque handle to the clock of a run, which a deprecated {@link Platform} returns.
+ * Kept only for programs written against release bb1b943. An opaque handle to the clock that a
+ * deprecated {@link Platform} returns.
  *
  * @deprecated Use {@link dev.glomers.simulation.network.Clock} for virtual time, or {@link
  *     RealClock} for real time.

@@ -4,10 +4,11 @@ import dev.glomers.protocol.Message;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message in flight, in the form that the deprecated {@link Trace} and {@link ServerNode}
- * receive.
+ * Kept only for programs written against release bb1b943. A copy of a message in flight, which the
+ * deprecated {@link Trace} and {@link ServerNode} receive.
  *
- * @deprecated Use {@link dev.glomers.simulation.network.Packet}, which has the same methods.
+ * @deprecated Use {@link dev.glomers.simulation.network.Packet}, which has and documents the same
+ *     methods.
  */
 @Deprecated
 @SuppressWarnings("ArrayRecordComponent") // The array is part of the released API.

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Supplies the clock and the nodes of a simulation. This interface remains so that programs written
- * against an earlier release keep working.
+ * Kept only for programs written against release bb1b943. Supplies the clock and the nodes of a
+ * simulation.
  *
  * @deprecated Implement {@link dev.glomers.simulation.world.Platform}.
  */

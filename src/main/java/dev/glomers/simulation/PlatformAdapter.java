@@ -3,7 +3,8 @@ package dev.glomers.simulation;
 import java.util.List;
 
 /**
- * Adapts the deprecated {@link Platform} interface to the interface that replaces it.
+ * Kept only for programs written against release bb1b943. Adapts the deprecated {@link Platform}
+ * interface to the interface that replaces it.
  *
  * @deprecated Implement {@link dev.glomers.simulation.world.Platform}, which needs no adapter.
  */

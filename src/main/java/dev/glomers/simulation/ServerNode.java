@@ -7,9 +7,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class for the nodes of a deprecated {@link Platform}. The simulation controls only
- * {@link #delegate}, which is either a simulated node or an adapter that forwards each call to the
- * methods of a subclass.
+ * Kept only for programs written against release bb1b943. The base class for the nodes of a
+ * deprecated {@link Platform}. The simulation never sees this object, but only its {@link
+ * #delegate}.
  *
  * @deprecated Extend {@link dev.glomers.simulation.world.ServerNode}.
  */

@@ -238,7 +238,7 @@ public final class Simulation {
    */
   @Deprecated
   public Run run(long seed, dev.glomers.simulation.Trace trace) {
-    return execute(() -> prepare(seed, trace).run());
+    return run(seed, (Trace) trace);
   }
 
   /** Returns the same result as {@code run(seed).withoutHistory()}, without building the plan. */

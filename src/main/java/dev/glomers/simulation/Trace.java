@@ -1,10 +1,11 @@
 package dev.glomers.simulation;
 
 /**
- * A listener for the events of a run, which receives messages as the deprecated {@link Packet}
- * type. All other events are inherited unchanged from the interface that replaces this one.
+ * Kept only for programs written against release bb1b943. A listener that receives messages as the
+ * deprecated {@link Packet}, and inherits all other events.
  *
- * @deprecated Implement {@link dev.glomers.simulation.network.Trace}.
+ * @deprecated Implement {@link dev.glomers.simulation.network.Trace}, which has and documents the
+ *     same methods.
  */
 @Deprecated
 public interface Trace extends dev.glomers.simulation.network.Trace {

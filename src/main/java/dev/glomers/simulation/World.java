@@ -1,8 +1,8 @@
 package dev.glomers.simulation;
 
 /**
- * An opaque handle to the environment of a run. A deprecated {@link Platform} passes it to the
- * constructor of each {@link ServerNode}.
+ * Kept only for programs written against release bb1b943. An opaque handle that a deprecated {@link
+ * Platform} passes to the constructor of each {@link ServerNode}.
  *
  * @deprecated Use {@link dev.glomers.simulation.world.World}.
  */

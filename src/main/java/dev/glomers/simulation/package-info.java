@@ -3,23 +3,40 @@
  * network, disks and faults on one thread and on a virtual clock, and derives all randomness from
  * one seed. The same seed therefore gives the same run, byte for byte.
  *
- * <h2>This package</h2>
+ * <h2>Where to begin</h2>
+ *
+ * <p>Read {@link dev.glomers.simulation.Simulation} to learn how to run a test, and then {@code
+ * Execution} to see how a run proceeds. These are all the current types of this package:
  *
  * <ul>
- *   <li>Begin with {@link dev.glomers.simulation.Simulation}, which runs a whole test, and {@link
- *       dev.glomers.simulation.Run}, its result. {@code Heal}, {@code Victims}, {@code Plan} and
- *       {@code Intervention} control the faults of a simulation.
- *   <li>{@link dev.glomers.simulation.TestCluster} and {@code TestReply} are for unit tests that
- *       script a scenario step by step.
- *   <li>Both get their nodes from a {@link dev.glomers.simulation.NodeFactory}, which receives the
- *       {@code Collaborators}, or from a {@link dev.glomers.simulation.Wiring}.
- *   <li>The package-private classes connect that API to the subpackages. To see how a run proceeds,
- *       read {@code Execution}.
- *   <li>{@code Clock}, {@code Packet}, {@code Platform}, {@code ServerNode}, {@code Trace} and
- *       {@code World} are deprecated. They and {@code PlatformAdapter} exist only so that programs
- *       written for release bb1b943 keep working, which is also why they cannot leave this package.
- *       The classes of the same names in {@code network} and {@code world} replace them.
+ *   <li><b>A whole test:</b> {@code Simulation} runs it, and {@link dev.glomers.simulation.Run} is
+ *       the result. {@code Heal}, {@code Victims}, {@code Plan} and {@code Intervention} control
+ *       its faults.
+ *   <li><b>A scenario that a unit test scripts step by step:</b> {@link
+ *       dev.glomers.simulation.TestCluster} and {@code TestReply}.
+ *   <li><b>The nodes of both:</b> a {@link dev.glomers.simulation.NodeFactory} creates a challenge
+ *       from its {@code Collaborators}, and a {@link dev.glomers.simulation.Wiring} does so by the
+ *       rules of CDI.
+ *   <li><b>Package-private:</b> {@code Execution} drives one run, in which {@code
+ *       InterventionRunner} applies the interventions. {@code SimulatedPlatform} creates the nodes
+ *       in this JVM, and {@code Caveats} limits the verdict if they use real time or threads.
  * </ul>
+ *
+ * <h2>Deprecated types, which a reader can skip</h2>
+ *
+ * <p>Programs written against release bb1b943 import six types from this package, so those types
+ * cannot leave it. Each only forwards to its replacement, and {@code PlatformAdapter} lets a
+ * simulation run on a deprecated {@code Platform}.
+ *
+ * <pre>
+ * deprecated here                 replaced by the type of the same name in
+ * Clock, Packet, Trace            simulation.network
+ * Platform, ServerNode, World     simulation.world
+ * </pre>
+ *
+ * <p>The current classes of this package import the replacements, and an import hides the type of
+ * the same name in the package. {@code Trace} in {@code Execution}, for example, is {@code
+ * network.Trace}. Only two deprecated overloads in {@code Simulation} accept a deprecated type.
  *
  * <h2>Subpackages</h2>
  *
