@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Selects the few messages of a run that led to an anomaly. The anomaly's own calls and the
- * messages that facts cite always appear. Further messages are added in the order of their
+ * Selects the few messages of a run that led to an anomaly. The calls of the focus, the messages
+ * that facts cite and the leads always appear. Further messages are added in the order of their
  * importance while there is room, and a message that keeps repeating appears only twice.
  */
 final class Slice {
@@ -61,7 +61,8 @@ final class Slice {
   /**
    * Returns the selected messages in the order of sending.
    *
-   * @param leads further messages that must appear, with the messages that they caused
+   * @param leads the messages that a node handled just before it crashed, broke the protocol or
+   *     blocked on a lock
    */
   static List<RecordedMessage> select(
       Focus focus, ValuePath path, List<Fact> facts, List<RecordedMessage> leads) {
@@ -71,10 +72,13 @@ final class Slice {
             .flatMap(fact -> Stream.concat(fact.messageIds().stream(), fact.contextIds().stream()))
             .flatMap(id -> focus.run().message(id).stream())
             .toList();
+
+    // These messages always appear.
     focus.calls().forEach(call -> call.request().exchange().forEach(slice::add));
     cited.forEach(slice::add);
     leads.forEach(slice::add);
 
+    // The others are only offered, the most important ones first, and appear if there is room.
     focus.supportingCalls().stream()
         .filter(Call::hasPayload)
         .forEach(call -> slice.offer(call.request().exchange()));
@@ -83,12 +87,12 @@ final class Slice {
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     // Other work of the nodes would only distract from the messages between servers that a fact
     // cites.
-    boolean lacksLead = cited.stream().noneMatch(RecordedMessage::isBetweenServers);
-    if (lacksLead && focus.gravity().isAboutData()) {
+    boolean showsOtherWork = cited.stream().noneMatch(RecordedMessage::isBetweenServers);
+    if (showsOtherWork && focus.gravity().isAboutData()) {
       focus.failingCall().ifPresent(slice::offerInputs);
     }
     slice.offerEffects(leads);
-    if (lacksLead && focus.gravity() != Gravity.BROKEN_PROTOCOL) {
+    if (showsOtherWork && focus.gravity() != Gravity.BROKEN_PROTOCOL) {
       BackgroundWork.examples(focus, slice.selected)
           .forEach(example -> slice.offer(example.exchange()));
     }
