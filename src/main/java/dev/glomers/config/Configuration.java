@@ -47,10 +47,13 @@ public final class Configuration {
   }
 
   /**
-   * Adds this configuration to a builder, and removes each mapping that the builder could then not
-   * build. Returns the removed mappings.
+   * Adds this configuration to a builder, and removes each mapping that lacks a required property.
+   * For example, a user's challenge may require {@code sum.interval}, which only its own part sets.
+   * Without the removal, no other part could start.
+   *
+   * @return the removed mappings
    */
-  public OmittedMappings addTo(SmallRyeConfigBuilder builder) {
+  public OmittedMappings addToAndOmitIncompleteMappings(SmallRyeConfigBuilder builder) {
     addSourcesTo(builder);
     return RequiredProperties.omitIncompleteMappings(builder, this::buildUnvalidated);
   }
@@ -112,7 +115,7 @@ public final class Configuration {
     DeclaredProperties.mappings().forEach(builder::withMapping);
     additionalMappings.forEach(builder::withMapping);
     knownProperties.get().forEach(builder::withMappingIgnore);
-    OmittedMappings omittedMappings = addTo(builder);
+    OmittedMappings omittedMappings = addToAndOmitIncompleteMappings(builder);
     return new Validated(builder.build(), omittedMappings);
   }
 }

@@ -17,7 +17,7 @@
  *       config/application-3d-broadcast.properties} with {@code glomers.gossip.interval=335ms}.
  *   <li>Quarkus starts, and passes its configuration builder to {@code ProcessConfig}. The builder
  *       already has the environment and the system properties, and {@link
- *       dev.glomers.config.Configuration#addTo} adds the sources.
+ *       dev.glomers.config.Configuration#addSourcesTo} adds the sources.
  *   <li>SmallRye Config takes the value from the source with the highest {@linkplain
  *       dev.glomers.config.source.Ordinals ordinal}. So {@code -Dglomers.gossip.interval=1s}
  *       overrides the variable {@code GLOMERS_GOSSIP_INTERVAL}, which overrides the file.

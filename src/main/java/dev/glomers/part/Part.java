@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The configuration is the one that Quarkus gives to a node process of the part. It is read when
  * it is first needed, and several threads may use it.
+ *
+ * <p>The browser has no configuration files, so {@code PartPatches} in {@code src/browser} replaces
+ * the methods of this class that read them. If you change such a method, change its patch too.
  */
 public final class Part {
   private final String name;

@@ -210,8 +210,7 @@ public record TestOption<T>(
           POSITIVE,
           "The number of writes to a key after which clients replace that key with a new key.");
 
-  // The options that Maelstrom lacks. VICTIMS must stay first, because nonMaelstromOptions()
-  // returns all options from there on.
+  // The options that Maelstrom lacks, which nonMaelstromOptions() lists.
 
   public static final TestOption<String> VICTIMS =
       declare(
@@ -345,7 +344,7 @@ public record TestOption<T>(
 
   /** Returns the options that this project adds to those of {@code maelstrom test}. */
   static List<TestOption<?>> nonMaelstromOptions() {
-    return ALL.subList(ALL.indexOf(VICTIMS), ALL.size());
+    return List.of(VICTIMS, HEAL, RECOVERY, NO_WRAP_AROUND, FAULTS, OPERATIONS);
   }
 
   /**

@@ -28,6 +28,8 @@
  * <p>This package holds what simulated and real runs share. {@link
  * dev.glomers.session.WorkloadDetector} finds out which workloads a user's program implements, by
  * running short tests in a {@link dev.glomers.session.TestPool}. {@link
- * dev.glomers.session.RunProgress} estimates how far a run has come.
+ * dev.glomers.session.RunProgress} estimates how far a run has come. {@link
+ * dev.glomers.session.NodeLauncher} writes the command line with which a tester starts a node of a
+ * part.
  */
 package dev.glomers.session;

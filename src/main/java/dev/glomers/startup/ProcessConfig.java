@@ -19,6 +19,16 @@ import org.jspecify.annotations.Nullable;
  * Gives Quarkus the configuration of this process. The main method first calls {@link #select}.
  * Quarkus then finds this class as a service, and calls {@link #configBuilder}. Quarkus creates the
  * instance itself, so static fields carry the sources to it and the omitted mappings back.
+ *
+ * <p>Quarkus builds a configuration in four situations:
+ *
+ * <pre>
+ * situation          the part is chosen by   the files are read
+ * the Maven build    nothing: it has none    by Quarkus itself
+ * a packaged start   the main method         in select, before Quarkus starts
+ * dev mode           the main method         in configBuilder, once the profiles are known
+ * a QuarkusTest      the test's profile      in configBuilder; no main method runs
+ * </pre>
  */
 public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /**
@@ -87,7 +97,8 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   private static void addSelectedSources(SmallRyeConfigBuilder builder) {
     ConfigTemplate.record(builder);
     List<ConfigSource> sources = takeSelectedSources();
-    omittedMappings = PartProperties.configurationOf(sources).addTo(builder);
+    omittedMappings =
+        PartProperties.configurationOf(sources).addToAndOmitIncompleteMappings(builder);
     if (setsUnmappedProperty(builder, sources)) {
       // Only the class index knows the names in @ConfigProperty, and reading it takes time.
       PartProperties.names().forEach(builder::withMappingIgnore);

@@ -15,8 +15,5 @@
  *   <li>{@link dev.glomers.startup.NodeApplication} runs the node, or the package {@code cli} runs
  *       the command.
  * </ol>
- *
- * <p>{@link dev.glomers.startup.NodeLauncher} works in the other direction: it writes the command
- * line with which a tester starts a node of a part.
  */
 package dev.glomers.startup;

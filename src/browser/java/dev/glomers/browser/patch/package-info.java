@@ -14,5 +14,7 @@
  *       nor a second thread.
  *   <li>{@link dev.glomers.browser.patch.PartPatches}: the browser has no configuration files.
  * </ul>
+ *
+ * <p>A new class of patches takes effect once it is listed in {@code Patcher.PATCHES}.
  */
 package dev.glomers.browser.patch;

@@ -1,4 +1,4 @@
-package dev.glomers.startup;
+package dev.glomers.session;
 
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.config.source.ConfigFiles;

@@ -1,4 +1,4 @@
-package dev.glomers.startup;
+package dev.glomers.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
