@@ -45,6 +45,17 @@ import org.jspecify.annotations.Nullable;
  * </ol>
  *
  * <p>After {@link #endEarlyOn}, a certain violation cuts steps 2 to 4 short.
+ *
+ * <p>The way in which a run ends decides how much of it the checker can judge:
+ *
+ * <pre>
+ * the run ends because              signal                       the checker judges it as
+ * all steps are done                none                         complete
+ * no node can send any more         AllNodesSilencedException    complete, without convergence
+ * a node crashed or broke a rule    Violation                    aborted
+ * the caller wants only a prefix    StopException                aborted
+ * the history is certainly wrong    earlyEnd, and any of these   ended early
+ * </pre>
  */
 final class Execution {
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -72,7 +83,7 @@ final class Execution {
   private final RunChecker checker;
 
   /** The nodes for which the faults end after the time limit, and which must then converge. */
-  private Set<String> healedNodes;
+  private final Set<String> healedNodes;
 
   /** The watcher for certain violations, or null if the run is not to end early. */
   private @Nullable ViolationWatcher watcher;
@@ -194,7 +205,7 @@ final class Execution {
     } catch (AllNodesSilencedException e) {
       // No later operation could succeed, so the history is as good as complete. The nodes had no
       // chance to converge, however.
-      return checkCompleteRun(messageCounts(), Set.of());
+      return checkCompleteRun(messageCounts(), healedNodes, /* convergingNodes= */ Set.of());
     } catch (StopException e) {
       return checkAbortedRun(List.of());
     }
@@ -206,20 +217,18 @@ final class Execution {
     // The message counts cover what Maelstrom would have run. Its test ends here unless the
     // workload has final operations.
     MessageCounts counts = messageCounts();
-    if (servers.nodes().anyMatch(ServerNode::isPermanentlyDown)) {
-      // Convergence cannot be required, because a replicated log may wait for the missing node.
-      healedNodes = Set.of();
+    // If a node stays down, nothing can be required, because a replicated log may wait for it.
+    if (healedNodes.isEmpty() || servers.nodes().anyMatch(ServerNode::isPermanentlyDown)) {
+      return checkCompleteRun(counts, Set.of(), Set.of());
     }
-    if (!healedNodes.isEmpty()) {
-      healAndRecover();
-      world.trace().phase(clock.nowNanos(), "last operations");
-      clients.runFinalOperations(healedNodes);
-      if (clients.workload().hasFinalOperations()) {
-        counts = messageCounts();
-      }
-      clients.runProbes(healedNodes);
+    healAndRecover();
+    world.trace().phase(clock.nowNanos(), "last operations");
+    clients.runFinalOperations(healedNodes);
+    if (clients.workload().hasFinalOperations()) {
+      counts = messageCounts();
     }
-    return checkCompleteRun(counts, healedNodes);
+    clients.runProbes(healedNodes);
+    return checkCompleteRun(counts, healedNodes, healedNodes);
   }
 
   private void startNodes() {
@@ -268,10 +277,11 @@ final class Execution {
     return new MessageCounts(world.network().messageCount(), world.network().serverMessageCount());
   }
 
-  private Run checkCompleteRun(MessageCounts counts, Set<String> convergingNodes) {
+  private Run checkCompleteRun(
+      MessageCounts counts, Set<String> availableNodes, Set<String> convergingNodes) {
     // If the last phase has ended during a wind-down, it has not run all of its operations.
     return earlyEnd == null
-        ? toRun(checker.checkCompleteRun(healedNodes, convergingNodes), counts)
+        ? toRun(checker.checkCompleteRun(availableNodes, convergingNodes), counts)
         : checkAbortedRun(List.of());
   }
 
