@@ -88,7 +88,14 @@ public final class Explainer {
   }
 
   private static Explanation withoutMessages(Headline headline) {
-    return new Explanation(headline, List.of(), List.of(), List.of(), List.of(), List.of(), "");
+    return new Explanation(
+        headline,
+        /* rows= */ List.of(),
+        /* facts= */ List.of(),
+        /* waits= */ List.of(),
+        /* log= */ List.of(),
+        /* source= */ List.of(),
+        /* hint= */ "");
   }
 
   private static Headline headlineOf(List<String> exceededLimits, List<String> details) {
@@ -106,15 +113,15 @@ public final class Explainer {
     List<RecordedMessage> slice = Slice.select(focus, path, facts, leads);
     List<Row> rows = Timeline.rows(focus, slice, facts);
     List<Wait> blocked = waits.describe();
-    List<Wait> places =
+    List<Wait> blockedOrSilent =
         Stream.concat(blocked.stream(), waits.describeSilentHandlers(slice).stream()).toList();
     return new Explanation(
         headlineOf(anomaly),
         rows,
         facts,
-        places,
+        blockedOrSilent,
         blocked.isEmpty() && pointsToLocalState(facts) ? lastLogLines(focus) : List.of(),
-        citedLines(linesOfViolation(focus), places, rows),
+        citedLines(linesOfViolation(focus), blockedOrSilent, rows),
         Hints.choose(focus, kind, facts, waits));
   }
 
@@ -224,9 +231,9 @@ public final class Explainer {
         headlineOf(exceeded, details),
         rows,
         facts,
-        List.of(),
-        List.of(),
-        citedLines(List.of(), List.of(), rows),
+        /* waits= */ List.of(),
+        /* log= */ List.of(),
+        citedLines(/* ofViolation= */ List.of(), /* waits= */ List.of(), rows),
         hasTooManyMessages ? Hints.TOO_MANY_MESSAGES : Hints.TOO_SLOW);
   }
 }

@@ -28,6 +28,19 @@ import java.util.stream.Stream;
  * Selects the few messages of a run that led to an anomaly. The calls of the focus, the messages
  * that facts cite and the leads always appear. Further messages are added in the order of their
  * importance while there is room, and a message that keeps repeating appears only twice.
+ *
+ * <p>Each offer answers a question that the reader of an explanation would ask next. An earlier
+ * offer can take room from a later one, but never removes a message.
+ *
+ * <pre>
+ * question                                      offer
+ * Who wrote the value, and where did it go?     offerHistoryOfValue
+ * Why was each of these messages sent?          offerCauses
+ * What had peers told the node that failed?     offerInputs
+ * What did the nodes do for these requests?     offerEffects
+ * What do the nodes send in the background?     BackgroundWork.examples
+ * To whom should a silent node have sent?       offerSetUp
+ * </pre>
  */
 final class Slice {
   private static final int MAX_MESSAGES = 16;
@@ -79,11 +92,7 @@ final class Slice {
     leads.forEach(slice::add);
 
     // The others are only offered, the most important ones first, and appear if there is room.
-    focus.supportingCalls().stream()
-        .filter(Call::hasPayload)
-        .forEach(call -> slice.offer(call.request().exchange()));
-    slice.offerExampleOfWrite();
-    path.hops().forEach(hop -> slice.offer(List.of(hop)));
+    slice.offerHistoryOfValue(path);
     List.copyOf(slice.selected).forEach(slice::offerCauses);
     // Other work of the nodes would only distract from the messages between servers that a fact
     // cites.
@@ -120,6 +129,15 @@ final class Slice {
     if (!isRepetition && selected.size() + added.size() <= MAX_MESSAGES) {
       added.forEach(this::add);
     }
+  }
+
+  /** Offers the writes that concern the anomaly, and the hops of the value between the nodes. */
+  private void offerHistoryOfValue(ValuePath path) {
+    focus.supportingCalls().stream()
+        .filter(Call::hasPayload)
+        .forEach(call -> offer(call.request().exchange()));
+    offerExampleOfWrite();
+    path.hops().forEach(hop -> offer(List.of(hop)));
   }
 
   /**

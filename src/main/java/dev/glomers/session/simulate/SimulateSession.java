@@ -109,7 +109,7 @@ public final class SimulateSession {
     }
     try (UserModule module = new UserModule(program)) {
       SimulateSession session =
-          new SimulateSession(spec, settings, new SimulatedNodes.OwnModule(module, test -> 0));
+          new SimulateSession(spec, settings, new SimulatedNodes.OwnModule(module));
       boolean selectsAll = spec.part().equals(PartSelector.ALL);
       return session.run(selectsAll ? module.selectImplemented(parts) : parts);
     }
@@ -259,8 +259,9 @@ public final class SimulateSession {
           stopCondition.wasInterrupted()
               ? FailureReport.of(sweep, sweep.explainWithoutMessages())
               : test.shrinkAndExplain(mayShrink, saveFile, nodes.toSaved());
-      if (failure.isOfAnotherRun()) {
-        saveFile = null;
+      boolean wasShrunkAndSaved = failure.isOfAnotherRun();
+      if (wasShrunkAndSaved) {
+        saveFile = null; // The next failures go to temporary files.
       }
       failure.print(report.console());
       writer.replaceExplanation(sweep, failure);

@@ -55,6 +55,11 @@ sealed interface SimulatedNodes {
    */
   record OwnModule(UserModule module, ToIntFunction<OfficialTest> variationOf)
       implements SimulatedNodes {
+    /** Runs the module with its normal timing. Only a replay tries other timings. */
+    OwnModule(UserModule module) {
+      this(module, test -> 0);
+    }
+
     @Override
     public MemoryEstimate memory(TestCase testCase) {
       return MemoryEstimate.ofTester(testCase.test());
