@@ -75,8 +75,8 @@ final class StepScheduler {
     if (hasInput) {
       onInput();
     }
-    if (previous.value() != Step.NO_TIMEOUT) {
-      wakeWithin(timing.drawSleepNanos(previous.value()));
+    if (previous.timeoutNanos() != Step.NO_TIMEOUT) {
+      wakeWithin(timing.drawSleepNanos(previous.timeoutNanos()));
     }
   }
 

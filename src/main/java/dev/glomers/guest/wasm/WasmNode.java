@@ -115,7 +115,7 @@ final class WasmNode extends ProgramNode {
       world.faults().countEffect(Fault.PREEMPTION.id() + ": preempted", result.preemptionCount());
     }
     switch (result.outcome()) {
-      case EXITED -> reportExit((int) result.value());
+      case EXITED -> reportExit(result.exitStatus());
       case TRAPPED -> reportExit(ABORT_STATUS);
       default -> scheduler.scheduleNextStep(result, guest.hasInput());
     }

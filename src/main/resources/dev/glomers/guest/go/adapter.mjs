@@ -3,6 +3,7 @@
 // The package-info.java of guest.go has a map of the edits and of the scripts in this directory.
 
 import { observeGoroutines } from "./go-observer.mjs";
+import { argumentWord } from "./go-stacks.mjs";
 
 /** @import { Guest } from "../wasm/engine/guest.mjs" */
 /** @import { Language } from "../wasm/engine/language.mjs" */
@@ -97,8 +98,10 @@ function recordRefusal({ memory, refusals }, descriptor, stackPointer) {
   if (request !== undefined) {
     refusals.add(request);
   } else if (descriptor === GETENV_DESCRIPTOR) {
-    const name = memory.text(memory.getU32(stackPointer + 8), memory.getU32(stackPointer + 16));
-    refusals.addVariable(name);
+    // The only argument is the name, a string.
+    const address = argumentWord(memory, stackPointer, 0);
+    const length = argumentWord(memory, stackPointer, 1);
+    refusals.addVariable(memory.text(address, length));
   }
 }
 

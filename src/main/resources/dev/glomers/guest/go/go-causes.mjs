@@ -1,6 +1,15 @@
 // Ties each goroutine to the line of stdin that it works on. A goroutine that decodes a line as
 // JSON works on that line, and so does every goroutine that it then starts. The tie depends neither
 // on timing nor on the number of lines that one read returns.
+//
+// For example, with Maelstrom's library:
+//
+//   event                                    tasks afterwards
+//   goroutine 1 decodes line 7               1 works on line 7
+//   goroutine 1 starts goroutine 20          20 is the handler of line 7
+//   goroutine 1 decodes line 8               1 works on line 8, and is known to be an event loop
+//   goroutine 20 starts goroutine 21         21 works on line 7, but is not its handler
+//   goroutine 21 ranges over a channel       21 works on no line, as it takes work from a queue
 
 /** The cause of a goroutine that works on no known line. */
 export const NO_CAUSE = -1;
@@ -11,6 +20,15 @@ export const NO_CAUSE = -1;
  * @property {boolean} isHandler whether the goroutine, or else its parent, has decoded that line
  * @property {number} decodedLines the number of lines that the goroutine itself has decoded
  */
+
+/**
+ * Returns whether a goroutine decodes one line after another.
+ *
+ * @param {Task} task
+ */
+function isEventLoop(task) {
+  return task.decodedLines > 1;
+}
 
 export class Causes {
   /** @type {Map<string, number>} */
@@ -65,13 +83,13 @@ export class Causes {
   }
 
   /**
-   * Notes a select statement. An event loop, which decodes one line after another, is then done
-   * with its latest line, and may next send a message because of a timer.
+   * Notes a select statement. An event loop is then done with its latest line, and may next send a
+   * message because of a timer.
    *
    * @param {number} goroutine
    */
   onSelect(goroutine) {
-    if (this.taskOf(goroutine).decodedLines > 1) {
+    if (isEventLoop(this.taskOf(goroutine))) {
       this.release(goroutine);
     }
   }
@@ -83,8 +101,8 @@ export class Causes {
    * @param {number} goroutine
    */
   onRangeOverChannel(goroutine) {
-    const { isHandler, decodedLines } = this.taskOf(goroutine);
-    if (!isHandler || decodedLines > 1) {
+    const task = this.taskOf(goroutine);
+    if (!task.isHandler || isEventLoop(task)) {
       this.release(goroutine);
     }
   }

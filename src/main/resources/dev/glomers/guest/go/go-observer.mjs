@@ -4,7 +4,7 @@
 
 import { Causes, NO_CAUSE } from "./go-causes.mjs";
 import { GoImage, findWaitReasons, readGoroutineFields } from "./go-image.mjs";
-import { GoStacks, WORD_BYTES } from "./go-stacks.mjs";
+import { GoStacks, WORD_BYTES, argumentWord } from "./go-stacks.mjs";
 import { GoSymbols } from "./go-symbols.mjs";
 
 /** @import { Guest } from "../wasm/engine/guest.mjs" */
@@ -32,6 +32,14 @@ const Hook = { READY: -101, DECODE: -102, SELECT: -103, RANGE_OVER_CHANNEL: -104
 
 /** The values of a goroutine's `atomicstatus` in which its registers are saved in `sched`. */
 const Status = { RUNNABLE: 1, WAITING: 4 };
+
+// The offsets of some fields in Go's structures. They are the same in all versions that
+// GoObservation.java admits. The offsets within `g` vary, so they are read from the module.
+const SLICE_LENGTH = WORD_BYTES;
+const DECODER_DATA = 0; // encoding/json.decodeState.data
+const GOBUF_SP = 0; // runtime.gobuf.sp
+const GOBUF_PC = WORD_BYTES; // runtime.gobuf.pc
+const STACK_HI = WORD_BYTES; // runtime.stack.hi
 
 const NEWLINE = 10;
 
@@ -152,13 +160,15 @@ class GoObserver {
    */
   onCall(descriptor, stackPointer) {
     if (descriptor === Hook.READY) {
-      const g = this.#word(stackPointer + 2 * WORD_BYTES);
+      // func runqput(pp *p, gp *g, next bool)
+      const g = argumentWord(this.#memory, stackPointer, 1);
       this.#allGoroutines.add(g);
       this.#causes.onReady(this.#idOf(g), this.#word(g + this.#fields.parentGoid));
     } else if (descriptor === Hook.DECODE) {
-      // The decoder's first field is the slice with its input.
-      const decoder = this.#word(stackPointer + WORD_BYTES);
-      const json = this.#memory.bytes(this.#word(decoder), this.#word(decoder + WORD_BYTES));
+      // func (d *decodeState) unmarshal(v any)
+      const decoder = argumentWord(this.#memory, stackPointer, 0);
+      const data = decoder + DECODER_DATA;
+      const json = this.#memory.bytes(this.#word(data), this.#word(data + SLICE_LENGTH));
       this.#causes.onDecode(this.#runningId(), json);
     } else if (descriptor === Hook.SELECT) {
       this.#causes.onSelect(this.#runningId());
@@ -213,7 +223,8 @@ class GoObserver {
       if (status === Status.WAITING || status === Status.RUNNABLE) {
         const reason = this.#memory.view.getUint8(g + waitreason);
         const state = status === Status.WAITING ? this.#waitReason(reason) : "runnable";
-        const [stackPointer, pc] = [this.#word(g + sched), this.#word(g + sched + WORD_BYTES)];
+        const stackPointer = this.#word(g + sched + GOBUF_SP);
+        const pc = this.#word(g + sched + GOBUF_PC);
         const goroutine = this.#describe(g, state, pc, stackPointer);
         this.#unreportedGoroutines.push(goroutine);
         this.#silentHandlers.delete(goroutine.cause);
@@ -238,7 +249,7 @@ class GoObserver {
    */
   #describe(g, state, pc, stackPointer) {
     const { cause, isHandler } = this.#causes.taskOf(this.#idOf(g));
-    const stackEnd = this.#word(g + this.#fields.stack + WORD_BYTES);
+    const stackEnd = this.#word(g + this.#fields.stack + STACK_HI);
     const stack = this.#stacks.walk(pc, stackPointer, stackEnd, this.#word(g + this.#fields.gopc));
     return { stack, cause, isHandler, state };
   }

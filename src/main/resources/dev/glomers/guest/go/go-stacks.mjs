@@ -17,6 +17,18 @@ const CALLS_HANDLER = "github.com/jepsen-io/maelstrom/demo/go.(*Node).handleMess
 export const WORD_BYTES = 8;
 const MAX_FRAMES = 100;
 
+/**
+ * Reads an argument of a Go function that has just been called. On WebAssembly, Go passes all
+ * arguments on the stack, behind the return address. A string takes two words, and a slice three.
+ *
+ * @param {GuestMemory} memory
+ * @param {number} stackPointer the address of the return address
+ * @param {number} index the position among the words of the arguments; a receiver has position 0
+ */
+export function argumentWord(memory, stackPointer, index) {
+  return memory.getU32(stackPointer + (1 + index) * WORD_BYTES);
+}
+
 export class GoStacks {
   #symbols;
   #memory;

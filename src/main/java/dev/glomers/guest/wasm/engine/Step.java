@@ -110,6 +110,16 @@ public final class Step {
       String detail,
       String refusal,
       String observations) {
+    /** Returns the timeout of a waiting guest, or {@link #NO_TIMEOUT}. */
+    public long timeoutNanos() {
+      return value;
+    }
+
+    /** Returns the status of a guest that has {@linkplain Outcome#EXITED exited}. */
+    public int exitStatus() {
+      return (int) value;
+    }
+
     /** Returns whether the guest has ended by itself, as a native process would. */
     public boolean hasEnded() {
       return outcome == Outcome.EXITED || outcome == Outcome.TRAPPED;

@@ -9,7 +9,7 @@ import { GuestMemory } from "./memory.mjs";
 import { Refusals } from "./refusals.mjs";
 import { ownFunctionIn } from "./stack-trace.mjs";
 import { wasiImports } from "./wasi.mjs";
-import { Outcome } from "./wire.mjs";
+import { Outcome, isWaiting } from "./wire.mjs";
 
 /** @import { Hooks } from "./language.mjs" */
 /** @import { StepEnd, StepRequest, StepResult } from "./wire.mjs" */
@@ -224,8 +224,7 @@ export class Guest {
 
   /** @param {StepEnd} reason */
   #endStep(reason) {
-    const isWaiting = reason.outcome < Outcome.EXITED;
-    const tookTooLong = isWaiting && this.#elapsedNanos >= MAX_STEP_NANOS;
+    const tookTooLong = isWaiting(reason) && this.#elapsedNanos >= MAX_STEP_NANOS;
     const fromAdapter = this.hooks.onStepEnd?.();
     return this.#suspension.endStep({
       outcome: tookTooLong ? Outcome.SPINS : reason.outcome,

@@ -44,6 +44,15 @@ export const Outcome = {
   TOO_MUCH_DATA: 7,
 };
 
+/**
+ * Returns whether a guest can be resumed after a step that has ended for this reason.
+ *
+ * @param {StepEnd} reason
+ */
+export function isWaiting({ outcome }) {
+  return [Outcome.SLEEPS, Outcome.POLLS_STDIN, Outcome.BLOCKS_ON_STDIN].includes(outcome);
+}
+
 /** The constants of the enum Step.Mode, in their order. */
 const MODES = /** @type {const} */ (["run", "run-observed", "dump-threads"]);
 
