@@ -31,6 +31,7 @@ class SizeLimitsIT extends LauncherFixture {
     "5c-kafka, concurrency",
     "6c-txn, node-count",
     "6c-txn, max-txn-length",
+    "lin-kv, time-limit",
     "txn-list-append, time-limit",
   })
   void largestAcceptedTestFinishes(String part, String option)

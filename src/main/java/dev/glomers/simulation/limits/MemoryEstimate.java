@@ -71,6 +71,10 @@ public final class MemoryEstimate {
     add(CLIENTS, clients, 1_500);
     add(OPERATIONS, operations, 400);
     switch (workload) {
+      // The history has each ID as JSON, and the checker indexes them all.
+      case "unique-ids" -> add(OPERATIONS, operations, 350);
+      // The checker keeps the states of its search for a linearization.
+      case "lin-kv" -> add(OPERATIONS, operations, 150);
       case "broadcast", "g-set" -> {
         // Each read returns all values, and each client ends with a read.
         add(OPERATIONS, operations * operations, 0.03);
