@@ -237,6 +237,7 @@ public final class Simulation {
    * @deprecated Use {@link #run(long, Trace)}.
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // We do not depend on Error Prone's annotations.
   public Run run(long seed, dev.glomers.simulation.Trace trace) {
     return run(seed, (Trace) trace);
   }
