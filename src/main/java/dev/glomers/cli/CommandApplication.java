@@ -3,13 +3,13 @@ package dev.glomers.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.output.terminal.Console;
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Terminal;
 import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.startup.ProcessConfig;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.QuarkusApplication;
 import jakarta.enterprise.inject.Vetoed;
 import java.io.FileDescriptor;

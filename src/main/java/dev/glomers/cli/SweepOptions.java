@@ -1,10 +1,10 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Shard;
 import dev.glomers.sweep.SweepPlan;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
 import dev.glomers.output.page.RunAddress;
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.Part;
 import dev.glomers.session.watch.WatchSession;
 import dev.glomers.spec.PartSelector;
@@ -11,6 +10,7 @@ import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.Quarkus;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,6 @@ package dev.glomers.session;
 
 import static java.util.Map.entry;
 
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -11,6 +10,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -21,9 +21,9 @@
  *   <li><b>Explain.</b> One failed run of each sweep is shrunk and explained on stdout.
  * </ol>
  *
- * <p>Stderr carries only what a pipe should not receive: a {@link
- * dev.glomers.output.terminal.Notice}, the {@link dev.glomers.output.terminal.Progress} of a slow
- * step, and the output of compilers and nodes.
+ * <p>Stderr carries only what a pipe should not receive: a {@link dev.glomers.support.text.Notice},
+ * the {@link dev.glomers.output.terminal.Progress} of a slow step, and the output of compilers and
+ * nodes.
  *
  * <p>This package holds what simulated and real runs share. {@link
  * dev.glomers.session.WorkloadDetector} finds out which workloads a user's program implements, by

@@ -1,6 +1,7 @@
 package dev.glomers.config.source;
 
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -97,7 +98,7 @@ public final class ConfigFiles {
         variables.addAll(source.getPropertyNames());
       }
     }
-    misspellings.checkVariables(variables).forEach(Notices::printOnce);
+    misspellings.checkVariables(variables).forEach(Notice::printOnce);
   }
 
   /** Reads the files of some profiles, of which each overrides those before it in the list. */
@@ -171,12 +172,12 @@ public final class ConfigFiles {
     try {
       addFile(sources, file, ordinal);
     } catch (UncheckedIOException | ConfigurationException e) {
-      Notices.printOnce("ignored an unreadable file: " + e.getMessage());
+      Notice.printOnce("ignored an unreadable file: " + e.getMessage());
     }
   }
 
   private ConfigSource checkAndParse(ConfigFile file, int ordinal) {
-    misspellings.checkLines(file).forEach(Notices::printOnce);
+    misspellings.checkLines(file).forEach(Notice::printOnce);
     return file.toSource(ordinal);
   }
 }

@@ -1,6 +1,7 @@
 package dev.glomers.config.source;
 
 import dev.glomers.support.error.InvalidSettingException;
+import dev.glomers.support.text.Notice;
 import io.smallrye.config.ConfigSourceContext;
 import io.smallrye.config.ConfigSourceFactory;
 import io.smallrye.config.ConfigValue;
@@ -240,7 +241,7 @@ public final class LegacyProperties implements ConfigSourceFactory {
         replacements.isEmpty()
             ? " and has no effect"
             : "; replace it with " + String.join(", ", replacements);
-    Notices.printOnce(setting + " is deprecated" + advice);
+    Notice.printOnce(setting + " is deprecated" + advice);
   }
 
   /** Returns the value that the user set for a property, or "" if it is unset or only a default. */

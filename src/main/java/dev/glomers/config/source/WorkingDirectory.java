@@ -1,6 +1,7 @@
 package dev.glomers.config.source;
 
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,12 +43,12 @@ final class WorkingDirectory {
       return List.of();
     }
     if (isSame(directory, Path.of(System.getProperty("java.io.tmpdir")))) {
-      Notices.printOnce(
+      Notice.printOnce(
           "ignored %s, because the temporary directory belongs to no project"
               .formatted(describe(files)));
       return List.of();
     }
-    Notices.printOnce(
+    Notice.printOnce(
         "also reading %s from the working directory; glomers config <part> shows the effect"
             .formatted(describe(files)));
     return List.copyOf(files);

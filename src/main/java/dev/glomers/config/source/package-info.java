@@ -8,9 +8,9 @@
  * {@link dev.glomers.config.source.ConfigFile}. {@link dev.glomers.config.source.Profiles} reads
  * from the files which profiles exist and which are requested.
  *
- * <p>Two classes handle the names that are no current property, and warn about them through {@code
- * Notices}. {@link dev.glomers.config.source.LegacyProperties} translates the names of earlier
- * releases, and {@link dev.glomers.config.source.Misspellings} reports the settings that would
- * otherwise be ignored silently.
+ * <p>Two classes handle the names that are no current property, and warn about them. {@link
+ * dev.glomers.config.source.LegacyProperties} translates the names of earlier releases, and {@link
+ * dev.glomers.config.source.Misspellings} reports the settings that would otherwise be ignored
+ * silently.
  */
 package dev.glomers.config.source;

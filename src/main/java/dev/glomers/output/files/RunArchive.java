@@ -3,9 +3,9 @@ package dev.glomers.output.files;
 import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.store.RunWriter;
 import dev.glomers.output.terminal.Layout;
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
+import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -62,7 +62,7 @@ public final class RunArchive {
     if (count > 0) {
       String runs = count == 1 ? "the run" : count + " runs, the last";
       String path = storedRuns.get(count - 1).toString();
-      String message = "glomers: stored " + runs + " in";
+      String message = Notice.PREFIX + "stored " + runs + " in";
       // Wrapping would break a long path, which the user may want to copy.
       boolean fits = Layout.columns(message + " " + path) <= Layout.current().width();
       System.err.println(message + (fits ? " " : System.lineSeparator()) + path);

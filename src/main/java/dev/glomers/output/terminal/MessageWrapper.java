@@ -1,6 +1,6 @@
 package dev.glomers.output.terminal;
 
-import static dev.glomers.output.terminal.Notice.PREFIX;
+import static dev.glomers.support.text.Notice.PREFIX;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;

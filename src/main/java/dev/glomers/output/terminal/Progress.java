@@ -1,5 +1,6 @@
 package dev.glomers.output.terminal;
 
+import dev.glomers.support.text.Notice;
 import java.time.Duration;
 import java.util.OptionalDouble;
 import java.util.Timer;
@@ -95,7 +96,7 @@ public final class Progress implements AutoCloseable {
       int maxColumns = Layout.current().width() - 1;
       statusLine.show(Layout.longestPrefix(bar(current) + Layout.printable(text), maxColumns));
     } else if (elapsed.compareTo(nextLogTime) >= 0) {
-      log.accept("glomers: " + text);
+      log.accept(Notice.PREFIX + text);
       // The intervals double, so that a sweep of many hours does not flood its log.
       nextLogTime =
           elapsed.plus(elapsed.compareTo(MAX_LOG_INTERVAL) < 0 ? elapsed : MAX_LOG_INTERVAL);

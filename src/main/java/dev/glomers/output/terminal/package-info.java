@@ -9,8 +9,8 @@
  * dev.glomers.output.terminal.Progress} shows that a slow task is advancing.
  *
  * <p>{@link dev.glomers.output.terminal.Terminal} replaces {@code System.out} and {@code
- * System.err} while a command runs. A {@link dev.glomers.output.terminal.Notice} is therefore
- * escaped, wrapped, and kept clear of the progress line, as is every other line that begins with
- * {@code glomers:}.
+ * System.err} while a command runs. A {@link dev.glomers.support.text.Notice} is therefore escaped,
+ * wrapped, and kept clear of the progress line, as is every other line that begins with {@code
+ * glomers:}.
  */
 package dev.glomers.output.terminal;

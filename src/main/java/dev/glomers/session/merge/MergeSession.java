@@ -5,6 +5,7 @@ import dev.glomers.output.report.SweepReport;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.TextFiles;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepLine;
@@ -102,6 +103,6 @@ public final class MergeSession {
   }
 
   private void warn(String message) {
-    warnings.println("glomers: " + message);
+    warnings.println(Notice.PREFIX + message);
   }
 }

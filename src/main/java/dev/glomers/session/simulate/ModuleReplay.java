@@ -1,11 +1,11 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.spec.SavedFailure;
 import dev.glomers.spec.SavedModule;
+import dev.glomers.support.text.Notice;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

@@ -1,6 +1,5 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.spec.PartSelector;
@@ -8,6 +7,7 @@ import dev.glomers.spec.SavedFailure;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

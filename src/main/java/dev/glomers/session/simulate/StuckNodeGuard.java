@@ -1,8 +1,8 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.simulation.world.StallMonitor;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;

@@ -1,12 +1,12 @@
 package dev.glomers.session.simulate;
 
-import dev.glomers.output.terminal.Notice;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.output.terminal.Progress.Position;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.simulate.StopCondition.Reason;
 import dev.glomers.simulation.Run;
+import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.SeedRange;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepPlan;

@@ -3,6 +3,7 @@ package dev.glomers.simulation.world;
 import dev.glomers.runtime.NodeBug;
 import dev.glomers.runtime.Watchdog;
 import dev.glomers.runtime.Watchdog.Stall;
+import dev.glomers.support.text.Notice;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,7 +98,7 @@ public final class StallMonitor {
 
   private static void react(Simulation simulation, Stall stall) {
     if (stall.deservesWarning()) {
-      System.err.println("glomers: in a simulated node, " + stall.bug());
+      Notice.print("in a simulated node, " + stall.bug());
     }
     if (stall.waiting() && stall.intervals() >= INTERRUPT_INTERVALS) {
       simulation.onWait().accept(stall.bug());

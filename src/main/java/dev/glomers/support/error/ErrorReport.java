@@ -1,5 +1,6 @@
 package dev.glomers.support.error;
 
+import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
@@ -23,8 +24,7 @@ public final class ErrorReport {
   public static void print(Throwable failure) {
     userMessage(failure)
         .ifPresentOrElse(
-            message -> System.err.println("glomers: " + message.replaceAll("\\s+", " ")),
-            failure::printStackTrace);
+            message -> Notice.print(message.replaceAll("\\s+", " ")), failure::printStackTrace);
   }
 
   /**
