@@ -44,13 +44,15 @@ export const Outcome = {
   TOO_MUCH_DATA: 7,
 };
 
+const WAITING_OUTCOMES = [Outcome.SLEEPS, Outcome.POLLS_STDIN, Outcome.BLOCKS_ON_STDIN];
+
 /**
  * Returns whether a guest can be resumed after a step that has ended for this reason.
  *
  * @param {StepEnd} reason
  */
 export function isWaiting({ outcome }) {
-  return [Outcome.SLEEPS, Outcome.POLLS_STDIN, Outcome.BLOCKS_ON_STDIN].includes(outcome);
+  return WAITING_OUTCOMES.includes(outcome);
 }
 
 /** The constants of the enum Step.Mode, in their order. */
