@@ -210,7 +210,7 @@ public record TestOption<T>(
           POSITIVE,
           "The number of writes to a key after which clients replace that key with a new key.");
 
-  // The options that Maelstrom lacks, which nonMaelstromOptions() lists.
+  // Maelstrom lacks the following options. Each of them must be listed in nonMaelstromOptions().
 
   public static final TestOption<String> VICTIMS =
       declare(

@@ -217,7 +217,8 @@ final class Execution {
     // The message counts cover what Maelstrom would have run. Its test ends here unless the
     // workload has final operations.
     MessageCounts counts = messageCounts();
-    // If a node stays down, nothing can be required, because a replicated log may wait for it.
+    // If a node stays down, the checker can require neither availability nor convergence, because
+    // a replicated log may wait for that node.
     if (healedNodes.isEmpty() || servers.nodes().anyMatch(ServerNode::isPermanentlyDown)) {
       return checkCompleteRun(counts, Set.of(), Set.of());
     }

@@ -55,7 +55,9 @@ sealed interface SimulatedNodes {
    */
   record OwnModule(UserModule module, ToIntFunction<OfficialTest> variationOf)
       implements SimulatedNodes {
-    /** Runs the module with its normal timing. Only a replay tries other timings. */
+    /**
+     * Creates nodes that run the module with its normal timing. Only a replay tries other timings.
+     */
     OwnModule(UserModule module) {
       this(module, test -> 0);
     }

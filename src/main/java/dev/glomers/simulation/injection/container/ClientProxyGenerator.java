@@ -125,7 +125,7 @@ final class ClientProxyGenerator {
         && (Modifier.isProtected(modifiers) || isAccessible(method, beanClass));
   }
 
-  /** Returns whether the JVM lets the proxy call a method on an object other than itself. */
+  /** Returns whether the JVM lets the proxy call a method directly on the bean. */
   private static boolean isAccessible(Method method, Class<?> beanClass) {
     return Modifier.isPublic(method.getModifiers())
         || method.getDeclaringClass().getPackage().equals(beanClass.getPackage());
