@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,15 @@ class GoRequestsTest {
   @BeforeAll
   static void startEngine() throws IOException {
     engine = GoNodes.module().startEngine(NodeJs.find(), List.of("action"));
+  }
+
+  /** On a busy machine, the watchdog may find a spinning guest first, and it ends the engine. */
+  @BeforeEach
+  void replaceEndedEngine() throws IOException {
+    if (!engine.isAlive()) {
+      engine.close();
+      startEngine();
+    }
   }
 
   @AfterAll
