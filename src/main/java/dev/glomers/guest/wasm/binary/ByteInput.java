@@ -53,6 +53,38 @@ public final class ByteInput {
     return isNegative ? value | (-1L << shift) : value;
   }
 
+  /** Reads an unsigned integer of some bytes, of which the lowest comes first. */
+  public long readFixed(int byteCount) {
+    long value = 0;
+    for (int i = 0; i < byteCount; i++) {
+      value |= (long) readByte() << (Byte.SIZE * i);
+    }
+    return value;
+  }
+
+  /** Reads a text that ends with a zero. */
+  public String readTerminatedText() {
+    int start = position();
+    int length = 0;
+    while (readByte() != 0) {
+      length++;
+    }
+    return new String(buffer.array(), start, length, StandardCharsets.UTF_8);
+  }
+
+  /** Skips some bytes, and returns this input. */
+  public ByteInput skip(int count) {
+    requireRemaining(count);
+    buffer.position(position() + count);
+    return this;
+  }
+
+  private void requireRemaining(int count) {
+    if (count < 0 || count > buffer.remaining()) {
+      throw new BufferUnderflowException();
+    }
+  }
+
   /** Reads a length, and then that many bytes. */
   byte[] readSized() {
     return readBytes(readUnsigned());
@@ -66,10 +98,8 @@ public final class ByteInput {
     return readBytes(buffer.remaining());
   }
 
-  byte[] readBytes(int count) {
-    if (count < 0 || count > buffer.remaining()) {
-      throw new BufferUnderflowException();
-    }
+  public byte[] readBytes(int count) {
+    requireRemaining(count);
     byte[] bytes = new byte[count];
     buffer.get(bytes);
     return bytes;

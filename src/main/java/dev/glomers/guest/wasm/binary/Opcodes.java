@@ -2,6 +2,7 @@ package dev.glomers.guest.wasm.binary;
 
 /** The codes of the WebAssembly instructions and types that the edits of a module read or write. */
 public final class Opcodes {
+  public static final int NOP = 0x01;
   public static final int BLOCK = 0x02;
   public static final int LOOP = 0x03;
   public static final int IF = 0x04;
@@ -11,6 +12,7 @@ public final class Opcodes {
   public static final int BR_TABLE = 0x0e;
   public static final int RETURN = 0x0f;
   public static final int CALL = 0x10;
+  public static final int CALL_INDIRECT = 0x11;
   public static final int DROP = 0x1a;
   public static final int LOCAL_GET = 0x20;
   public static final int LOCAL_SET = 0x21;
@@ -33,10 +35,13 @@ public final class Opcodes {
   public static final int I32_SHR_U = 0x76;
   public static final int I32_WRAP_I64 = 0xa7;
   public static final int I64_EXTEND_I32_U = 0xad;
+  public static final int ATOMIC_PREFIX = 0xfe;
 
   public static final int NO_RESULT = 0x40;
   public static final int FUNCTION_TYPE = 0x60;
   public static final int I32 = 0x7f;
+  public static final int I64 = 0x7e;
+  public static final int FUNCTION_REFERENCE = 0x70;
 
   private Opcodes() {}
 }

@@ -9,16 +9,19 @@ public final class WasmFunction {
   /** The declarations of the local variables, in their encoded form. */
   private final byte[] locals;
 
+  private final int address;
+
   private byte[] instructions;
 
   /** Splits an entry of the code section into the local variables and the instructions. */
-  WasmFunction(String name, byte[] body) {
+  WasmFunction(String name, int address, byte[] body) {
     ByteInput in = new ByteInput(body);
     for (int groups = in.readUnsigned(); groups > 0; groups--) {
       in.readUnsigned(); // The number of local variables in the group
       in.readByte(); // Their type
     }
     this.name = name;
+    this.address = address;
     locals = Arrays.copyOf(body, in.position());
     instructions = in.readRemaining();
   }
@@ -26,6 +29,11 @@ public final class WasmFunction {
   /** Returns the function's name, which is empty if the names have been stripped. */
   public String name() {
     return name;
+  }
+
+  /** Returns the offset of the body in the code section as it was read, or 0 if it was added. */
+  public int address() {
+    return address;
   }
 
   /** Returns a copy of the instructions, the last of which is {@code end}. */

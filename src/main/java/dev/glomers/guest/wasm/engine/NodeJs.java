@@ -46,6 +46,15 @@ public record NodeJs(String program, int majorVersion) {
     return new NodeJs(PROGRAM, majorVersion);
   }
 
+  /** Throws a {@link UserError} unless this version can give each thread of a guest a stack. */
+  public void requireThreads() {
+    UserError.throwUnless(
+        majorVersion >= VERSION_WITH_OPTIONAL_JSPI,
+        ("simulating a node with threads needs Node.js %d or later, and the PATH has %d: install it"
+                + " from https://nodejs.org, or with brew install node")
+            .formatted(VERSION_WITH_OPTIONAL_JSPI, majorVersion));
+  }
+
   /** Returns the output of {@code node --version}, or an empty string if it cannot run. */
   private static String askForVersion() {
     try {

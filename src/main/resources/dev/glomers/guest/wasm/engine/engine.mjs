@@ -5,6 +5,7 @@
 //   wire.mjs         reads each request from stdin, and writes its result to stdout
 //   suspension.mjs   gives each node its own stack, on which it can wait between two steps
 //   guest.mjs        runs one instance of the module, and keeps its time and its streams
+//   threads.mjs      schedules the threads of that instance, if its module has any
 //   wasi.mjs         answers the system calls of that instance
 //   refusals.mjs     records the requests that only a simulated node is refused
 //   language.mjs     loads the code that depends on the module's language

@@ -8,6 +8,7 @@ import { language } from "./language.mjs";
 import { GuestMemory } from "./memory.mjs";
 import { Refusals } from "./refusals.mjs";
 import { ownFunctionIn } from "./stack-trace.mjs";
+import { Threads, hasThreads } from "./threads.mjs";
 import { wasiImports } from "./wasi.mjs";
 import { Outcome, isWaiting } from "./wire.mjs";
 
@@ -94,6 +95,13 @@ export class Guest {
 
   memory = new GuestMemory(() => /** @type {WebAssembly.Memory} */ (this.exports.memory));
 
+  /**
+   * The scheduler of a module that was built for threads.
+   *
+   * @type {Threads | undefined}
+   */
+  threads;
+
   /** The request for the current step. */
   #request;
   #suspension;
@@ -131,23 +139,39 @@ export class Guest {
       const imports = wasiImports(this, this.#suspension.suspendable);
       this.exports = new WebAssembly.Instance(this.program.module, imports).exports;
       this.hooks = language.attach(this, this.#request);
+      this.threads = hasThreads(this.exports) ? new Threads(this) : undefined;
       this.#beginStep(this.#request);
-      await this.#suspension.entryPoint(/** @type {Function} */ (this.exports._start))();
+      const start = /** @type {Function} */ (this.exports._start);
+      await (this.threads?.run() ?? this.#suspension.entryPoint(start)());
       return this.#endStep({ outcome: Outcome.EXITED, value: 0n });
     } catch (error) {
+      if (error instanceof WebAssembly.RuntimeError) {
+        this.hooks.onTrap?.(error);
+      }
       return error instanceof Replaced ? error.request : this.#endStep(endCausedBy(error));
     }
   }
 
   /**
-   * Ends the step, and continues when the simulator begins the next one. A WASI call must return
-   * the result of this method to the guest, because the result may be a promise.
+   * Blocks the calling thread. A WASI call must return the result of this method to the guest,
+   * because the result may be a promise.
    *
    * @param {StepEnd} reason
    * @param {() => number | Promise<number>} finishCall computes the result of the WASI call
    * @returns {number | Promise<number>}
    */
   wait(reason, finishCall) {
+    return this.threads?.wait(reason).then(finishCall) ?? this.waitForNextStep(reason, finishCall);
+  }
+
+  /**
+   * Ends the step, and continues when the simulator begins the next one.
+   *
+   * @param {StepEnd} reason
+   * @param {() => number | Promise<number>} finishCall computes the result of the WASI call
+   * @returns {number | Promise<number>}
+   */
+  waitForNextStep(reason, finishCall) {
     /** @param {StepRequest} request */
     const resume = (request) => {
       if (request.run !== this.#request.run || request.incarnation !== this.#request.incarnation) {
@@ -155,7 +179,7 @@ export class Guest {
       }
       if (request.mode === "dump-threads") {
         this.hooks.onThreadDump?.();
-        return this.wait(reason, finishCall);
+        return this.waitForNextStep(reason, finishCall);
       }
       this.#beginStep(request);
       return finishCall();
@@ -219,6 +243,7 @@ export class Guest {
     this.#request = request;
     this.#elapsedNanos = 0;
     this.append(this.stdin, request.stdin);
+    this.threads?.onStepBegin(request);
     this.hooks.onStepBegin?.(request);
   }
 
@@ -231,7 +256,7 @@ export class Guest {
       value: reason.value,
       detail: reason.detail,
       elapsedNanos: this.#elapsedNanos,
-      preemptionCount: fromAdapter?.preemptionCount ?? 0,
+      preemptionCount: this.threads?.preemptionCount ?? fromAdapter?.preemptionCount ?? 0,
       memoryMib: this.exports.memory === undefined ? 0 : this.memory.buffer.byteLength >>> 20,
       stdout: this.stdout.take(this.stdout.length),
       stderr: this.stderr.take(this.stderr.length),

@@ -24,6 +24,8 @@
  * @property {() => void} [onReadOfStdin]
  * @property {(bytes: Uint8Array) => void} [onWriteToStdout]
  * @property {() => void} [onExit]
+ * @property {(error: Error) => void} [onTrap]
+ * @property {() => void} [onThreadBlocked] is called on the stack of the thread that blocks
  * @property {() => void} [onThreadDump] asks for all threads in the next `observations`
  */
 

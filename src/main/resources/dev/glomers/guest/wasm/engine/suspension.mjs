@@ -12,6 +12,7 @@ import {
   workerData,
 } from "node:worker_threads";
 import { runNode } from "./guest.mjs";
+import { jspi } from "./jspi.mjs";
 
 /** @import { Program } from "./guest.mjs" */
 /** @import { StepRequest, StepResult } from "./wire.mjs" */
@@ -21,13 +22,6 @@ import { runNode } from "./guest.mjs";
  * @property {number} threadId the thread that runs the guest; the main thread has the ID 0
  * @property {(request: StepRequest) => Promise<StepResult>} step runs the guest until it waits
  */
-
-/**
- * @typedef {object} Jspi
- * @property {new (call: Function) => Function} Suspending
- * @property {(exported: Function) => () => Promise<void>} promising
- */
-const jspi = /** @type {Jspi} */ (/** @type {unknown} */ (WebAssembly));
 
 export const canSwitchStacks = jspi.Suspending !== undefined;
 

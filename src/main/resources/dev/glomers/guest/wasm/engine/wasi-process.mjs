@@ -61,7 +61,9 @@ export class ProcessCalls extends WasiCalls {
     this.memory.bytes(bufferOut, length).set(this.guest.randomBytes(length));
   }
 
-  sched_yield() {}
+  sched_yield() {
+    return this.guest.threads?.yield();
+  }
 
   /** @type {(status: number) => void} */
   proc_exit(status) {

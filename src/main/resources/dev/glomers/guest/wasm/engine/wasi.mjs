@@ -11,8 +11,8 @@ import { ProcessCalls } from "./wasi-process.mjs";
 
 /** @import { Guest } from "./guest.mjs" */
 
-/** The calls that may end a step. */
-const BLOCKING_CALLS = ["fd_read", "poll_oneoff"];
+/** The calls that may suspend the calling thread. */
+const BLOCKING_CALLS = ["fd_read", "poll_oneoff", "sched_yield"];
 
 /**
  * Creates the imports for one instance of a module.
@@ -38,7 +38,9 @@ export function wasiImports(guest, suspendable) {
     const call = provider === undefined ? refuse : returningErrno(provider, name);
     return [name, BLOCKING_CALLS.includes(name) ? suspendable(call) : call];
   });
-  return { wasi_snapshot_preview1: Object.fromEntries(imports) };
+  /** @param {number} argument */
+  const spawn = (argument) => guest.threads?.spawn(argument) ?? -Errno.NOSYS;
+  return { wasi_snapshot_preview1: Object.fromEntries(imports), wasi: { "thread-spawn": spawn } };
 }
 
 /**
