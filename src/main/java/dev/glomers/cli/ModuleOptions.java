@@ -13,7 +13,8 @@ import picocli.CommandLine.Option;
 @InGroup(OptionGroup.NODE)
 final class ModuleOptions {
   /** The help for the module's arguments, which each command declares after its own argument. */
-  static final String ARGUMENTS_HELP = "With --go or --bin, the arguments after -- go to the node.";
+  static final String ARGUMENTS_HELP =
+      "With --go, --cargo or --bin, the arguments after -- go to the node.";
 
   @Option(
       names = "--go",
@@ -24,10 +25,19 @@ final class ModuleOptions {
   @Nullable Path goPackage;
 
   @Option(
+      names = "--cargo",
+      paramLabel = "<directory>",
+      description =
+          "Simulate your own Rust node: build this Cargo project as a WebAssembly module, and"
+              + " run it. Needs the Rust target wasm32-wasip1-threads, and Node.js 24.")
+  @Nullable Path cargoProject;
+
+  @Option(
       names = "--bin",
       paramLabel = "<file>",
       description =
-          "Simulate your own node: a WebAssembly module for WASI preview 1. Needs Node.js.")
+          "Simulate your own node: a WebAssembly module for WASI preview 1, with or without"
+              + " threads. Needs Node.js. With --cargo, the name of the project's binary.")
   @Nullable Path file;
 
   @Mixin SolutionOption solution;
@@ -38,7 +48,7 @@ final class ModuleOptions {
    * @param command the name of the command, for an error message
    */
   @Nullable UserProgram toProgram(List<String> arguments, String command) {
-    UserProgram program = UserProgram.ofOptions(goPackage, file, arguments);
+    UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, file, arguments);
     if (program == null && !arguments.isEmpty()) {
       throw new UserError(
           "unexpected argument: %s; see glomers %s --help".formatted(arguments.get(0), command));

@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Run a part's official test in the simulator.",
       "Nodes, clients and network all run on a virtual clock, and a seed determines the whole"
-          + " run. The nodes are this project's Java solutions, or your own with --go or --bin."
+          + " run. The nodes are this project's Java solutions, or your own with --go,"
+          + " --cargo or --bin."
           + " Options that Maelstrom also has mean the same here. For"
           + " broadcast and g-set, the reported latency is the time that a value takes to reach"
           + " all nodes; otherwise it is the latency of operations. On Ctrl-C, the command prints"
@@ -38,6 +39,7 @@ import picocli.CommandLine.Parameters;
       "glomers simulate all",
       "glomers simulate 3d --seeds 1000",
       "glomers simulate 4 --go ./cmd/counter --seeds 100",
+      "glomers simulate 3c --cargo . --bin broadcast --seeds 100",
       "glomers simulate 3d --nemesis partition --report report.html",
       "glomers simulate 4 --nemesis partition,kill --seed 7 --trace trace.jsonl",
       "glomers simulate all --seed random --budget 8h --json >sweep.jsonl",

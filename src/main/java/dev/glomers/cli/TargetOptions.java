@@ -24,7 +24,7 @@ final class TargetOptions {
       paramLabel = "<name>",
       description =
           "Test a workload, such as broadcast, with Maelstrom's default options instead of"
-              + " a part's. Requires --bin or --go.")
+              + " a part's. Requires --bin, --go or --cargo.")
   @Nullable String workload;
 
   /** The part, unless a workload is given, followed by the arguments for the program. */
@@ -35,7 +35,7 @@ final class TargetOptions {
       description =
           "Without -w, the first argument selects the tests: a part, such as 3d; a"
               + " challenge, such as 3, whose parts run until one fails; or 'all', which with"
-              + " --bin or --go means every part whose workload the program implements. Arguments"
+              + " your program means every part whose workload the program implements. Arguments"
               + " after -- go to the program.")
   List<String> positionals = new ArrayList<>();
 
@@ -44,7 +44,7 @@ final class TargetOptions {
       paramLabel = "<file>",
       description =
           "The program to test: a file, or a command on the PATH. Default: this project's"
-              + " solution to the part.")
+              + " solution to the part. With --cargo, the name of the project's binary.")
   @Nullable Path bin;
 
   @Option(
@@ -54,6 +54,14 @@ final class TargetOptions {
           "Build this Go main package, and test it. If it fails, the simulator looks for the"
               + " same anomaly, and explains it with source lines. That step needs Node.js.")
   @Nullable Path goPackage;
+
+  @Option(
+      names = "--cargo",
+      paramLabel = "<directory>",
+      description =
+          "Build this Cargo project, and test it. If it fails, the simulator looks for the same"
+              + " anomaly, as it does with --go.")
+  @Nullable Path cargoProject;
 
   @Mixin SolutionOption solution;
 
@@ -71,14 +79,15 @@ final class TargetOptions {
     UserError.throwUnless(
         workload != null || !positionals.isEmpty(), "specify a part, or a workload with -w");
     List<String> arguments = positionals.subList(workload == null ? 1 : 0, positionals.size());
-    UserProgram program = UserProgram.ofOptions(goPackage, bin, arguments);
+    UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
     solution.rejectIfGivenWith(program);
     if (program == null && !arguments.isEmpty()) {
       throw new UserError(
           "unexpected argument: %1$s; did you mean --bin %1$s?".formatted(arguments.get(0)));
     }
     UserError.throwUnless(
-        program != null || workload == null, "-w requires --bin or --go, the program to test");
+        program != null || workload == null,
+        "-w requires --bin, --go or --cargo, the program to test");
     TestSpec.Builder test =
         workload == null ? TestSpec.of(positionals.get(0)) : TestSpec.ofWorkload(workload);
     return test.runner(Runner.PROCESSES).program(program);

@@ -120,6 +120,7 @@ final class TestCommand implements Callable<Integer> {
       converter = TimeConverter.class,
       description =
           "Roughly how long to search for a smaller test that fails in the same way, with --go"
+              + " or --cargo"
               + " first in the simulator. Default: 60s, or 0s (no search) with --json or --watch.")
   @Nullable Duration shrinkBudget;
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Chooses the one hint of an explanation. A hint says what usually helps; the run does not prove
- * it. A blocked goroutine supplies the hint first, then a violation of the protocol, then a fact,
- * and last the kind of the anomaly.
+ * it. A blocked thread supplies the hint first, then a violation of the protocol, then a fact, and
+ * last the kind of the anomaly.
  */
 final class Hints {
   static final String TOO_MANY_MESSAGES =
@@ -39,11 +39,16 @@ final class Hints {
     }
     if (waits.hasActivity(Activity.WAITS_FOR_LOCK)) {
       return Optional.of(
-          "Look for a path that keeps the lock: a return or continue without Unlock, a second Lock,"
-              + " or a wait for a reply while it is held.");
+          "Look for a path that keeps the lock: %s, or a wait for a reply while it is held."
+              .formatted(
+                  waits.isGo()
+                      ? "a return or continue without Unlock, a second Lock"
+                      : "a second call of lock while a guard is still in scope"));
     }
     if (waits.hasActivity(Activity.WAITS_TO_SEND)) {
-      return Optional.of("A send blocks until a goroutine receives. Check that one still does.");
+      return Optional.of(
+          "A send blocks until a %s receives. Check that one still does."
+              .formatted(waits.threadNoun()));
     }
     return Optional.empty();
   }

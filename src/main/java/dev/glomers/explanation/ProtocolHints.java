@@ -30,7 +30,7 @@ final class ProtocolHints {
               "A pointer on the cited line is nil. Check that it is set before the first message"
                   + " arrives, and that a lookup or a call has not failed."),
           new StderrHint(
-              "index out of range|slice bounds out of range",
+              "index out of (range|bounds)|slice bounds out of range",
               "Check the index on the cited line against the length, also for an empty list."),
           new StderrHint("nil map", "Create the map with make before you write to it."),
           new StderrHint(
@@ -65,7 +65,11 @@ final class ProtocolHints {
                   + " errors."),
           new StderrHint(
               "No such file|Cannot find module",
-              "A node starts in the directory for temporary files: name files by absolute paths."));
+              "A node starts in the directory for temporary files: name files by absolute paths."),
+          new StderrHint(
+              "on a `None` value",
+              "The Option on the cited line is None. A key may be missing, or init may not have"
+                  + " arrived yet."));
 
   private static final String SOURCE_HINT =
       "src must be the node_id from init: send nothing before init has arrived.";

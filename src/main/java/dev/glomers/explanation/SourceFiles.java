@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * Reads the text of the source lines that an explanation cites. A node's program supplies the
- * paths, so only files with the extension of Go or Java source are read.
+ * paths, so only files with the extension of Go, Rust or Java source are read.
  */
 public final class SourceFiles {
   private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -43,7 +43,7 @@ public final class SourceFiles {
   }
 
   private static Optional<Path> find(String path, Path project) throws IOException {
-    if (path.endsWith(".go")) {
+    if (path.endsWith(".go") || path.endsWith(".rs")) {
       return Optional.of(Path.of(path)).filter(Files::isRegularFile);
     }
     if (!path.endsWith(".java")) {

@@ -16,16 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the goroutines that were blocked at the end of a run, and what ran before they blocked. */
+/** Finds the threads that were blocked at the end of a run, and what ran before they blocked. */
 final class Waits {
   private static final int MAX_PLACES = 4;
 
-  /** A place at which goroutines wait. */
+  /** A place at which threads wait. */
   private record Place(Activity activity, List<SourceLine> stack) {}
 
   private final Focus focus;
 
-  /** The node whose goroutines are shown for each place: the failing node if it has any there. */
+  /** The node whose threads are shown for each place: the failing node if it has any there. */
   private final Map<Place, String> nodesByPlace = new LinkedHashMap<>();
 
   private final Map<Place, List<Stack>> stacksByPlace = new LinkedHashMap<>();
@@ -42,7 +42,7 @@ final class Waits {
           stacks.stream().anyMatch(stack -> waitsForLock(stack) && isSuspect(stack));
       for (Stack stack : stacks) {
         Place place = new Place(stack.activity(), stack.origin().stack());
-        // Any blocked goroutine may hold the lock. One that seems to run is reading stdin.
+        // Any blocked thread may hold the lock. One that seems to run is reading stdin.
         boolean isShown = isSuspect(stack) || (hasLockWait && stack.activity() != Activity.RUNS);
         if (isShown
             && !place.stack().isEmpty()
@@ -54,8 +54,8 @@ final class Waits {
   }
 
   /**
-   * Returns whether a goroutine's wait may matter. Loops in the background sleep and receive all
-   * the time, and a handler matters only if some reply is missing.
+   * Returns whether a thread's wait may matter. Loops in the background sleep and receive all the
+   * time, and a handler matters only if some reply is missing.
    */
   private boolean isSuspect(Stack stack) {
     boolean isReplyMissing =
@@ -82,7 +82,7 @@ final class Waits {
     return stack.activity() == Activity.WAITS_FOR_LOCK;
   }
 
-  /** Returns the places, those with the fewest goroutines first: a queue forms behind a culprit. */
+  /** Returns the places, those with the fewest threads first: a queue forms behind a culprit. */
   List<Wait> describe() {
     List<Wait> waits = new ArrayList<>();
     Comparator<List<Stack>> suspectsFirst =
@@ -94,11 +94,11 @@ final class Waits {
             entry -> {
               Place place = entry.getKey();
               String node = nodesByPlace.getOrDefault(place, "");
-              String noun = place.activity() == Activity.WAITS_FOR_STAGE ? "request" : "goroutine";
+              String noun = place.activity() == Activity.WAITS_FOR_STAGE ? "request" : threadNoun();
               String waiters = Phrases.count(entry.getValue().size(), noun);
               String sentence =
                   "At the end, %s has %s %s.".formatted(node, waiters, describe(place.activity()));
-              // A goroutine that merely might hold a lock is worth only one cited line.
+              // A thread that merely might hold a lock is worth only one cited line.
               List<SourceLine> lines =
                   isSuspect(entry.getValue().get(0)) ? place.stack() : place.stack().subList(0, 1);
               waits.add(new Wait(sentence, lines));
@@ -127,14 +127,14 @@ final class Waits {
     return List.copyOf(byHandler.values());
   }
 
-  private static String describe(Activity activity) {
+  private String describe(Activity activity) {
     return switch (activity) {
       case WAITS_FOR_LOCK -> "waiting for a lock";
       case WAITS_FOR_REPLY -> "waiting for a reply";
       case WAITS_TO_SEND -> "waiting to send on a channel";
       case WAITS_TO_RECEIVE -> "waiting to receive from a channel";
       case WAITS_ON_NIL_CHANNEL -> "waiting on a nil channel";
-      case WAITS_FOR_THREADS -> "waiting for other goroutines";
+      case WAITS_FOR_THREADS -> "waiting for other " + threadNoun() + "s";
       case WAITS_FOR_STAGE -> "whose handler's stage has not completed";
       case SLEEPS -> "sleeping";
       case RUNS -> "running";
@@ -142,13 +142,24 @@ final class Waits {
     };
   }
 
+  /** Returns whether the cited lines are Go source, whose threads have their own terms. */
+  boolean isGo() {
+    return stacksByPlace.keySet().stream()
+        .anyMatch(place -> place.stack().get(0).path().endsWith(".go"));
+  }
+
+  /** Returns the word for a thread in the node's language. */
+  String threadNoun() {
+    return isGo() ? "goroutine" : "thread";
+  }
+
   boolean hasActivity(Activity activity) {
     return stacksByPlace.keySet().stream().anyMatch(place -> place.activity() == activity);
   }
 
   /**
-   * Returns the first message whose goroutine waits for a lock, and what its node did last before
-   * that wait. A lock does not record its holder, but the code that ran last is the first suspect.
+   * Returns the first message whose thread waits for a lock, and what its node did last before that
+   * wait. A lock does not record its holder, but the code that ran last is the first suspect.
    */
   List<RecordedMessage> messagesBeforeLockWait() {
     Optional<RecordedMessage> firstWaiter =

@@ -68,7 +68,11 @@ public final class ReplayCommand {
   }
 
   private static List<String> selectionOf(UserProgram program) {
-    return List.of(program.option(), program.path().toString());
+    String path = program.path().toString();
+    String binary = program.binary();
+    return binary == null
+        ? List.of(program.option(), path)
+        : List.of(program.option(), path, "--bin", binary);
   }
 
   private static List<String> argumentsOf(UserProgram program) {
@@ -121,11 +125,13 @@ public final class ReplayCommand {
     TestSpec.Builder spec =
         first.equals("-w") ? TestSpec.ofWorkload(takeValue(first, rest)) : TestSpec.of(first);
     Path goPackage = null;
+    Path cargoProject = null;
     Path bin = null;
     while (!rest.isEmpty() && !rest.getFirst().equals("--")) {
       String word = rest.removeFirst();
       switch (word) {
         case "--go" -> goPackage = Path.of(takeValue(word, rest));
+        case "--cargo" -> cargoProject = Path.of(takeValue(word, rest));
         case "--bin" -> bin = Path.of(takeValue(word, rest));
         case "--seed" -> spec.seed(parseSeed(takeValue(word, rest)));
         case SOLUTION -> spec.properties(Map.of(Solution.PROPERTY, takeValue(word, rest)));
@@ -133,7 +139,8 @@ public final class ReplayCommand {
         default -> parseSetting(word, rest, spec);
       }
     }
-    return spec.program(UserProgram.ofOptions(goPackage, bin, rest.stream().skip(1).toList()));
+    return spec.program(
+        UserProgram.ofOptions(goPackage, cargoProject, bin, rest.stream().skip(1).toList()));
   }
 
   /** Reads a mode, a property or a test option. */

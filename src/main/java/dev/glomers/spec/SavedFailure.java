@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  * @param anomaly the description of the anomaly that the run was shrunk for, which begins with the
  *     anomaly's kind
  * @param version the version of the program that saved the failure
- * @param format the version of the file format. Only a failure with a module needs format 3, so
- *     earlier versions can still read all other failures.
+ * @param format the version of the file format. Only a failure with a module needs format 3, and
+ *     only one with a Cargo project needs format 4, so earlier versions can still read all other
+ *     failures.
  * @param module the WebAssembly module that the nodes ran, or null if they ran a Java solution
  */
 @RegisterForReflection
@@ -52,6 +53,7 @@ public record SavedFailure(
         @Nullable SavedModule module) {
   private static final int FORMAT = 2;
   private static final int FORMAT_WITH_MODULE = 3;
+  private static final int FORMAT_WITH_CARGO = 4;
 
   /** Migrates a file of format 1, which used other names for the latency distributions. */
   public SavedFailure {
@@ -83,7 +85,7 @@ public record SavedFailure(
         properties,
         failure.anomaly().toString(),
         BuildVersion.text(),
-        module.isPresent() ? FORMAT_WITH_MODULE : FORMAT,
+        module.map(saved -> saved.cargo() ? FORMAT_WITH_CARGO : FORMAT_WITH_MODULE).orElse(FORMAT),
         module.orElse(null));
   }
 
@@ -92,7 +94,7 @@ public record SavedFailure(
     try (Reader text = TextFiles.open(file)) {
       JsonNode json = StoredJson.MAPPER.readTree(text);
       return StoredJson.toRecord(
-          json, SavedFailure.class, FORMAT_WITH_MODULE, List.of("part", "seed", "options"));
+          json, SavedFailure.class, FORMAT_WITH_CARGO, List.of("part", "seed", "options"));
     } catch (UserError e) {
       throw new UserError("--replay: " + file + ": " + e.getMessage());
     } catch (JsonProcessingException e) {
@@ -155,9 +157,7 @@ public record SavedFailure(
     if (module == null || (replacement != null && !replacement.arguments().isEmpty())) {
       return replacement;
     }
-    return replacement == null
-        ? module.toProgram()
-        : new UserProgram(replacement.path(), replacement.isGoPackage(), module.arguments());
+    return replacement == null ? module.toProgram() : replacement.withArguments(module.arguments());
   }
 
   /** Returns the content of the file, as indented JSON. */

@@ -1,26 +1,46 @@
 package dev.glomers.spec;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import dev.glomers.spec.UserProgram.Kind;
 import dev.glomers.support.error.UserError;
 import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The WebAssembly module that the nodes of a {@link SavedFailure} ran. The field names are a
  * published format.
  *
- * @param path the absolute path of the module, or of the Go package from which it was built
- * @param go whether the path was given to {@code --go}, rather than to {@code --bin}
+ * @param path the absolute path of the module, or of the source from which it was built
+ * @param go whether the path was given to {@code --go}
+ * @param cargo whether the path was given to {@code --cargo}
+ * @param binary the binary of that Cargo project, if {@code --bin} has selected one
  * @param arguments the module's command-line arguments
  * @param sha256 the hash of the module, in hexadecimal
  */
 @RegisterForReflection
-public record SavedModule(String path, boolean go, List<String> arguments, String sha256) {
+public record SavedModule(
+    String path,
+    boolean go,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean cargo,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+        @Nullable String binary,
+    List<String> arguments,
+    String sha256) {
   /** Describes a program whose module has this hash. */
   public static SavedModule of(UserProgram program, String sha256) {
     String path = program.path().toAbsolutePath().normalize().toString();
-    return new SavedModule(path, program.isGoPackage(), program.arguments(), sha256);
+    return new SavedModule(
+        path,
+        program.kind() == Kind.GO,
+        program.kind() == Kind.CARGO,
+        program.binary(),
+        program.arguments(),
+        sha256);
   }
 
   /**
@@ -29,7 +49,9 @@ public record SavedModule(String path, boolean go, List<String> arguments, Strin
    * @throws UserError if the program does not exist on this machine
    */
   UserProgram toProgram() {
-    UserProgram program = new UserProgram(Path.of(path), go, arguments);
+    Kind otherKind = go ? Kind.GO : Kind.FILE;
+    UserProgram program =
+        new UserProgram(Path.of(path), cargo ? Kind.CARGO : otherKind, binary, arguments);
     UserError.throwUnless(
         !path.isEmpty() && Files.exists(program.path()),
         "--replay: the failure was found with %s, which does not exist here; name the node with %s"

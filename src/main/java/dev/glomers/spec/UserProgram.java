@@ -1,52 +1,74 @@
 package dev.glomers.spec;
 
 import dev.glomers.support.error.UserError;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The user's own node, as {@code --bin} or {@code --go} names it.
+ * The user's own node, as {@code --bin}, {@code --go} or {@code --cargo} names it.
  *
- * @param path an executable, a WebAssembly module, or a Go package
- * @param isGoPackage whether the path was given to {@code --go}, rather than to {@code --bin}
+ * @param binary the binary of a Cargo project that {@code --bin} selects, or null
  * @param arguments the node's command-line arguments
  */
-public record UserProgram(Path path, boolean isGoPackage, List<String> arguments) {
+public record UserProgram(Path path, Kind kind, @Nullable String binary, List<String> arguments) {
+  /** What the path of a program names. */
+  public enum Kind {
+    /** An executable or a WebAssembly module. */
+    FILE("--bin"),
+    GO("--go"),
+    CARGO("--cargo");
+
+    private final String option;
+
+    Kind(String option) {
+      this.option = option;
+    }
+  }
+
   /**
-   * Returns the program that the two options name, or null if neither option is given.
+   * Returns the program that the options name, or null if none of them is given. Beside {@code
+   * --cargo}, the option {@code --bin} selects a binary, as it does for Cargo.
    *
-   * @throws UserError if both options are given
+   * @throws UserError if the options name several programs
    */
   public static @Nullable UserProgram ofOptions(
-      @Nullable Path goPackage, @Nullable Path bin, List<String> arguments) {
-    UserError.throwUnless(
-        goPackage == null || bin == null,
-        "--go and --bin both select the node to test; give only one of them");
-    Path path = goPackage == null ? bin : goPackage;
-    return path == null ? null : new UserProgram(path, goPackage != null, List.copyOf(arguments));
+      @Nullable Path goPackage,
+      @Nullable Path cargoProject,
+      @Nullable Path bin,
+      List<String> arguments) {
+    List<String> copy = List.copyOf(arguments);
+    if (goPackage != null) {
+      UserError.throwUnless(
+          cargoProject == null && bin == null,
+          "--go and %s both select the node to test; give only one of them"
+              .formatted(cargoProject == null ? "--bin" : "--cargo"));
+      return new UserProgram(goPackage, Kind.GO, null, copy);
+    }
+    if (cargoProject != null) {
+      return new UserProgram(cargoProject, Kind.CARGO, bin == null ? null : bin.toString(), copy);
+    }
+    return bin == null ? null : new UserProgram(bin, Kind.FILE, null, copy);
   }
 
-  /** Returns the option that selects this program: {@code --go} or {@code --bin}. */
+  /** Returns the option that takes the path of this program. */
   public String option() {
-    return isGoPackage ? "--go" : "--bin";
+    return kind.option;
   }
 
-  /** Returns the name of the file or directory, without its parents. */
-  public String shortName() {
-    return String.valueOf(path.toAbsolutePath().normalize().getFileName());
-  }
-
-  /** Returns whether the path is a directory or a Go file, which {@code go build} may accept. */
+  /** Returns whether this program has to be built before it can run. */
   public boolean isSource() {
-    return Files.isDirectory(path) || path.toString().endsWith(".go");
+    return kind != Kind.FILE;
   }
 
-  /** Throws a {@link UserError} unless the path exists and may be Go source. */
-  public void requireGoSource() {
-    UserError.throwUnless(Files.exists(path), "--go: " + path + " does not exist");
-    UserError.throwUnless(
-        isSource(), "--go: " + path + " is not Go source: name the directory of your main package");
+  /** Returns the name of the binary, or else that of the file or directory without its parents. */
+  public String shortName() {
+    return binary != null
+        ? binary
+        : String.valueOf(path.toAbsolutePath().normalize().getFileName());
+  }
+
+  UserProgram withArguments(List<String> newArguments) {
+    return new UserProgram(path, kind, binary, newArguments);
   }
 }

@@ -22,7 +22,8 @@ class WatchModuleTest extends WatchServerFixture {
   @Test
   @Requires({Tool.GO, Tool.NODE})
   void injectedKillRestartsTheModuleAndLeavesThePastUnchanged() throws IOException {
-    UserProgram program = new UserProgram(GoNodes.moduleFile(), false, List.of("durable"));
+    UserProgram program =
+        new UserProgram(GoNodes.moduleFile(), UserProgram.Kind.FILE, null, List.of("durable"));
     try (UserModule module = new UserModule(program)) {
       server.close();
       server = WatchSession.serve(ListenAddress.DEFAULT, module.toView());

@@ -43,7 +43,8 @@ class RoundTripTest {
   }
 
   static List<TestSpec> commands() {
-    UserProgram goPackage = new UserProgram(Path.of("my node"), true, AWKWARD_WORDS);
+    UserProgram goPackage =
+        new UserProgram(Path.of("my node"), UserProgram.Kind.GO, null, AWKWARD_WORDS);
     return List.of(
         TestSpec.of("1-echo").build(),
         shrunk().build(),
@@ -53,7 +54,7 @@ class RoundTripTest {
         TestSpec.of("4-g-counter").program(goPackage).seed(3).build(),
         TestSpec.ofWorkload("echo")
             .runner(Runner.PROCESSES)
-            .program(new UserProgram(Path.of("./node"), false, List.of()))
+            .program(new UserProgram(Path.of("./node"), UserProgram.Kind.FILE, null, List.of()))
             .modeIf(true, Mode.RUN_TO_END)
             .build());
   }

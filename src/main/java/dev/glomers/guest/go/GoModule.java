@@ -33,6 +33,8 @@ public final class GoModule implements WasmLanguage {
   private static final String BLOCKING_READ_PROBLEM =
       "stops all its goroutines in WebAssembly. Build it with Go 1.21 or later, and not with TinyGo";
 
+  private static final Pattern ANY_ID = Pattern.compile("");
+
   private static final String PROCESS_ID_PROBLEM =
       "os.Getpid returns 3 on every node after a plain go build. To get a verdict, use --go instead"
           + " of --bin, or build with -gcflags=syscall=-l and without -ldflags=-s.";
@@ -49,7 +51,11 @@ public final class GoModule implements WasmLanguage {
             /* typicalBusyLoop= */ "a loop around a select with a default case",
             edits.preemptionObstacle(),
             Optional.of(BLOCKING_READ_PROBLEM),
-            edits.mayHaveFixedProcessId() ? Optional.of(PROCESS_ID_PROBLEM) : Optional.empty());
+            /* minSleepNanos= */ 1_000_000,
+            /* exitExcuse= */ Optional.empty(),
+            /* duplicateIdExcuse= */ edits.mayHaveFixedProcessId()
+                ? Optional.of(new LanguageLimits.Excuse(ANY_ID, PROCESS_ID_PROBLEM))
+                : Optional.empty());
   }
 
   /** Returns whether a module contains the runtime of Go or of TinyGo. */

@@ -1,34 +1,108 @@
 package dev.glomers.guest.rust;
 
 import dev.glomers.guest.wasm.LanguageLimits;
+import dev.glomers.guest.wasm.Observations;
 import dev.glomers.guest.wasm.WasmLanguage;
+import dev.glomers.guest.wasm.binary.Instructions;
+import dev.glomers.guest.wasm.binary.WasmBinary;
+import dev.glomers.support.error.UserError;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A module for the target {@code wasm32-wasip1}, which has one thread and needs no edits. Nothing
- * here harms a module of another language, so this class also serves for an unknown one.
+ * A module that was built from Rust source, with or without threads. Nothing here harms a module of
+ * another language, so this class also serves for an unknown one.
  */
 public final class RustModule implements WasmLanguage {
-  private static final LanguageLimits LIMITS =
-      new LanguageLimits(
-          /* outOfMemory= */ Pattern.compile(
-              "out of memory|memory allocation of \\d+ bytes failed"),
-          /* missingFeature= */ Pattern.compile(
-              "failed to spawn thread|not supported on this platform"),
-          /* typicalBusyLoop= */ "a loop that polls",
-          /* preemptionObstacle= */ Optional.of("the Go compiler did not build this module"),
-          /* blockingReadProblem= */ Optional.empty(),
-          /* processIdProblem= */ Optional.empty());
+  private static final List<String> ADAPTER_SCRIPTS =
+      List.of("/dev/glomers/guest/rust/adapter.mjs", "/dev/glomers/guest/rust/rust-observer.mjs");
+
+  private static final Pattern OUT_OF_MEMORY =
+      Pattern.compile(
+          "out of memory|memory allocation of \\d+ bytes failed|spawn .*thread.*WouldBlock");
+
+  private static final Pattern MISSING_FEATURE =
+      Pattern.compile("failed to spawn thread|on this platform|kind: Unsupported");
+
+  private static final Pattern NUMBER_TOO_LARGE =
+      Pattern.compile(
+          "attempt to (add|multiply|shift \\w+) with overflow|capacity overflow|PosOverflow"
+              + "|integer `-?\\d{10,}`, expected [ui]size|TryFromIntError");
+
+  /** Finds a number that a truncated time or a random {@code usize} is likely to be. */
+  private static final Pattern NUMBER_OF_32_BITS = Pattern.compile("(?<!\\d)\\d{8,10}(?!\\d)");
+
+  private static final String NARROW_USIZE =
+      "usize has 32 bits in WebAssembly, and 64 bits natively. To get a verdict, use u64 for"
+          + " large numbers, or test the node with glomers test.";
+
+  private final RustSymbols symbols;
+  private final LanguageLimits limits;
+
+  private RustModule(RustSymbols symbols, boolean hasThreads) {
+    this.symbols = symbols;
+    limits =
+        new LanguageLimits(
+            OUT_OF_MEMORY,
+            MISSING_FEATURE,
+            /* typicalBusyLoop= */ "a loop around try_recv or yield_now",
+            /* preemptionObstacle= */ hasThreads
+                ? Optional.empty()
+                : Optional.of("the module was not built for threads; --cargo builds one that is"),
+            /* blockingReadProblem= */ Optional.empty(),
+            /* minSleepNanos= */ 0,
+            /* exitExcuse= */ Optional.of(
+                new LanguageLimits.Excuse(NUMBER_TOO_LARGE, NARROW_USIZE)),
+            /* duplicateIdExcuse= */ Optional.of(
+                new LanguageLimits.Excuse(NUMBER_OF_32_BITS, NARROW_USIZE)));
+  }
+
+  /**
+   * Edits a module.
+   *
+   * @param workspace the directory in which the module's relative source paths begin
+   * @throws UserError if the module's tokio would distort the timing of every run
+   */
+  public static RustModule prepare(WasmBinary module, Path workspace) {
+    boolean spawnsThreads =
+        module.imports().stream().anyMatch(needed -> needed.name().equals("thread-spawn"));
+    UserError.throwUnless(
+        !spawnsThreads || !mayOversleep(module),
+        "the tokio in this module may sleep through its wake-ups, which would delay every reply:"
+            + " pass the project to --cargo, with tokio 1.43 or later");
+    RustEdits.applyTo(module);
+    return new RustModule(new RustSymbols(module, workspace), module.hasThreads());
+  }
+
+  /**
+   * Unless {@code rustc-wrapper.sh} has built it, tokio parks a thread until its next timer with a
+   * plain sleep, which no message interrupts. A module without names cannot be checked for that.
+   */
+  private static boolean mayOversleep(WasmBinary module) {
+    if (!module.hasFunctionNames()) {
+      return module.dataContains("park_timeout");
+    }
+    return module.functions().stream()
+        .filter(function -> function.name().matches(".*5tokio7runtime.*park.*"))
+        .flatMap(function -> Instructions.findCallees(function).stream())
+        .flatMap(index -> module.function(index).stream())
+        .anyMatch(callee -> callee.name().matches(".*(3std.*5sleep.*|nanosleep)"));
+  }
 
   @Override
   public List<String> adapterScripts() {
-    return List.of("/dev/glomers/guest/rust/adapter.mjs");
+    return ADAPTER_SCRIPTS;
   }
 
   @Override
   public LanguageLimits limits() {
-    return LIMITS;
+    return limits;
+  }
+
+  @Override
+  public Observations newObservations() {
+    return new RustReports(symbols);
   }
 }

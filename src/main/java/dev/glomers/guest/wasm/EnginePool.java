@@ -24,6 +24,9 @@ public final class EnginePool implements AutoCloseable {
 
   /** Creates a pool without starting an engine. Each guest gets these command-line arguments. */
   public EnginePool(NodeJs nodeJs, WasmModule module, List<String> arguments) {
+    if (module.hasThreads()) {
+      nodeJs.requireThreads();
+    }
     this.nodeJs = nodeJs;
     this.module = module;
     this.arguments = List.copyOf(arguments);

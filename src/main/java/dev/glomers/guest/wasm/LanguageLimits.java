@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  * @param preemptionObstacle a clause that says why the threads cannot be preempted, if they cannot
  * @param blockingReadProblem a predicate that says what a blocking read of stdin does wrong, and
  *     how to avoid it; empty if such a read is harmless
- * @param processIdProblem sentences that say why all nodes may see the same process ID, and how to
- *     avoid that; empty if they cannot
+ * @param minSleepNanos the shortest time for which the runtime's timers sleep on Linux
+ * @param exitExcuse applies to the error with which a node has exited
+ * @param duplicateIdExcuse applies to the description of an ID that the nodes have issued twice
  */
 public record LanguageLimits(
     Pattern outOfMemory,
@@ -23,4 +24,18 @@ public record LanguageLimits(
     String typicalBusyLoop,
     Optional<String> preemptionObstacle,
     Optional<String> blockingReadProblem,
-    Optional<String> processIdProblem) {}
+    long minSleepNanos,
+    Optional<Excuse> exitExcuse,
+    Optional<Excuse> duplicateIdExcuse) {
+  /**
+   * A reason why a correct program may fail as a module.
+   *
+   * @param symptom finds the failures that may have this reason
+   * @param reason sentences that give the reason, and say how to avoid it
+   */
+  public record Excuse(Pattern symptom, String reason) {
+    boolean appliesTo(String failure) {
+      return symptom.matcher(failure).find();
+    }
+  }
+}

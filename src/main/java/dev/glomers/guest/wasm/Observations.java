@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * Turns the reports of a language's adapter about one incarnation into source lines. The adapter
- * reports only in a run that records origins. The default methods know no lines.
+ * reports a trap in any run, and all else only if the run records origins. The default methods know
+ * no lines.
  */
 public interface Observations {
   Observations NONE = new Observations() {};
@@ -28,6 +29,11 @@ public interface Observations {
   /** Returns the lines of the call that has ended the program. */
   default List<SourceLine> linesOfExit() {
     return List.of();
+  }
+
+  /** Returns whether a native process would outlive the panic that has aborted the guest. */
+  default boolean wouldSurvivePanic() {
+    return false;
   }
 
   /** Returns the thread dump in the latest report, unless the module cannot be observed. */

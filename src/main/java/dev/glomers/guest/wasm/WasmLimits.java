@@ -3,6 +3,7 @@ package dev.glomers.guest.wasm;
 import dev.glomers.guest.Quotes;
 import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.engine.Step;
+import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
@@ -11,6 +12,7 @@ import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.uniqueids.UniqueIdsChecker;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Recognizes the behavior that may work natively, but that a WebAssembly guest cannot show. Such a
@@ -42,8 +44,8 @@ final class WasmLimits {
       }
       case SPINS ->
           throw limit(
-              ("%s keeps running%s without ever waiting, as %s does. WebAssembly has one thread, so"
-                      + " the node reads no input meanwhile")
+              ("%s keeps running%s without ever waiting, as %s does. A simulated node has one"
+                      + " processor, so it reads no input meanwhile")
                   .formatted(node, place, language.typicalBusyLoop()));
       case STACK_OVERFLOW ->
           throw limit(
@@ -67,13 +69,32 @@ final class WasmLimits {
     }
     if (language.missingFeature().matcher(excerpt.headline()).find()) {
       throw limit(
-          ("%s exited with \"%s\". A simulated node has no threads, no network, and none of this"
-                  + " machine's files and programs")
+          ("%s exited with \"%s\". A simulated node has no network, and none of this"
+                  + " machine's files and programs. It has threads only if it was built for them")
               .formatted(node, excerpt.headline()));
     }
+    checkExcuse(
+        language.exitExcuse(),
+        excerpt.headline(),
+        "%s exited with \"%s\"".formatted(node, excerpt.headline()));
     // A trap that follows a panic is an abort, which would end a native process too.
     if (step.outcome() == Step.Outcome.TRAPPED && !excerpt.isError()) {
       throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
+    }
+  }
+
+  /** Throws if a panic has aborted a guest, where it would natively end only a thread or a task. */
+  static void checkPanic(
+      String node, Step.Result step, StderrExcerpt excerpt, Observations observations) {
+    if (step.outcome() == Step.Outcome.TRAPPED && observations.wouldSurvivePanic()) {
+      List<SourceLine> lines = observations.linesOfExit();
+      throw limit(
+          ("a thread or task of %s panicked%s: \"%s\". A native process would carry on without it,"
+                  + " but in WebAssembly a panic ends the whole node")
+              .formatted(
+                  node,
+                  lines.isEmpty() ? "" : " at " + SourceLine.describe(lines),
+                  excerpt.headline()));
     }
   }
 
@@ -96,17 +117,26 @@ final class WasmLimits {
   }
 
   /**
-   * Throws if IDs may have collided only because all nodes have the same process ID. The engine
-   * cannot report that as a refusal, because the module never asks the host for its ID.
+   * Throws if IDs may have collided only because the node is a module. The engine cannot report
+   * such a reason as a refusal, because the module asks the host for nothing.
    */
-  static void checkProcessIds(String workload, List<Anomaly> anomalies, LanguageLimits language) {
-    boolean hasDuplicateId =
-        workload.equals("unique-ids")
-            && anomalies.stream().anyMatch(UniqueIdsChecker.DUPLICATE::matches);
-    if (hasDuplicateId && language.processIdProblem().isPresent()) {
+  static void checkDuplicateIds(String workload, List<Anomaly> anomalies, LanguageLimits language) {
+    if (workload.equals("unique-ids")) {
+      anomalies.stream()
+          .filter(UniqueIdsChecker.DUPLICATE::matches)
+          .findFirst()
+          .ifPresent(
+              first ->
+                  checkExcuse(
+                      language.duplicateIdExcuse(), first.words(), "the nodes issued an ID twice"));
+    }
+  }
+
+  private static void checkExcuse(
+      Optional<LanguageLimits.Excuse> excuse, String symptom, String failure) {
+    if (excuse.isPresent() && excuse.get().appliesTo(symptom)) {
       throw new CannotSimulateException(
-          "the nodes issued an ID twice, but that may be because "
-              + language.processIdProblem().get());
+          failure + ", but that may be because " + excuse.get().reason());
     }
   }
 

@@ -19,14 +19,18 @@ public final class WasmModule {
 
   private static final int PAGES_PER_MIB = 16;
   private static final String WASI = "wasi_snapshot_preview1";
+  private static final WasmBinary.Import THREAD_SPAWN =
+      new WasmBinary.Import("wasi", "thread-spawn", true);
 
   private final String sha256;
   private final byte[] code;
+  private final boolean hasThreads;
   private final WasmLanguage language;
 
-  private WasmModule(String sha256, byte[] code, WasmLanguage language) {
+  private WasmModule(String sha256, byte[] code, boolean hasThreads, WasmLanguage language) {
     this.sha256 = sha256;
     this.code = code;
+    this.hasThreads = hasThreads;
     this.language = language;
   }
 
@@ -36,7 +40,8 @@ public final class WasmModule {
   }
 
   /**
-   * Prepares a module: caps its memory, and lets its language edit it.
+   * Prepares a module: caps its memory, hands its threads to the engine, and lets its language edit
+   * it.
    *
    * @param name the name of the file, for error messages
    * @param prepareLanguage recognizes the module's language, and applies that language's edits
@@ -50,9 +55,12 @@ public final class WasmModule {
     try {
       WasmBinary binary = new WasmBinary(bytes);
       requireWasiProgram(name, binary);
+      if (binary.hasThreads()) {
+        ThreadEdits.applyTo(binary);
+      }
       binary.limitMemory(MAX_MEMORY_MIB * PAGES_PER_MIB);
       WasmLanguage language = prepareLanguage.apply(binary);
-      return new WasmModule(sha256Of(bytes), binary.toByteArray(), language);
+      return new WasmModule(sha256Of(bytes), binary.toByteArray(), binary.hasThreads(), language);
     } catch (BufferUnderflowException e) {
       throw new UserError(name + " is truncated or damaged: build it again");
     }
@@ -60,18 +68,21 @@ public final class WasmModule {
 
   private static void requireWasiProgram(String name, WasmBinary binary) {
     for (WasmBinary.Import needed : binary.imports()) {
-      if (!needed.module().equals(WASI) || !needed.isFunction()) {
+      boolean spawnsThreads = needed.equals(THREAD_SPAWN) && binary.hasThreads();
+      if (!(needed.module().equals(WASI) || spawnsThreads) || !needed.isFunction()) {
         throw new UserError(
             "%s imports %s.%s, which is not a function of WASI: build it for WASI preview 1 (wasip1)"
                 .formatted(name, needed.module(), needed.name()));
       }
     }
-    if (!binary.exportNames().containsAll(List.of("_start", "memory"))) {
+    List<String> exports = binary.exportNames();
+    if (!exports.contains("_start") || !(exports.contains("memory") || binary.hasThreads())) {
       throw new UserError(name + " is a library, not a program: it must export _start and memory");
     }
   }
 
-  private static String sha256Of(byte[] bytes) {
+  /** Returns the SHA-256 hash of some bytes, in hexadecimal. */
+  public static String sha256Of(byte[] bytes) {
     try {
       return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
     } catch (NoSuchAlgorithmException e) {
@@ -92,6 +103,10 @@ public final class WasmModule {
   /** Starts an engine for this module, whose guests get these command-line arguments. */
   public Engine startEngine(NodeJs nodeJs, List<String> arguments) {
     return new Engine(nodeJs, code, language.adapterScripts(), arguments);
+  }
+
+  boolean hasThreads() {
+    return hasThreads;
   }
 
   WasmLanguage language() {

@@ -6,6 +6,7 @@ import dev.glomers.guest.StdoutLine;
 import dev.glomers.guest.wasm.engine.Step;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.network.Origin;
 import dev.glomers.simulation.network.Packet;
@@ -50,7 +51,7 @@ final class WasmNode extends ProgramNode {
     language = cluster.module().language();
     index = world.nodeIds().indexOf(id);
     random = world.random().of(id, variation);
-    timing = new WasmTiming(random.split());
+    timing = new WasmTiming(random.split(), language.limits().minSleepNanos());
     scheduler = new StepScheduler(world, timing, new Stalls(random.split()), this::beginStep);
     guest = new Incarnation(0, language);
   }
@@ -108,7 +109,9 @@ final class WasmNode extends ProgramNode {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
-      WasmLimits.checkExit(id(), result, guest.stderrBuffer.explainExit(), language.limits());
+      StderrExcerpt excerpt = guest.stderrBuffer.explainExit();
+      WasmLimits.checkExit(id(), result, excerpt, language.limits());
+      WasmLimits.checkPanic(id(), result, excerpt, guest.observations);
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
@@ -175,7 +178,7 @@ final class WasmNode extends ProgramNode {
   @Override
   public void requireFairRun(String workload, List<Anomaly> anomalies) {
     WasmLimits.checkRefusal(id(), refusal, anomalies.get(0));
-    WasmLimits.checkProcessIds(workload, anomalies, language.limits());
+    WasmLimits.checkDuplicateIds(workload, anomalies, language.limits());
     cluster
         .throttle()
         .messageOfFinishedLoop(nowNanos())

@@ -21,9 +21,6 @@ final class WasmTiming {
   /** A step takes a multiple of this time, so even a node that never sleeps lets time pass. */
   private static final long STEP_UNIT_NANOS = 25_000;
 
-  /** The timers of most runtimes sleep for at least a millisecond on Linux. */
-  private static final long MIN_SLEEP_NANOS = 1_000_000;
-
   /** A longer timeout is never reached, and could overflow. */
   private static final long MAX_SLEEP_NANOS = Long.MAX_VALUE / 4;
 
@@ -35,8 +32,10 @@ final class WasmTiming {
   private static final double MAX_PREEMPTION_PROBABILITY = 0.5;
 
   private final RandomGenerator random;
+  private final long minSleepNanos;
 
-  WasmTiming(RandomGenerator random) {
+  WasmTiming(RandomGenerator random, long minSleepNanos) {
+    this.minSleepNanos = minSleepNanos;
     this.random = random;
   }
 
@@ -57,7 +56,7 @@ final class WasmTiming {
   /** Draws how long a sleep with a timeout really lasts. A negative timeout has overflowed. */
   long drawSleepNanos(long timeoutNanos) {
     long bounded = timeoutNanos < 0 ? MAX_SLEEP_NANOS : Math.min(MAX_SLEEP_NANOS, timeoutNanos);
-    return roundUp(Math.max(MIN_SLEEP_NANOS, bounded), TIMER_RESOLUTION_NANOS)
+    return roundUp(Math.max(minSleepNanos, bounded), TIMER_RESOLUTION_NANOS)
         + random.nextLong(MAX_WAKE_DELAY_NANOS);
   }
 

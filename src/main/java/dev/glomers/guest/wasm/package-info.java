@@ -4,7 +4,8 @@
  *
  * <ol>
  *   <li>{@link dev.glomers.guest.wasm.WasmModule} checks the user's file and edits a copy of it,
- *       with the help of the subpackage {@code binary}.
+ *       with the help of the subpackage {@code binary}. {@code ThreadEdits} hands the threads of a
+ *       module to the engine.
  *   <li>{@link dev.glomers.guest.wasm.EnginePool} starts the Node.js processes that execute the
  *       copy step by step; see the subpackage {@code engine}.
  *   <li>{@code WasmNode} turns the steps of one instance into a node of the simulation. Its {@code

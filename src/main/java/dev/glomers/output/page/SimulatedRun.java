@@ -46,7 +46,7 @@ public record SimulatedRun(
       RunAddress address, Function<String, Part> partByName, @Nullable ModuleView servedModule) {
     if (address.needsModule() && servedModule == null) {
       throw new InvalidSettingException(
-          "--go or --bin is missing: this run is of your own node, so glomers watch needs that node");
+          "--go, --cargo or --bin is missing: this run is of your own node, so glomers watch needs that node");
     }
     ModuleView module = address.needsModule() ? servedModule : null;
     Part unchanged = partByName.apply(address.part());

@@ -1,12 +1,11 @@
 package dev.glomers.session.process;
 
-import dev.glomers.guest.go.GoCompiler;
 import dev.glomers.guest.go.GoExecutable;
 import dev.glomers.guest.process.ProcessPlatform;
-import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.NodeLauncher;
+import dev.glomers.session.ProgramBuilder;
 import dev.glomers.session.TestRunner;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -28,26 +27,16 @@ record Executable(Path file, List<String> arguments) implements TestRunner {
   private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(rs|java|kt|c|cpp|cs|zig|hs)");
   private static final int MAX_SHEBANG_BYTES = 256;
 
-  /** Returns the executable that {@code --bin} names, or builds the package of {@code --go}. */
+  /** Returns the executable that {@code --bin} names, or builds one from source. */
   static Executable findOrBuild(UserProgram program) throws IOException {
-    return find(program.isGoPackage() ? build(program) : program.path(), program.arguments());
+    return find(
+        program.isSource() ? ProgramBuilder.buildExecutable(program) : program.path(),
+        program.arguments());
   }
 
   /** Returns the launcher of this project's own solution to a part. */
   static Executable ofSolution(Part part) throws IOException {
     return find(NodeLauncher.findOrCreate(part), List.of());
-  }
-
-  /** Builds a Go package for this machine, as a temporary file that lasts until the JVM exits. */
-  private static Path build(UserProgram program) throws IOException {
-    program.requireGoSource();
-    Path executable = Files.createTempFile("glomers-node-", "");
-    executable.toFile().deleteOnExit();
-    try (Progress progress = Progress.start(program.shortName())) {
-      progress.show("go build");
-      GoCompiler.buildExecutable(program.path(), executable, System.err::println);
-    }
-    return executable;
   }
 
   /**
@@ -60,7 +49,8 @@ record Executable(Path file, List<String> arguments) implements TestRunner {
     UserError.throwUnless(
         !Files.isDirectory(file),
         name
-            + " is a directory: pass the executable that you built there to --bin, or a Go package to --go");
+            + " is a directory: pass the executable that you built there to --bin, a Go package to"
+            + " --go, or a Cargo project to --cargo");
 
     if (!Files.isExecutable(file) || !Files.isRegularFile(file)) {
       UserError.throwUnless(

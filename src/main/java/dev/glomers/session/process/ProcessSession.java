@@ -87,7 +87,7 @@ public final class ProcessSession {
     usersExecutable = program == null ? null : Executable.findOrBuild(program);
   }
 
-  /** Builds the user's program if it is a Go package, tests it, and prints the results. */
+  /** Builds the user's program if it is source, tests it, and prints the results. */
   public static ExitStatus run(TestSpec spec, Settings settings)
       throws IOException, InterruptedException, ExecutionException {
     List<Part> challenge = PartSelector.selectChallenge(spec);
@@ -221,11 +221,11 @@ public final class ProcessSession {
     }
   }
 
-  /** With {@code --go}, looks for an anomaly in the simulator, and says why if that fails. */
+  /** With the source at hand, looks for an anomaly in the simulator, and says why if that fails. */
   private Optional<FailureReport> reproduceInSimulator(ShrinkableFailure failure, Duration budget)
       throws IOException {
     UserProgram program = spec.program();
-    if (program == null || !program.isGoPackage() || budget.isZero() || failure.run().valid()) {
+    if (program == null || !program.isSource() || budget.isZero() || failure.run().valid()) {
       return Optional.empty();
     }
     Console console = report.console();
@@ -239,7 +239,7 @@ public final class ProcessSession {
   /** If a Go executable has failed, names the option that would have explained it better. */
   private void suggestGoOption() throws IOException {
     UserProgram program = spec.program();
-    if (program == null || program.isGoPackage() || usersExecutable == null) {
+    if (program == null || program.isSource() || usersExecutable == null) {
       return;
     }
     if (report.sweeps().stream().anyMatch(sweep -> sweep.invalidCount() > 0)

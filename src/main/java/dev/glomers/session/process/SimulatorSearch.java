@@ -28,8 +28,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Searches the simulator for an anomaly that a Go package has shown natively. A simulated failure
- * has source lines, shrinks quickly and replays exactly, so it makes the better explanation.
+ * Searches the simulator for an anomaly that a Go or Rust node has shown natively. A simulated
+ * failure has source lines, shrinks quickly and replays exactly, so it makes the better
+ * explanation.
  *
  * <p>The search begins with the native run's seed, which has the same operations and faults. Each
  * seed runs as it did natively, and then with preemption, because otherwise no data race occurs in
@@ -67,7 +68,9 @@ final class SimulatorSearch {
       return search(module, asSimulatedTest(failure.testCase(), program), failure, budget, whyNot);
     } catch (UserError e) {
       // The exception's own message would recommend the command that is running.
-      whyNot.accept("the simulator cannot test this node; glomers simulate --go says why");
+      whyNot.accept(
+          "the simulator cannot test this node; glomers simulate %s says why"
+              .formatted(program.option()));
       return Optional.empty();
     }
   }

@@ -9,7 +9,7 @@
  * <p>A real run cannot be repeated exactly, so a {@link
  * dev.glomers.session.process.ShrinkableFailure} keeps the failed run. To explain it well, {@link
  * dev.glomers.session.process.SimulatorSearch} looks for the same anomaly in the simulator if the
- * program is a Go package. Otherwise {@link dev.glomers.session.process.ProcessShrinker} looks for
- * a smaller test of real processes that fails in the same way.
+ * program is Go or Rust source. Otherwise {@link dev.glomers.session.process.ProcessShrinker} looks
+ * for a smaller test of real processes that fails in the same way.
  */
 package dev.glomers.session.process;

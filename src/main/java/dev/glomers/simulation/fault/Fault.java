@@ -93,12 +93,13 @@ public enum Fault {
 
   PREEMPTION(
       "preemption",
-      "Interrupts goroutines at random function calls, and delays a node's input so that it"
+      "Interrupts goroutines at random function calls and Rust threads at random atomic operations,"
+          + " and delays a node's input so that it"
           + " handles several messages at once.",
       "maps without a lock, and other data races",
       Set.of(NodeKind.PREEMPTIBLE_MODULE),
       InMaelstrom.NO,
-      Injection.flag(ActiveFaults::setPreempting, "goroutines are preempted at random")),
+      Injection.flag(ActiveFaults::setPreempting, "threads are preempted at random")),
 
   SLOW_SERVICES(
       "slow-services",

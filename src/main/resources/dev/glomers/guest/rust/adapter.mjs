@@ -1,39 +1,92 @@
 // Adapts the engine to a Rust module. The engine's language.mjs explains the exports.
 
+import { RustObserver } from "./rust-observer.mjs";
+
+/** @import { Guest } from "../wasm/engine/guest.mjs" */
 /** @import { Language } from "../wasm/engine/language.mjs" */
 
-/** The functions of Rust's standard library, and those of the C library below it. */
-const LIBRARY_FUNCTION = /^(?:<?(?:core|std|alloc)::|_ZN(?:4core|3std|5alloc)|(?!_ZN|_R)\w*$)/;
+/** The crates below a node's own code: Rust's library, and the usual runtimes and codecs. */
+const LIBRARY_CRATE = /^(?:core|std|alloc|__rustc|hashbrown|tokio|(?:serde|futures|crossbeam)\w*)$/;
 
-/** A mangled name has each part of its path behind that part's length, and ends with a hash. */
-const MANGLED_NAME = /^_ZN(.+)17h[\da-f]{16}E/;
+/** The global variable that RustEdits.java adds to a module, and its descriptor for `getenv`. */
+const PROCESS_ID = "glomers.process_id";
+const GETENV_DESCRIPTOR = -1;
 
-/** @type {Language["environment"]} */
-export const environment = {};
+/** The number of process IDs on Linux. */
+const MAX_PROCESS_ID = 1 << 22;
+
+/** These variables only format a node's log, so a node that misses them is refused nothing. */
+const LOGGING_VARIABLE = /^(?:RUST_|NO_COLOR$|CLICOLOR|COLORTERM$)/;
+
+/**
+ * With a single worker, one task that blocks would stop all others, which it does not natively.
+ *
+ * @type {Language["environment"]}
+ */
+export const environment = { TOKIO_WORKER_THREADS: "4" };
 
 /** @type {Language["ownFunctionName"]} */
 export function ownFunctionName(name) {
-  if (LIBRARY_FUNCTION.test(name)) {
-    return "";
-  }
-  const path = MANGLED_NAME.exec(name)?.[1];
-  return path === undefined ? name : splitPath(path).join("::");
+  // A plain word is a function of the C library.
+  const path = /^_(?:ZN|R)/.test(name) ? demangle(name) : name.replace(/^\w*$/, "");
+  const crate = /\w+/.exec(path)?.[0];
+  return crate === undefined || LIBRARY_CRATE.test(crate) ? "" : path;
 }
 
 /**
- * @param {string} path such as "7counter3run"
- * @returns {string[]}
+ * Returns the path in a mangled name. Both of Rust's schemes put each identifier behind its length.
+ * The older scheme escapes punctuation and appends a hash, and the newer one marks its hashes.
+ *
+ * @param {string} name such as "_ZN7counter3run17h0123456789abcdefE"
  */
-function splitPath(path) {
-  const length = /^\d+/.exec(path)?.[0];
-  if (length === undefined) {
-    return [];
+function demangle(name) {
+  const identifiers = [];
+  const token = name.startsWith("_R") ? /[sB][\da-zA-Z]*_|([1-9]\d*)_?/g : /([1-9]\d*)/g;
+  const path = name.replace(/17h[\da-f]{16}E.*/, "");
+  for (let match = token.exec(path); match !== null; match = token.exec(path)) {
+    if (match[1] !== undefined) {
+      identifiers.push(path.slice(token.lastIndex, (token.lastIndex += Number(match[1]))));
+    }
   }
-  const end = length.length + Number(length);
-  return [path.slice(length.length, end), ...splitPath(path.slice(end))];
+  return identifiers
+    .filter((identifier) => !identifier.includes("$closure$"))
+    .map((identifier) => identifier.replace(/^_\$LT\$([\w.]+).*/, "$1").replaceAll("..", "::"))
+    .join("::")
+    .replace(/\$LT\$.*?\$GT\$/g, "");
 }
 
 /** @type {Language["attach"]} */
-export function attach() {
-  return {};
+export function attach(guest, firstRequest) {
+  const processId = guest.exports[PROCESS_ID];
+  if (processId instanceof WebAssembly.Global) {
+    processId.value = 2 + (Number(BigInt.asUintN(32, firstRequest.randomSeed)) % MAX_PROCESS_ID);
+  }
+  const observer = new RustObserver(guest);
+  return {
+    onReport(descriptor, address) {
+      if (descriptor === GETENV_DESCRIPTOR) {
+        recordVariable(guest, address);
+      }
+    },
+    onStepEnd: () => ({ preemptionCount: 0, observations: observer.takeReport() }),
+    // Every run needs the stack of a panic, which says whether a native process would have ended.
+    onTrap: (error) => observer.onEnd(error),
+    ...(firstRequest.mode === "run-observed" && {
+      onWriteToStdout: (bytes) => observer.onWriteToStdout(bytes),
+      onExit: () => observer.onEnd(new Error()),
+      onThreadBlocked: () => observer.onThreadBlocked(),
+      onThreadDump: () => observer.dumpThreads(),
+    }),
+  };
+}
+
+/**
+ * @param {Guest} guest
+ * @param {number} address the name of an environment variable, which ends with a zero
+ */
+function recordVariable({ memory, refusals }, address) {
+  const name = memory.text(address, new Uint8Array(memory.buffer, address).indexOf(0));
+  if (!LOGGING_VARIABLE.test(name)) {
+    refusals.addVariable(name);
+  }
 }

@@ -11,6 +11,7 @@ import dev.glomers.guest.wasm.binary.ByteOutput;
 import dev.glomers.guest.wasm.binary.TinyModules;
 import dev.glomers.guest.wasm.binary.WasmBinary;
 import dev.glomers.support.error.UserError;
+import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ class WasmModuleTest {
   }
 
   private static WasmModule prepare(byte[] bytes) {
-    return WasmModule.of("node.wasm", bytes, binary -> new RustModule());
+    return WasmModule.of("node.wasm", bytes, binary -> RustModule.prepare(binary, Path.of("")));
   }
 
   private static void assertRejected(byte[] bytes, String reason) {

@@ -74,7 +74,7 @@ class SweepReportTest {
 
   @Test
   void goalsOfOurSolutionsAreNotShownForAnotherProgram() {
-    UserProgram program = new UserProgram(Path.of("node"), /* isGoPackage= */ false, List.of());
+    UserProgram program = new UserProgram(Path.of("node"), UserProgram.Kind.FILE, null, List.of());
     Sweep ofProgram = new Sweep(TestCases.first(TestSpec.of("3d").program(program).build()));
     List.of(sweep, ofProgram).forEach(each -> each.add(run(1, 2, "")));
 

@@ -45,7 +45,7 @@ class SimulatorSearchTest {
             run,
             crash);
     UserProgram program =
-        new UserProgram(GoNodes.moduleFile(), /* isGoPackage= */ false, List.of(behavior));
+        new UserProgram(GoNodes.moduleFile(), UserProgram.Kind.FILE, null, List.of(behavior));
     return SimulatorSearch.reproduce(program, failure, Duration.ofHours(1), reasons::add);
   }
 

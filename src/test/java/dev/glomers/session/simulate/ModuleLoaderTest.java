@@ -25,7 +25,13 @@ class ModuleLoaderTest {
   })
   void unusablePathIsRefused(String option, Path path, String reason) {
     assertThatThrownBy(
-            () -> ModuleLoader.load(new UserProgram(path, option.equals("--go"), List.of())))
+            () ->
+                ModuleLoader.load(
+                    new UserProgram(
+                        path,
+                        option.equals("--go") ? UserProgram.Kind.GO : UserProgram.Kind.FILE,
+                        null,
+                        List.of())))
         .isInstanceOf(UserError.class)
         .hasMessageContainingAll(option, path.toString(), reason);
   }
@@ -34,7 +40,7 @@ class ModuleLoaderTest {
   void nativeGoExecutableIsRefusedWithAHint(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("node"), "\177ELF\4\0\0\0Go\0\0");
     assertThatThrownBy(
-            () -> ModuleLoader.load(new UserProgram(file, /* isGoPackage= */ false, List.of())))
+            () -> ModuleLoader.load(new UserProgram(file, UserProgram.Kind.FILE, null, List.of())))
         .hasMessageContainingAll("native executable", "--go");
   }
 }

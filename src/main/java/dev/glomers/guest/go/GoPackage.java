@@ -1,0 +1,49 @@
+package dev.glomers.guest.go;
+
+import dev.glomers.guest.source.Project;
+import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.error.UserError;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * The main package that {@code --go} names.
+ *
+ * @param path the package's directory, or its only file
+ */
+public record GoPackage(Path path) implements Project {
+  /** Throws a {@link UserError} unless the path exists and may be Go source. */
+  public GoPackage {
+    UserError.throwUnless(Files.exists(path), "--go: " + path + " does not exist");
+    UserError.throwUnless(
+        mayBeAt(path),
+        "--go: " + path + " is not Go source: name the directory of your main package");
+  }
+
+  /** Returns whether a path is a directory or a Go file, which {@code go build} may accept. */
+  public static boolean mayBeAt(Path path) {
+    return Files.isDirectory(path) || path.toString().endsWith(".go");
+  }
+
+  @Override
+  public String buildCommand() {
+    return "go build";
+  }
+
+  @Override
+  public WasmModule buildModule(Consumer<String> messages) throws IOException {
+    byte[] bytes = GoCompiler.build(path, messages);
+    GoSourceTree sources = GoSourceTree.of(path);
+    return WasmModule.of(path.toString(), bytes, binary -> GoModule.prepare(binary, sources));
+  }
+
+  @Override
+  public Path buildExecutable(Consumer<String> messages) throws IOException {
+    Path executable = Files.createTempFile("glomers-node-", "");
+    executable.toFile().deleteOnExit();
+    GoCompiler.buildExecutable(path, executable, messages);
+    return executable;
+  }
+}

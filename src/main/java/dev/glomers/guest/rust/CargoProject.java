@@ -1,0 +1,217 @@
+package dev.glomers.guest.rust;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.glomers.guest.source.Project;
+import dev.glomers.guest.wasm.WasmModule;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.ShellWords;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The binary of the Cargo project that {@code --cargo} names. Cargo may not update the lock file,
+ * and builds in a directory of the user's cache, so the project and its own builds stay untouched.
+ */
+public final class CargoProject implements Project {
+  private static final String TARGET = "wasm32-wasip1-threads";
+  private static final String MANIFEST = "Cargo.toml";
+  private static final String WRAPPER = "rustc-wrapper.sh";
+  private static final JsonMapper MAPPER = new JsonMapper();
+
+  /**
+   * The changes to the profile of a plain {@code cargo build}, whose checks for overflow stay. An
+   * incremental build would give the same source different hashes.
+   */
+  private static final List<String> PROFILE =
+      List.of("opt-level=1", "debug=\"line-tables-only\"", "strip=false", "incremental=false");
+
+  /** Earlier versions lack threads in WebAssembly, or cannot wake a thread that awaits a timer. */
+  private static final int OLDEST_TOKIO_MINOR = 43;
+
+  private static final Pattern LOCKED_TOKIO =
+      Pattern.compile("name = \"tokio\"\\s+version = \"(1\\.(\\d{1,4})\\.[^\"]*)\"");
+
+  private static final Pattern FAILED_CRATE =
+      Pattern.compile("(?:could not compile|custom build command for) `([\\w-]+)");
+
+  private record Result(boolean succeeded, String stdout, String stderr) {}
+
+  private final Path directory;
+  private final CargoWorkspace workspace;
+  private final CargoWorkspace.Binary binary;
+
+  /**
+   * Asks Cargo for the binaries of a project, and selects one.
+   *
+   * @param path a package or a workspace: its directory or its manifest
+   * @param binaryName the binary to build, or null if the project has only one
+   * @throws UserError if Cargo is missing, or if the arguments do not select one binary
+   */
+  public CargoProject(Path path, @Nullable String binaryName) throws IOException {
+    UserError.throwUnless(Files.exists(path), "--cargo: " + path + " does not exist");
+    UserError.throwUnless(
+        isAt(path), "--cargo: " + path + " is not the directory of a " + MANIFEST);
+    directory =
+        (Files.isDirectory(path) ? path : path.toAbsolutePath().resolveSibling(".")).toRealPath();
+    Result metadata = run(Map.of(), "cargo", "metadata", "--no-deps", "--format-version=1");
+    UserError.throwUnless(
+        metadata.succeeded(), "cargo cannot read " + path + ":\n" + metadata.stderr().strip());
+    workspace = CargoWorkspace.of(MAPPER.readTree(metadata.stdout()));
+    binary = workspace.select(directory, binaryName);
+  }
+
+  /** Returns whether a path is a Cargo manifest, or the directory of one. */
+  public static boolean isAt(Path path) {
+    return Files.isRegularFile(path.endsWith(MANIFEST) ? path : path.resolve(MANIFEST));
+  }
+
+  @Override
+  public String buildCommand() {
+    return "cargo build";
+  }
+
+  @Override
+  public WasmModule buildModule(Consumer<String> messages) throws IOException {
+    requireTarget();
+    Map<String, String> environment =
+        Map.of(
+            "RUSTC_WRAPPER", writeWrapper().toString(),
+            "GLOMERS_WORKSPACE", workspace.root().toString());
+    Result build = build(environment, "--target", TARGET);
+    // Only the build tells whether this binary uses the tokio that the workspace has locked.
+    boolean usesTokio = build.stdout().contains("\"name\":\"tokio\"");
+    if (usesTokio || build.stderr().contains("`tokio`")) {
+      requireRecentTokio();
+    }
+    build.stderr().lines().forEach(messages);
+    if (!build.succeeded()) {
+      Matcher crate = FAILED_CRATE.matcher(build.stderr());
+      throw new UserError(
+          "cargo could not build %s for WASI; if it builds only natively, use glomers test instead"
+              .formatted(crate.find() ? "the crate " + crate.group(1) : binary.name()));
+    }
+    return WasmModule.of(
+        binary.name(),
+        Files.readAllBytes(executableOf(build)),
+        module -> RustModule.prepare(module, workspace.root()));
+  }
+
+  @Override
+  public Path buildExecutable(Consumer<String> messages) throws IOException {
+    Result build = build(Map.of());
+    build.stderr().lines().forEach(messages);
+    UserError.throwUnless(build.succeeded(), "cargo build failed for " + binary.name());
+    return executableOf(build);
+  }
+
+  private void requireTarget() throws IOException {
+    Result library = run(Map.of(), "rustc", "--print", "target-libdir", "--target", TARGET);
+    UserError.throwUnless(
+        library.succeeded(), "--cargo needs a Rust that knows " + TARGET + ": run rustup update");
+    UserError.throwUnless(
+        Files.isDirectory(Path.of(library.stdout().strip())),
+        "--cargo needs Rust's library for WebAssembly: run rustup target add " + TARGET);
+  }
+
+  private void requireRecentTokio() throws IOException {
+    Matcher tokio = LOCKED_TOKIO.matcher(Files.readString(workspace.root().resolve("Cargo.lock")));
+    if (tokio.find() && Integer.parseInt(tokio.group(2)) < OLDEST_TOKIO_MINOR) {
+      throw new UserError(
+          "the simulator needs tokio 1.%d or later, and Cargo.lock has %s: run %s"
+              .formatted(OLDEST_TOKIO_MINOR, tokio.group(1), inWorkspace("cargo update -p tokio")));
+    }
+  }
+
+  private Result build(Map<String, String> environment, String... options) throws IOException {
+    List<String> command = new ArrayList<>(List.of("cargo", "build", "--locked", "--quiet"));
+    command.add("--message-format=json-render-diagnostics");
+    command.addAll(List.of("--manifest-path", binary.manifest().toString()));
+    command.addAll(List.of("--bin", binary.name(), "--target-dir", cacheDirectory().toString()));
+    PROFILE.forEach(setting -> command.addAll(List.of("--config", "profile.dev." + setting)));
+    command.addAll(List.of(options));
+    Result build = run(environment, command.toArray(String[]::new));
+    UserError.throwUnless(
+        build.succeeded() || !build.stderr().contains("--locked was passed"),
+        "Cargo.lock is missing or out of date, and Glomers does not change your project: run "
+            + inWorkspace("cargo fetch"));
+    // The user sees the warnings in their own builds. Here they would bury the result.
+    return build.succeeded() ? new Result(true, build.stdout(), "") : build;
+  }
+
+  private String inWorkspace(String command) {
+    return command + " in " + ShellWords.quote(workspace.root().toString());
+  }
+
+  private Path executableOf(Result build) throws IOException {
+    for (String line : build.stdout().lines().filter(each -> each.startsWith("{")).toList()) {
+      JsonNode executable = MAPPER.readTree(line).path("executable");
+      if (executable.isTextual()) {
+        return Path.of(executable.asText());
+      }
+    }
+    throw new UserError("cargo built no executable for " + binary.name());
+  }
+
+  /** Cargo does not notice a change of the wrapper, so each wrapper has its own directories. */
+  private Path cacheDirectory() throws IOException {
+    String variable = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+    Path cache = variable.isEmpty() ? Path.of(home, ".cache") : Path.of(variable);
+    String hash = WasmModule.sha256Of((workspace.root() + readWrapper()).getBytes(UTF_8));
+    String name = workspace.root().getFileName() + "-" + hash.substring(0, 16);
+    return Files.createDirectories(cache.resolve("glomers/cargo").resolve(name)).toAbsolutePath();
+  }
+
+  private static String readWrapper() throws IOException {
+    try (InputStream script = CargoProject.class.getResourceAsStream(WRAPPER)) {
+      return new String(Objects.requireNonNull(script).readAllBytes(), UTF_8);
+    }
+  }
+
+  /** Replaces the script atomically, because another shard of a sweep may be running it. */
+  private Path writeWrapper() throws IOException {
+    Path script = Files.createTempFile(cacheDirectory(), "wrapper", "");
+    Files.writeString(script, readWrapper());
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    return Files.move(script, script.resolveSibling(WRAPPER), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Runs a command in the project, whose files may select a toolchain and configure Cargo. */
+  private Result run(Map<String, String> environment, String... command) throws IOException {
+    Path stderr = Files.createTempFile("glomers-cargo", ".log");
+    try {
+      ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
+      builder.environment().putAll(environment);
+      builder.environment().put("CARGO_TERM_COLOR", "never");
+      Process process = start(builder.redirectError(stderr.toFile()));
+      String stdout = new String(process.getInputStream().readAllBytes(), UTF_8);
+      boolean succeeded = process.onExit().join().exitValue() == 0;
+      return new Result(succeeded, stdout, new String(Files.readAllBytes(stderr), UTF_8));
+    } finally {
+      Files.delete(stderr);
+    }
+  }
+
+  private static Process start(ProcessBuilder command) {
+    try {
+      return command.start();
+    } catch (IOException notInstalled) {
+      throw new UserError("--cargo needs Rust on the PATH: install it from https://rustup.rs");
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.glomers.guest.rust;
+
+import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.ThreadDump.Activity;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The stack of a thread in a Rust module.
+ *
+ * @param frames the calls, innermost first
+ */
+record RustStack(List<Frame> frames) {
+  /** A helper function would hide its caller if only one line were cited. */
+  private static final int MAX_CITED_LINES = 2;
+
+  /** The functions that run a task of tokio, or that catch a panic in another way. */
+  private static final Pattern CATCHES_PANIC = Pattern.compile("tokio.*task.*poll|catch_unwind");
+
+  private static final String FILE_OF_CATCH_UNWIND = "std/src/panic.rs";
+
+  /**
+   * A call of a function, into which the compiler may have inlined other calls.
+   *
+   * @param function the mangled name, in which each identifier of the function's path appears
+   * @param lines the line of each of those calls, innermost first
+   * @param ownLines those lines that belong to the node, and not to Rust or to a dependency
+   */
+  record Frame(String function, List<SourceLine> lines, List<SourceLine> ownLines) {}
+
+  /** Returns the innermost lines of the node's own code. */
+  List<SourceLine> ownLines() {
+    return allOwnLines().limit(MAX_CITED_LINES).toList();
+  }
+
+  /**
+   * Returns the lines that best say why the thread sends a message. A node usually writes all
+   * messages in one function, whose callers say more than it does.
+   */
+  List<SourceLine> sendingLines() {
+    boolean hasCallers = allOwnLines().count() > MAX_CITED_LINES;
+    return allOwnLines().skip(hasCallers ? 1 : 0).limit(MAX_CITED_LINES).toList();
+  }
+
+  /** The code that has started tokio's runtime did not call the tasks that run on its stack. */
+  private Stream<SourceLine> allOwnLines() {
+    return frames.stream()
+        .takeWhile(frame -> !frame.ownLines().isEmpty() || !isSchedulerOfTokio(frame))
+        .flatMap(frame -> frame.ownLines().stream())
+        .distinct();
+  }
+
+  private static boolean isSchedulerOfTokio(Frame frame) {
+    return frame.function().matches(".*5tokio7runtime(9scheduler|4park|4task3raw).*");
+  }
+
+  /** Returns whether a native program would catch a panic on this stack before main has ended. */
+  boolean catchesPanic() {
+    List<Frame> belowMain =
+        frames.stream().takeWhile(frame -> !frame.function().contains("lang_start")).toList();
+    return belowMain.stream()
+        .anyMatch(
+            frame ->
+                CATCHES_PANIC.matcher(frame.function()).find()
+                    // The innermost line of panic_any is in that file too, but it is not inlined.
+                    || frame.lines().stream()
+                        .skip(1)
+                        .anyMatch(line -> line.path().endsWith(FILE_OF_CATCH_UNWIND)));
+  }
+
+  /** Returns what a blocked thread waits for. A thread that reads stdin counts as running. */
+  Activity activity() {
+    if (isIn("[Ss]td(in|out|err)|3std2io5stdio")) {
+      return Activity.RUNS;
+    } else if (isIn("(mpmc|crossbeam_channel).*(4send|Sender)")) {
+      return Activity.WAITS_TO_SEND;
+    } else if (isIn("mpmc|crossbeam_channel")) {
+      return Activity.WAITS_TO_RECEIVE;
+    } else if (isIn("(lock|read|write)_contended|lock_(shared_|exclusive_)?slow")) {
+      return Activity.WAITS_FOR_LOCK;
+    }
+    return isIn("sleep") ? Activity.SLEEPS : Activity.WAITS_FOR_THREADS;
+  }
+
+  /** Returns whether the node's own code is inside a call of a function with a matching name. */
+  private boolean isIn(String regex) {
+    Pattern name = Pattern.compile(regex);
+    return frames.stream()
+        .takeWhile(frame -> frame.ownLines().isEmpty())
+        .anyMatch(frame -> name.matcher(frame.function()).find());
+  }
+}
