@@ -33,4 +33,6 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
-      - run: bash .ci/run
+      - run: rustup target add wasm32-wasip1-threads
+      - run: ${{ runner.os == 'macOS' && 'brew install wabt' || 'sudo apt-get update && sudo apt-get install --yes wabt' }}
+      - run: bash .ci/run -Drust.required

@@ -25,7 +25,9 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 26
-      - run: bash .ci/run -Plong
+      - run: rustup target add wasm32-wasip1-threads
+      - run: sudo apt-get update && sudo apt-get install --yes wabt
+      - run: bash .ci/run -Plong -Drust.required
 
   sweep:
     runs-on: ubuntu-latest

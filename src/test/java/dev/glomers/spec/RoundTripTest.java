@@ -32,6 +32,9 @@ class RoundTripTest {
   private static final List<String> AWKWARD_WORDS =
       List.of("it's", "", " --bin ", "--seed", "9", "--", "a\\b \"$1\"", "two\nlines");
 
+  private static final UserProgram CARGO_PROJECT =
+      new UserProgram(Path.of("").toAbsolutePath(), UserProgram.Kind.CARGO, "counter", List.of());
+
   private static TestSpec.Builder shrunk() {
     return TestSpec.of("3c-broadcast")
         .option(TestOption.NEMESIS, "kill,partition")
@@ -52,6 +55,7 @@ class RoundTripTest {
         shrunk().properties(Map.of("my.text", "a=b --swarm 'c'", "my.empty", "")).build(),
         TestSpec.of("4-g-counter").option(TestOption.NO_WRAP_AROUND, "false").build(),
         TestSpec.of("4-g-counter").program(goPackage).seed(3).build(),
+        TestSpec.of("4-g-counter").program(CARGO_PROJECT).build(),
         TestSpec.ofWorkload("echo")
             .runner(Runner.PROCESSES)
             .program(new UserProgram(Path.of("./node"), UserProgram.Kind.FILE, null, List.of()))
@@ -104,6 +108,16 @@ class RoundTripTest {
     String line = SweepLine.of(new Sweep(testCase), run).toJson();
 
     assertThat(SweepLine.parse(line).toSpec()).isEqualTo(spec);
+  }
+
+  @Test
+  void savedFailureOfACargoProjectIsReadBack(@TempDir Path directory) throws IOException {
+    SavedModule module = SavedModule.of(CARGO_PROJECT, "ab");
+    String json = new SavedFailure("4", 1, Map.of(), Map.of(), "lost", "1", 4, module).toJson();
+
+    Path file = Files.writeString(directory.resolve("failure.json"), json);
+
+    assertThat(SavedFailure.read(file).toSpec(null).program()).isEqualTo(CARGO_PROJECT);
   }
 
   @Test
