@@ -26,8 +26,9 @@ const LOGGING_VARIABLE = /^(?:RUST_|NO_COLOR$|CLICOLOR|COLORTERM$)/;
 export const environment = { TOKIO_WORKER_THREADS: "4" };
 
 /** @type {Language["ownFunctionName"]} */
-export function ownFunctionName(name) {
-  // A plain word is a function of the C library.
+export function ownFunctionName(qualifiedName) {
+  // V8 puts the name of the module first. A plain word is a function of the C library.
+  const name = qualifiedName.replace(/^.*\.wasm\./, "");
   const path = /^_(?:ZN|R)/.test(name) ? demangle(name) : name.replace(/^\w*$/, "");
   const crate = /\w+/.exec(path)?.[0];
   return crate === undefined || LIBRARY_CRATE.test(crate) ? "" : path;

@@ -284,7 +284,8 @@ export class Threads {
   #wakeDueThreads() {
     const now = this.#guest.monotonicNanos;
     for (const [thread, { forStdin, deadline }] of this.#blocked) {
-      if ((forStdin && this.#guest.stdin.length > 0) || (deadline !== undefined && deadline <= now)) {
+      const hasInput = forStdin && this.#guest.stdin.length > 0;
+      if (hasInput || (deadline !== undefined && deadline <= now)) {
         this.#wake(thread, WaitResult.TIMED_OUT);
       }
     }
