@@ -40,7 +40,7 @@ public final class FaultOptions {
 
   private static String whyUnsupported(String id, List<String> supported) {
     if (id.equals(Fault.PREEMPTION.id())) {
-      return "only a Go or Rust node in the simulator can be preempted; see glomers simulate --help";
+      return "only a Go or Rust node can be preempted, with glomers simulate --go or --cargo";
     }
     return Spelling.closestMatch(id, supported)
         .map(suggestion -> "no fault " + id + "; did you mean " + suggestion + "?")
