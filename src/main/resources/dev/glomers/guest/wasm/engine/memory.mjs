@@ -2,6 +2,10 @@
 export class GuestMemory {
   #getMemory;
 
+  /** Asking the memory for its buffer is slow. A buffer has no length once the memory has grown. */
+  #bytes = new Uint8Array();
+  #view = new DataView(this.#bytes.buffer);
+
   /** @param {() => WebAssembly.Memory} getMemory works once the guest has been instantiated */
   constructor(getMemory) {
     this.#getMemory = getMemory;
@@ -9,11 +13,15 @@ export class GuestMemory {
 
   /** Returns all of the memory. Like each view of it, it is valid until the guest runs again. */
   get buffer() {
-    return this.#getMemory().buffer;
+    return this.view.buffer;
   }
 
   get view() {
-    return new DataView(this.buffer);
+    if (this.#bytes.length === 0) {
+      this.#bytes = new Uint8Array(this.#getMemory().buffer);
+      this.#view = new DataView(this.#bytes.buffer);
+    }
+    return this.#view;
   }
 
   /**

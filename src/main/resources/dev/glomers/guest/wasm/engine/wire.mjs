@@ -63,6 +63,8 @@ export const NO_TIMEOUT = -1n;
 const STDIN = 0;
 const STDOUT = 1;
 const REQUEST_HEADER_BYTES = 52;
+const RESULT_HEADER_BYTES = 28;
+const NO_BYTES = Buffer.alloc(0);
 
 /**
  * Blocks until the next request has arrived, and returns it. Returns undefined if stdin closes.
@@ -107,38 +109,26 @@ function readExactly(length) {
 
 /** @param {StepResult} result */
 export function writeResult(result) {
-  const message = Buffer.concat([
-    int32(result.outcome),
-    int64(result.value ?? 0n),
-    int64(BigInt(result.elapsedNanos)),
-    int32(result.preemptionCount),
-    int32(result.memoryMib),
-    ...withLength(result.stdout),
-    ...withLength(result.stderr),
-    ...withLength(Buffer.from(result.detail ?? "")),
-    ...withLength(Buffer.from(result.refusal)),
-    ...withLength(Buffer.from(result.observations)),
-  ]);
-  for (let written = 0; written < message.length; ) {
+  const texts = [result.detail ?? "", result.refusal, result.observations];
+  const arrays = [result.stdout, result.stderr, ...texts.map(bytesOf)];
+  const length = arrays.reduce((sum, bytes) => sum + 4 + bytes.length, RESULT_HEADER_BYTES);
+  const message = Buffer.allocUnsafe(length);
+  let offset = message.writeInt32BE(result.outcome);
+  offset = message.writeBigInt64BE(result.value ?? 0n, offset);
+  offset = message.writeBigInt64BE(BigInt(result.elapsedNanos), offset);
+  offset = message.writeInt32BE(result.preemptionCount, offset);
+  offset = message.writeInt32BE(result.memoryMib, offset);
+  for (const bytes of arrays) {
+    offset = message.writeInt32BE(bytes.length, offset);
+    message.set(bytes, offset);
+    offset += bytes.length;
+  }
+  for (let written = 0; written < length; ) {
     written += writeSync(STDOUT, message, written);
   }
 }
 
-/** @param {number} value */
-function int32(value) {
-  const bytes = Buffer.allocUnsafe(4);
-  bytes.writeInt32BE(value);
-  return bytes;
-}
-
-/** @param {bigint} value */
-function int64(value) {
-  const bytes = Buffer.allocUnsafe(8);
-  bytes.writeBigInt64BE(value);
-  return bytes;
-}
-
-/** @param {Uint8Array} bytes */
-function withLength(bytes) {
-  return [int32(bytes.length), bytes];
+/** @param {string} text */
+function bytesOf(text) {
+  return text === "" ? NO_BYTES : Buffer.from(text);
 }
