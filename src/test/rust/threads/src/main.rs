@@ -2,7 +2,7 @@
 //! CargoProjectTest finds the lines that it expects by the comments at their ends.
 
 use std::sync::{Arc, Mutex};
-use std::{env, io, mem, process, thread};
+use std::{env, hint, io, mem, process, thread};
 
 /// Returns the text of a field whose value has no comma.
 fn field<'a>(line: &'a str, name: &str) -> &'a str {
@@ -26,9 +26,17 @@ fn next_id(counter: &Mutex<u64>, bug: &str) -> u64 {
         }
         "deadlock" => mem::forget(guard),
         "thread-panic" => panic!("planted"),
+        "leak" => mem::forget(hint::black_box(Vec::<u8>::with_capacity(1 << 30))),
         _ => *guard += 1,
     }
     id
+}
+
+fn recurse(frame: [u64; 1000]) -> u64 {
+    match hint::black_box(&frame)[0] {
+        0 => recurse(hint::black_box(frame)) + hint::black_box(&frame)[1],
+        other => other,
+    }
 }
 
 fn main() {
@@ -40,6 +48,9 @@ fn main() {
             continue;
         }
         assert!(bug != "main-panic"); // panics
+        if bug == "recursion" {
+            recurse([0; 1000]);
+        }
         let (counter, bug) = (counter.clone(), bug.clone());
         thread::spawn(move || {
             let id = format!("{}-{}", process::id(), next_id(&counter, &bug));

@@ -10,7 +10,7 @@ final class ErrorFormats {
   private static final Pattern PANIC =
       Pattern.compile(
           "panic: |fatal error: " // Go
-              + "|thread .* panicked at " // Rust
+              + "|thread .* panicked at |memory allocation of \\d+ bytes failed" // Rust
               + "|Exception in thread " // Java, Python
               + "|Unhandled exception" // .NET
               + "|terminate called"); // C++
@@ -23,7 +23,8 @@ final class ErrorFormats {
   private static final Pattern FRAME_OF_RUNTIME =
       Pattern.compile(
           "(\\s.*/src/)?(internal|runtime|reflect|encoding)[./]|goroutine \\d" // Go
-              + "|stack backtrace| *\\d+: (__rust|rust_|core::|std::)| *at /rustc/"); // Rust
+              + "|stack backtrace|note: .*RUST_BACKTRACE" // Rust
+              + "| *\\d+: (__rust|rust_|core::|std::)| *at /rustc/");
 
   private ErrorFormats() {}
 

@@ -79,7 +79,12 @@ final class WasmLimits {
         "%s exited with \"%s\"".formatted(node, excerpt.headline()));
     // A trap that follows a panic is an abort, which would end a native process too.
     if (step.outcome() == Step.Outcome.TRAPPED && !excerpt.isError()) {
-      throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")");
+      // A stack in linear memory has no guard page, so it overflows beyond the end of the memory.
+      String cause =
+          step.detail().contains("memory access out of bounds")
+              ? ". Its stack may have overflowed, through deep recursion or a huge local variable"
+              : "";
+      throw limit(node + " stopped with a trap of the engine (" + step.detail() + ")" + cause);
     }
   }
 

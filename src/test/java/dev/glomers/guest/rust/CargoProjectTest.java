@@ -116,6 +116,16 @@ class CargoProjectTest {
   }
 
   @Test
+  void failedAllocationNamesTheLimitOnMemory() {
+    assertThatThrownBy(() -> run(IDS, "leak")).hasMessageContaining("ran out of memory");
+  }
+
+  @Test
+  void endlessRecursionNamesTheStackAndTheFunction() {
+    assertThatThrownBy(() -> run(IDS, "recursion")).hasMessageContainingAll("stack", "::recurse");
+  }
+
+  @Test
   void missingLockFileIsNotCreated(@TempDir Path copy) throws IOException {
     copyWithoutLockFile(THREADS, copy);
     assertThatThrownBy(() -> new CargoProject(copy, null).buildModule(System.err::println))
