@@ -45,6 +45,8 @@ class FactsTest {
           OWNED_LOG_RENAMES_COMMIT_FIELD  | VALUE_RECEIVED
           # Other fields of the gossip have the same number as the lost value.
           GOSSIPS_ONCE                    | VALUE_DROPPED
+          # A cas that succeeds on an outdated copy does not replace the newest value.
+          COUNTER_CONFIRMS_READS_WITH_CAS | STALE_REPLY
           # Each node overwrites its own key, which loses nothing.
           COUNTER_RETURNS_LAST_KEY        | ''
           # The offsets are in the wrong order, but none is missing.

@@ -41,7 +41,7 @@ final class StoreCall {
             new StoreCall(
                 reply.request().get(), reply, access, latestWrites.get(locationOf(access)));
         calls.add(call);
-        if (call.isAcceptedWrite() && !access.isStale()) {
+        if (call.isEffectiveWrite()) {
           latestWrites.put(call.location(), call);
         }
       }
@@ -78,9 +78,12 @@ final class StoreCall {
     return access.type().equals("read");
   }
 
-  /** Returns whether the call is a write or a cas that the store has accepted. */
-  boolean isAcceptedWrite() {
-    return !isRead() && access.result() != null;
+  /**
+   * Returns whether the call is a write or a cas that has produced the key's newest value. Such a
+   * call can also succeed on an outdated copy, if it changes nothing there.
+   */
+  boolean isEffectiveWrite() {
+    return !isRead() && access.result() != null && !access.isStale();
   }
 
   boolean isRefusedWrite() {

@@ -121,7 +121,9 @@ final class StoreFacts {
   }
 
   private boolean replacesUnreadValue(StoreCall write) {
-    if (!write.access().type().equals("write") || write.previousWrite().isEmpty()) {
+    if (!write.access().type().equals("write")
+        || !write.isEffectiveWrite()
+        || write.previousWrite().isEmpty()) {
       return false;
     }
     StoreCall replaced = write.previousWrite().get();
@@ -184,7 +186,7 @@ final class StoreFacts {
   }
 
   private Optional<Fact> findLossyWrite() {
-    return findBest(write -> write.isAcceptedWrite() && findLoss(write).isPresent())
+    return findBest(write -> write.isEffectiveWrite() && findLoss(write).isPresent())
         .map(
             write -> {
               String sentence =
