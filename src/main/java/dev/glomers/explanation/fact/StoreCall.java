@@ -79,8 +79,8 @@ final class StoreCall {
   }
 
   /**
-   * Returns whether the call is a write or a cas that has produced the key's newest value. Such a
-   * call can also succeed on an outdated copy, if it changes nothing there.
+   * Returns whether the call is a write or a cas that has produced the key's newest value. Success
+   * is not enough, because a store may accept a call on an outdated copy that it leaves unchanged.
    */
   boolean isEffectiveWrite() {
     return !isRead() && access.result() != null && !access.isStale();
