@@ -34,5 +34,6 @@ jobs:
         with:
           node-version: 26
       - run: rustup target add wasm32-wasip1-threads
+      - run: pipx install ruff && pipx install mypy
       - run: ${{ runner.os == 'macOS' && 'brew install wabt' || 'sudo apt-get update && sudo apt-get install --yes wabt' }}
       - run: bash .ci/run -Drust.required

@@ -26,6 +26,7 @@ jobs:
         with:
           node-version: 26
       - run: rustup target add wasm32-wasip1-threads
+      - run: pipx install ruff && pipx install mypy
       - run: sudo apt-get update && sudo apt-get install --yes wabt
       - run: bash .ci/run -Plong -Drust.required
 

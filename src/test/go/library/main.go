@@ -14,7 +14,7 @@ type server struct {
 }
 
 func (s *server) accept(request maelstrom.Message) error {
-	return s.node.Reply(request, "init_ok") // reply
+	return s.node.Reply(request, map[string]any{"type": "init_ok"}) // reply
 }
 
 func (s *server) refuse(maelstrom.Message) error { // handler
