@@ -8,17 +8,19 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.spec.UserProgram;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Builds a user's program that is given as source, and shows the progress on stderr. */
 public final class ProgramBuilder {
   private ProgramBuilder() {}
 
   /** Builds a program for the simulator. */
-  public static WasmModule buildModule(UserProgram program) throws IOException {
+  public static WasmModule buildModule(UserProgram program, Consumer<String> compilerMessages)
+      throws IOException {
     Project project = projectOf(program);
     try (Progress progress = Progress.start(program.shortName())) {
       progress.show(project.buildCommand());
-      return project.buildModule(System.err::println);
+      return project.buildModule(compilerMessages);
     }
   }
 

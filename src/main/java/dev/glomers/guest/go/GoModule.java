@@ -1,5 +1,6 @@
 package dev.glomers.guest.go;
 
+import dev.glomers.guest.Language.Frame;
 import dev.glomers.guest.go.edit.GoEdits;
 import dev.glomers.guest.wasm.LanguageLimits;
 import dev.glomers.guest.wasm.Observations;
@@ -12,7 +13,8 @@ import java.util.stream.Stream;
 
 /** A WebAssembly module that was built from Go source. */
 public final class GoModule implements WasmLanguage {
-  private static final List<String> ADAPTER_SCRIPTS =
+  /** The resources that adapt an engine to Go. */
+  public static final List<String> ADAPTER_SCRIPTS =
       Stream.of(
               "adapter.mjs",
               "go-causes.mjs",

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
  * another language, so this class also serves for an unknown one.
  */
 public final class RustModule implements WasmLanguage {
-  private static final List<String> ADAPTER_SCRIPTS =
+  /** The resources that adapt an engine to Rust. */
+  public static final List<String> ADAPTER_SCRIPTS =
       List.of("/dev/glomers/guest/rust/adapter.mjs", "/dev/glomers/guest/rust/rust-observer.mjs");
 
   private static final Pattern OUT_OF_MEMORY =

@@ -32,6 +32,12 @@ public final class EnginePool implements AutoCloseable {
     this.arguments = List.copyOf(arguments);
   }
 
+  /** Adds an engine that was started for this module's language before the module was built. */
+  public synchronized void adopt(Engine engine) {
+    all.add(engine);
+    idle.push(engine.load(module.code()));
+  }
+
   WasmModule module() {
     return module;
   }

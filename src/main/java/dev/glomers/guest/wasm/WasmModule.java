@@ -102,7 +102,7 @@ public final class WasmModule {
 
   /** Starts an engine for this module, whose guests get these command-line arguments. */
   public Engine startEngine(NodeJs nodeJs, List<String> arguments) {
-    return new Engine(nodeJs, code, language.adapterScripts(), arguments);
+    return new Engine(nodeJs, language.adapterScripts(), arguments).load(code);
   }
 
   boolean hasThreads() {

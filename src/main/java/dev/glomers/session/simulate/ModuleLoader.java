@@ -14,6 +14,7 @@ import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 /** Reads the WebAssembly module that {@code --bin} names, or builds one from source. */
 final class ModuleLoader {
@@ -24,9 +25,10 @@ final class ModuleLoader {
    *
    * @throws UserError if the path is neither a module nor source; the message says what to pass
    */
-  static WasmModule load(UserProgram program) throws IOException {
+  static WasmModule load(UserProgram program, Consumer<String> compilerMessages)
+      throws IOException {
     if (program.isSource()) {
-      return ProgramBuilder.buildModule(program);
+      return ProgramBuilder.buildModule(program, compilerMessages);
     }
     return WasmModule.of(
         program.path().toString(),

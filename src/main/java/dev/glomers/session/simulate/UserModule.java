@@ -1,8 +1,11 @@
 package dev.glomers.session.simulate;
 
+import dev.glomers.guest.go.GoModule;
+import dev.glomers.guest.rust.RustModule;
 import dev.glomers.guest.wasm.EnginePool;
 import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.guest.wasm.WasmPlatform;
+import dev.glomers.guest.wasm.engine.Engine;
 import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.output.page.ModuleView;
 import dev.glomers.part.OfficialTest;
@@ -18,7 +21,9 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 
 /** The user's own node as a WebAssembly module, ready to simulate. Closing it ends its engines. */
 public final class UserModule implements AutoCloseable {
@@ -31,10 +36,33 @@ public final class UserModule implements AutoCloseable {
 
   /** Finds Node.js, and reads or builds the module. */
   public UserModule(UserProgram program) throws IOException {
+    this(program, System.err::println);
+  }
+
+  /** Does the same, and passes the lines that a compiler prints to a consumer instead of stderr. */
+  public UserModule(UserProgram program, Consumer<String> compilerMessages) throws IOException {
     NodeJs nodeJs = NodeJs.find();
     this.program = program;
-    module = ModuleLoader.load(program);
-    engines = new EnginePool(nodeJs, module, program.arguments());
+    // Node.js needs as long to start as a small program needs to build, so the two overlap.
+    Optional<Engine> first =
+        adapterScriptsOf(program).map(scripts -> new Engine(nodeJs, scripts, program.arguments()));
+    try {
+      module = ModuleLoader.load(program, compilerMessages);
+      engines = new EnginePool(nodeJs, module, program.arguments());
+    } catch (IOException | RuntimeException e) {
+      first.ifPresent(Engine::close);
+      throw e;
+    }
+    first.ifPresent(engines::adopt);
+  }
+
+  /** The language of a module in a file is not known before the file has been read. */
+  private static Optional<List<String>> adapterScriptsOf(UserProgram program) {
+    return switch (program.kind()) {
+      case GO -> Optional.of(GoModule.ADAPTER_SCRIPTS);
+      case CARGO -> Optional.of(RustModule.ADAPTER_SCRIPTS);
+      case FILE -> Optional.empty();
+    };
   }
 
   /**

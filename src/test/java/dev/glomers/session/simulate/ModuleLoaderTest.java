@@ -31,7 +31,8 @@ class ModuleLoaderTest {
                         path,
                         option.equals("--go") ? UserProgram.Kind.GO : UserProgram.Kind.FILE,
                         null,
-                        List.of())))
+                        List.of()),
+                    message -> {}))
         .isInstanceOf(UserError.class)
         .hasMessageContainingAll(option, path.toString(), reason);
   }
@@ -40,7 +41,9 @@ class ModuleLoaderTest {
   void nativeGoExecutableIsRefusedWithAHint(@TempDir Path directory) throws IOException {
     Path file = Files.writeString(directory.resolve("node"), "\177ELF\4\0\0\0Go\0\0");
     assertThatThrownBy(
-            () -> ModuleLoader.load(new UserProgram(file, UserProgram.Kind.FILE, null, List.of())))
+            () ->
+                ModuleLoader.load(
+                    new UserProgram(file, UserProgram.Kind.FILE, null, List.of()), message -> {}))
         .hasMessageContainingAll("native executable", "--go");
   }
 }

@@ -56,6 +56,7 @@ public final class Engine implements AutoCloseable {
   /** The temporary directory of the scripts and the module, followed by each file in it. */
   private final List<Path> temporaryFiles = new ArrayList<>();
 
+  private final Path directory;
   private final Process process;
   private final DataOutputStream requests;
   private final DataInputStream results;
@@ -63,20 +64,18 @@ public final class Engine implements AutoCloseable {
   private int runNumber;
 
   /**
-   * Starts an engine.
+   * Starts an engine, which needs a {@linkplain #load module} before its first step.
    *
-   * @param module the code that each guest runs
    * @param adapterScripts the absolute names of the resources that adapt the engine to the module's
    *     language; see {@code language.mjs}
    * @param arguments the command-line arguments of each guest
    */
-  public Engine(NodeJs nodeJs, byte[] module, List<String> adapterScripts, List<String> arguments) {
+  public Engine(NodeJs nodeJs, List<String> adapterScripts, List<String> arguments) {
     try {
-      Path directory = Files.createTempDirectory("glomers-engine");
+      directory = Files.createTempDirectory("glomers-engine");
       temporaryFiles.add(directory);
-      temporaryFiles.add(Files.write(directory.resolve(MODULE_FILE), module));
-      copyResources(SCRIPTS, directory);
-      copyResources(adapterScripts, directory);
+      copyResources(SCRIPTS);
+      copyResources(adapterScripts);
       process = nodeJs.command(directory.resolve(MAIN_SCRIPT), arguments).start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -85,7 +84,18 @@ public final class Engine implements AutoCloseable {
     results = new DataInputStream(process.getInputStream());
   }
 
-  private void copyResources(List<String> names, Path directory) throws IOException {
+  /** Supplies the code that each guest runs, and returns this engine. */
+  public Engine load(byte[] module) {
+    try {
+      temporaryFiles.add(Files.write(directory.resolve(MODULE_FILE), module));
+    } catch (IOException e) {
+      close();
+      throw new UncheckedIOException(e);
+    }
+    return this;
+  }
+
+  private void copyResources(List<String> names) throws IOException {
     for (String name : names) {
       Path file = directory.resolve(name.substring(name.lastIndexOf('/') + 1));
       try (InputStream script = Engine.class.getResourceAsStream(name)) {

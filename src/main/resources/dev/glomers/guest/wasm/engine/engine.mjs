@@ -16,6 +16,7 @@
 
 import { once } from "node:events";
 import { readFileSync, rmSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
 import { Worker } from "node:worker_threads";
 import { canSwitchStacks, startOnOwnStack, startOnOwnThread } from "./suspension.mjs";
 import { readRequest, writeResult } from "./wire.mjs";
@@ -31,8 +32,14 @@ const progress = new Int32Array(new SharedArrayBuffer(8));
 
 try {
   await startWatchdog();
-  const module = new WebAssembly.Module(readFileSync(new URL("module.wasm", import.meta.url)));
-  await serve({ module, args: process.argv.slice(2) });
+  // A tenth of V8's usual eagerness to optimize: in a short test, that work is never repaid.
+  setFlagsFromString("--wasm-tiering-budget=130000000");
+  // The module may still be building. It is in its place once the first request arrives.
+  const firstRequest = readRequest();
+  if (firstRequest !== undefined) {
+    const module = new WebAssembly.Module(readFileSync(new URL("module.wasm", import.meta.url)));
+    await serve({ module, args: process.argv.slice(2) }, firstRequest);
+  }
 } finally {
   rmSync(new URL(".", import.meta.url), { recursive: true, force: true });
 }
@@ -48,13 +55,14 @@ async function startWatchdog() {
  * Answers the simulator's requests until it closes our stdin.
  *
  * @param {import("./guest.mjs").Program} program
+ * @param {import("./wire.mjs").StepRequest | undefined} firstRequest
  */
-async function serve(program) {
+async function serve(program, firstRequest) {
   /** @type {RunningNode[]} */
   const nodes = [];
   const startNode = canSwitchStacks ? startOnOwnStack : startOnOwnThread;
   let stepNumber = 0;
-  for (let request = readRequest(); request !== undefined; request = readRequest()) {
+  for (let request = firstRequest; request !== undefined; request = readRequest()) {
     const node = (nodes[request.node] ??= startNode(program));
     stepNumber = (stepNumber % 1_000_000_000) + 1;
     Atomics.store(progress, 1, node.threadId);

@@ -9,7 +9,6 @@ import dev.glomers.Tool;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.guest.rust.RustModule;
 import dev.glomers.guest.wasm.binary.TinyModules;
-import dev.glomers.guest.wasm.binary.WasmBinary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,11 +37,8 @@ class EngineTest {
     assertThat(wrapper.toFile().setExecutable(true)).isTrue();
     NodeJs nodeJs = new NodeJs(wrapper.toString(), NodeJs.find().majorVersion());
     engine =
-        new Engine(
-            nodeJs,
-            TinyModules.spinningProgram(),
-            RustModule.prepare(new WasmBinary(TinyModules.program()), directory).adapterScripts(),
-            List.of());
+        new Engine(nodeJs, RustModule.ADAPTER_SCRIPTS, List.of())
+            .load(TinyModules.spinningProgram());
     assertThat(engine.step(request("")).outcome()).isEqualTo(Step.Outcome.BLOCKS_ON_STDIN);
 
     long parentId = Long.parseLong(Files.readString(directory.resolve("pid")).strip());
