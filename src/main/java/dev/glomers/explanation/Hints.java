@@ -2,6 +2,8 @@ package dev.glomers.explanation;
 
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.simulation.network.ThreadDump.Activity;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Gravity;
@@ -10,8 +12,8 @@ import java.util.Optional;
 
 /**
  * Chooses the one hint of an explanation. A hint says what usually helps; the run does not prove
- * it. A blocked thread supplies the hint first, then a violation of the protocol, then a fact, and
- * last the kind of the anomaly.
+ * it. A blocked thread supplies the hint first, then a missing handler, then a violation of the
+ * protocol, then a fact, and last the kind of the anomaly.
  */
 final class Hints {
   static final String TOO_MANY_MESSAGES =
@@ -26,11 +28,23 @@ final class Hints {
   /** Returns the hint, or an empty text if there is none. */
   static String choose(Focus focus, AnomalyKind kind, List<Fact> facts, Waits waits) {
     return forWaits(waits)
+        .or(() -> forMissingHandler(focus))
         .or(() -> ProtocolHints.forEvidence(focus.evidence(), focus.run()))
         .or(() -> kind.hint().filter(unused -> kind.gravity() == Gravity.BROKEN_PROTOCOL))
         .or(() -> facts.stream().flatMap(fact -> fact.kind().hint().stream()).findFirst())
         .or(kind::hint)
         .orElse(kind.gravity().isAboutData() ? LOCAL_STATE : "");
+  }
+
+  private static Optional<String> forMissingHandler(Focus focus) {
+    return focus
+        .failingCall()
+        .filter(call -> call.reply().filter(Hints::saysNotSupported).isPresent())
+        .map(call -> "Write the handler of " + call.type() + ".");
+  }
+
+  private static boolean saysNotSupported(RecordedMessage reply) {
+    return reply.isError() && reply.body().get("code").isInteger(ErrorCode.NOT_SUPPORTED.code());
   }
 
   private static Optional<String> forWaits(Waits waits) {

@@ -44,6 +44,9 @@ final class ProtocolHints {
               "PreconditionFailed",
               "A cas fails whenever another write was quicker. Read again and repeat it."),
           new StderrHint(
+              "bufio.Scanner: token too long",
+              "Go's library cannot read a message of more than 64 KiB. Send less in one message."),
+          new StderrHint(
               "context deadline exceeded",
               "A timeout is normal when messages can be lost. Retry or carry on instead of"
                   + " exiting."),
@@ -132,7 +135,7 @@ final class ProtocolHints {
     }
     return exited.exitStatus() == 0
         ? "A node must go on reading stdin, line by line, until it is stopped."
-        : "--log-stderr shows everything that the node wrote to stderr.";
+        : "Reproduce the run with --log-stderr to see everything that the node wrote to stderr.";
   }
 
   private static String hintForLine(LineDefect.Kind defect) {
