@@ -159,6 +159,24 @@
         </includes>
         <targetPath>dev/glomers/launcher/config</targetPath>
       </resource>
+      <resource>
+        <!-- glomers check prints the tasks and hints of the course -->
+        <directory>src/docs</directory>
+        <includes>
+          <include>course.md</include>
+          <include>course/*.md</include>
+        </includes>
+        <targetPath>dev/glomers/docs</targetPath>
+      </resource>
+      <resource>
+        <!-- glomers init gives the Java starter this project's Maven wrapper -->
+        <directory>.</directory>
+        <includes>
+          <include>mvnw</include>
+          <include>.mvn/wrapper/maven-wrapper.properties</include>
+        </includes>
+        <targetPath>dev/glomers/starters/java</targetPath>
+      </resource>
     </resources>
 
     <plugins>

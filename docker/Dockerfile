@@ -8,7 +8,7 @@ FROM eclipse-temurin:25-jdk-noble
 SHELL ["/bin/bash", "-o", "pipefail", "-c"]
 # hadolint ignore=DL3008
 RUN apt-get update \
-  && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git gnuplot-nox graphviz libatomic1 \
+  && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git gnuplot-nox graphviz libatomic1 python3 \
   && rm -rf /var/lib/apt/lists/*
 # glomers simulate --go builds a node with Go, and runs it in Node.js. Any user can write these caches.
 COPY --from=golang:1.26 /usr/local/go /usr/local/go
@@ -28,6 +28,8 @@ COPY --from=build /opt/glomers/target/quarkus-app /opt/glomers/target/quarkus-ap
 # Any user may write here: docker run --user chooses one
 RUN useradd --no-create-home --home-dir /results glomers \
   && install --directory --owner=glomers --group=glomers --mode=1777 /results
+# The Java starter's Maven needs a home, which a user from docker run --user lacks
+ENV HOME=/results
 USER glomers
 WORKDIR /results
 VOLUME /results

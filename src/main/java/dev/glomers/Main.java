@@ -29,7 +29,7 @@ public final class Main {
     PrintStream stdout = System.out;
     PrintStream stderr = System.err;
     try {
-      start(args);
+      startOrShowHelp(args);
     } catch (RuntimeException failure) {
       exit(ExitStatus.ERROR.code(), failure);
     } finally {
@@ -37,6 +37,17 @@ public final class Main {
       System.setOut(stdout);
       System.setErr(stderr);
       CommandLineProperties.clear();
+    }
+  }
+
+  /** Without arguments, only the configuration tells whether the process is a node. */
+  private static void startOrShowHelp(String... args) {
+    PrintStream stderr = System.err;
+    try {
+      start(args);
+    } catch (StartOptions.NoCommandException e) {
+      System.setErr(stderr);
+      start("--help");
     }
   }
 

@@ -16,8 +16,10 @@ import picocli.CommandLine.ScopeType;
       "Run glomers <command> --help for the options of a command."
     },
     versionProvider = Glomers.class,
-    // The help lists the commands in this order, so the most commonly used command comes first.
+    // The help lists the commands in this order, so the first steps come first.
     subcommands = {
+      InitCommand.class,
+      CheckCommand.class,
       SimulateCommand.class,
       TestCommand.class,
       WatchCommand.class,
@@ -30,6 +32,8 @@ import picocli.CommandLine.ScopeType;
       CompletionCommand.class,
     },
     footer = {
+      "glomers init go my-nodes",
+      "glomers check --watch",
       "glomers simulate all",
       "glomers test -w echo --bin ./my-node",
       "glomers watch 3c",

@@ -50,7 +50,9 @@ final class SimulateCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "<part|all>",
       completionCandidates = PartArgument.class,
-      description = PartArgument.PART_OR_ALL)
+      description =
+          "A part, such as 3d or 3d-broadcast (see glomers parts); a challenge, such as 3, whose"
+              + " parts run until one fails; or 'all' to run every part in turn.")
   @Nullable String part;
 
   @Parameters(index = "1..*", paramLabel = "<argument>", description = ModuleOptions.ARGUMENTS_HELP)

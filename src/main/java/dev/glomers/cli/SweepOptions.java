@@ -47,7 +47,11 @@ final class SweepOptions {
   @Option(
       names = "--fail-fast",
       paramLabel = "<n>",
-      description = "Stop after this many runs were invalid or exceeded a performance limit.")
+      arity = "0..1",
+      fallbackValue = "1",
+      description =
+          "Stop after this many runs were invalid or exceeded a performance limit. Without a"
+              + " number, stop at the first such run.")
   @Nullable Integer maxFailedRuns;
 
   @Option(

@@ -72,7 +72,7 @@ public final class WorkloadDetector {
   }
 
   /** Returns the parts whose workload the program implements, in their original order. */
-  static List<Part> implementedParts(TestRunner program, List<Part> parts)
+  public static List<Part> implementedParts(TestRunner program, List<Part> parts)
       throws IOException, InterruptedException, ExecutionException {
     List<Probe> probes = probeConcurrently(program, parts);
     probes.addAll(retryUnstarted(program, probes));

@@ -6,6 +6,8 @@
  * <ul>
  *   <li>{@code simulate} runs tests in the simulator; begin reading there;
  *   <li>{@code process} runs tests as real processes;
+ *   <li>{@code check} leads a learner through the parts, with the help of {@code project} and
+ *       {@code course};
  *   <li>{@code watch} serves simulated runs to the visualizer;
  *   <li>{@code maelstrom} runs the official tests on the real Maelstrom;
  *   <li>{@code merge} combines the results that other sessions have printed as JSON.

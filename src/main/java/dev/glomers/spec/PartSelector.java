@@ -39,20 +39,25 @@ public final class PartSelector {
     return parts;
   }
 
-  /**
-   * Returns the parts of the challenge that a test names, such as 3a to 3e for {@code 3}. Returns
-   * an empty list if the name is not a number, or if it names a single part, as {@code 4} does.
-   */
-  public static List<Part> selectChallenge(TestSpec spec) {
-    Parts parts = Parts.find();
-    String number = spec.part();
-    if (spec.isWorkload() || !number.matches("\\d+") || parts.resolveName(number).isPresent()) {
-      return List.of();
-    }
-    return parts.names().stream()
-        .filter(name -> name.matches(number + "[a-z]-.*"))
-        .flatMap(name -> select(spec.but().part(name).build()).stream())
-        .toList();
+  /** Does the same as {@link #select}, and also selects 3a to 3e for the challenge {@code 3}. */
+  public static List<Part> selectPartsOrChallenge(TestSpec spec) {
+    return namesChallenge(spec)
+        ? partNamesOfChallenge(spec.part()).stream()
+            .flatMap(name -> select(spec.but().part(name).build()).stream())
+            .toList()
+        : select(spec);
+  }
+
+  /** Returns whether a test names a challenge that has several parts: {@code 3}, but not 4. */
+  public static boolean namesChallenge(TestSpec spec) {
+    return !spec.isWorkload()
+        && spec.part().matches("\\d+")
+        && Parts.find().resolveName(spec.part()).isEmpty()
+        && !partNamesOfChallenge(spec.part()).isEmpty();
+  }
+
+  private static List<String> partNamesOfChallenge(String number) {
+    return Parts.find().names().stream().filter(name -> name.matches(number + "[a-z]-.*")).toList();
   }
 
   /**

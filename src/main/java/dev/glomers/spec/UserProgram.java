@@ -1,7 +1,9 @@
 package dev.glomers.spec;
 
 import dev.glomers.support.error.UserError;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +68,20 @@ public record UserProgram(Path path, Kind kind, @Nullable String binary, List<St
     return binary != null
         ? binary
         : String.valueOf(path.toAbsolutePath().normalize().getFileName());
+  }
+
+  /**
+   * Returns a copy in which each argument that names a file in a directory is an absolute path. A
+   * node starts in a temporary directory, where {@code python3 node.py} would not find its script.
+   * The arguments of a Go or Rust program stay, because they may be named like its binaries.
+   */
+  public UserProgram withFileArgumentsIn(Path directory) {
+    List<String> resolved = new ArrayList<>();
+    for (String argument : arguments) {
+      Path file = directory.resolve(argument).toAbsolutePath().normalize();
+      resolved.add(!isSource() && Files.isRegularFile(file) ? file.toString() : argument);
+    }
+    return withArguments(resolved);
   }
 
   UserProgram withArguments(List<String> newArguments) {

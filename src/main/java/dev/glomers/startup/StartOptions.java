@@ -26,6 +26,15 @@ public record StartOptions(
   private static final String PROPERTY_OPTION = "-D";
   private static final String SOLUTION_OPTION = "--solution";
 
+  /** Signals that neither the command line nor the configuration says what to run. */
+  public static final class NoCommandException extends UserError {
+    private static final long serialVersionUID = 1L;
+
+    NoCommandException() {
+      super("no command is given; see glomers --help");
+    }
+  }
+
   /** Parses a command line. The arguments after {@code --} belong to a program under test. */
   public static StartOptions parse(String... arguments) {
     Map<String, String> properties = new HashMap<>();
@@ -106,10 +115,9 @@ public record StartOptions(
         profiles.isEmpty(),
         "no command is given, and quarkus.profile=%s names no part; see glomers parts"
             .formatted(String.join(",", profiles)));
-    throw new UserError(
-        otherArguments.isEmpty()
-            ? "no command is given; see glomers --help"
-            : "no part is given; see glomers node --help");
+    throw otherArguments.isEmpty()
+        ? new NoCommandException()
+        : new UserError("no part is given; see glomers node --help");
   }
 
   /** Returns the part in the arguments {@code node <part>}, or null for any other arguments. */

@@ -51,4 +51,10 @@ class ModuleOptionsTest extends ModuleFixture {
     assertThat(outputWithStatus(2, glomers("simulate 1 --go", file)))
         .contains("main.go:2", "build failed");
   }
+
+  @Test
+  @Requires(Tool.NODE)
+  void emptyDirectoryPointsToInit() {
+    assertRefused(glomers("simulate 1 --go", directory), "glomers init go");
+  }
 }

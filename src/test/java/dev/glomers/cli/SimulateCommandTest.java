@@ -124,4 +124,25 @@ class SimulateCommandTest {
   void deprecatedSafetyOptionAndSpacesInTheFaultListAreAccepted(LaunchResult result) {
     assertThat(result.getOutput()).contains("--heal none", "partition: started", "loss: started");
   }
+
+  @Test
+  @Launch(
+      value = {
+        "simulate",
+        "5",
+        "--time-limit",
+        "1",
+        "--rate",
+        "20",
+        "--recovery",
+        "0",
+        "--shrink",
+        "0s",
+        "--nemesis",
+        "kill"
+      },
+      exitCode = 1)
+  void challengeRunsItsPartsUntilOneFails(LaunchResult result) {
+    assertThat(result.getOutput()).contains("FAILED   5a-kafka", "not run  5b-kafka", "Hint: ");
+  }
 }

@@ -88,4 +88,12 @@ class SimulateSweepTest {
         .asString()
         .matches(".*: the --fail-fast limit was reached, seeds run: \\d+ of 1000, failed: [2-9]");
   }
+
+  @Test
+  void failFastWithoutANumberStopsAtTheFirstFailure(QuarkusMainLauncher launcher) {
+    String command = "simulate 3b --fail-fast --seeds 1000 --nemesis loss --recovery 0 --shrink 0s";
+    LaunchResult result = launcher.launch(command.split(" "));
+
+    assertThat(result.getErrorOutput()).contains("the --fail-fast limit was reached");
+  }
 }

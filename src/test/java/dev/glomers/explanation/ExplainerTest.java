@@ -15,6 +15,7 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.world.Violation;
+import dev.glomers.workload.Runs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,7 @@ class ExplainerTest {
     Simulation simulation = bug.simulation(bug.test().but().timeLimit(2).rate(10).build());
     Explanation whole = Explainer.explain(simulation, 1, Figures.NONE).orElseThrow();
 
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+    Shrinker.Failure shrunk = Runs.shrink(simulation, 1);
 
     assertThat(whole.factKinds()).contains(Fact.Kind.OVERWRITE);
     assertThat(shrunk.explanation().factKinds()).containsAll(whole.factKinds());
@@ -67,7 +68,7 @@ class ExplainerTest {
     Simulation simulation =
         bug.simulation(bug.test().but().timeLimit(1).rate(2).nodeCount(1).build());
 
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+    Shrinker.Failure shrunk = Runs.shrink(simulation, 1);
 
     assertThat(shrunk.test().latency()).isPositive();
   }
@@ -96,7 +97,7 @@ class ExplainerTest {
     Bug bug = CounterBug.COUNTER_MERGES_FALLING_TOTALS;
     Simulation simulation = bug.simulation(bug.test().but().rate(2).build());
 
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+    Shrinker.Failure shrunk = Runs.shrink(simulation, 1);
 
     assertThat(String.join("\n", texts(shrunk.explanation())))
         .containsPattern("→ (n\\d) gossip state=\\{\"n\\d\":-\\d+}\nc\\d+ → \\1 read");

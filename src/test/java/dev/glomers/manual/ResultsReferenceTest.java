@@ -7,6 +7,8 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import java.io.IOException;
@@ -37,6 +39,30 @@ class ResultsReferenceTest {
       }
     }
     new GeneratedSection("results.md", "simulated results").assertIsUpToDate(table.toString());
+  }
+
+  /** The class {@code Course} reads this table. */
+  @Test
+  void courseShowsTheFiguresOfTheTextbookSolutions() throws IOException {
+    StringBuilder table =
+        new StringBuilder(
+            """
+            | Part | Messages per operation | Median latency (ms) | Maximum latency (ms) |
+            | --- | --: | --: | --: |
+            """);
+    for (Lesson lesson : Course.lessons()) {
+      Part part = Parts.find().get(lesson.number());
+      Figures figures = measure(part.with(Map.of("glomers.solution", "textbook")));
+      table.append(
+          "| %s | %s | %.0f | %.0f |\n"
+              .formatted(
+                  part.name(),
+                  figures.format(Figure.MSGS_PER_OP),
+                  figures.find(Figure.LATENCY_MEDIAN).orElseThrow(),
+                  figures.find(Figure.LATENCY_MAX).orElseThrow()));
+    }
+
+    new GeneratedSection("course.md", "textbook figures").assertIsUpToDate(table.toString());
   }
 
   private static String row(Part part, Figures tuned) {

@@ -14,6 +14,7 @@ import dev.glomers.spec.TestSpec.Runner;
 import dev.glomers.support.error.UserError;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.SweepLine;
+import dev.glomers.workload.Runs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -128,7 +129,7 @@ class RoundTripTest {
         TestCases.first(
             TestSpec.of("3b").option(TestOption.TIME_LIMIT, "1").properties(properties).build());
     Simulation simulation = Simulation.of(original.part(), original.test());
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 5, () -> true).orElseThrow();
+    Shrinker.Failure shrunk = Runs.shrink(simulation, 5);
     String json = SavedFailure.of(original, shrunk, Optional.empty()).toJson();
 
     Path file = Files.writeString(directory.resolve("failure.json"), json);

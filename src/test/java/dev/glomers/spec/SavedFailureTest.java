@@ -12,6 +12,7 @@ import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.installation.BuildVersion;
+import dev.glomers.workload.Runs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -84,7 +85,7 @@ class SavedFailureTest {
     Simulation simulation =
         Simulation.of(
             OfficialTest.of("echo").nodeCount(2).timeLimit(1).build(), node -> new BrokenEcho());
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+    Shrinker.Failure shrunk = Runs.shrink(simulation, 1);
 
     SavedFailure saved = SavedFailure.of(TestCases.official("1-echo"), shrunk, Optional.empty());
 

@@ -20,6 +20,16 @@ public record GoPackage(Path path) implements Project {
     UserError.throwUnless(
         mayBeAt(path),
         "--go: " + path + " is not Go source: name the directory of your main package");
+    UserError.throwUnless(
+        !Files.isDirectory(path) || hasGoFile(path),
+        ("--go: %s has no Go files: name the directory of your main package, or start a project"
+                + " with glomers init go")
+            .formatted(path));
+  }
+
+  private static boolean hasGoFile(Path directory) {
+    String[] names = directory.toFile().list((parent, name) -> name.endsWith(".go"));
+    return names != null && names.length > 0;
   }
 
   /** Returns whether a path is a directory or a Go file, which {@code go build} may accept. */

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,14 +66,34 @@ public final class CargoProject implements Project {
   public CargoProject(Path path, @Nullable String binaryName) throws IOException {
     UserError.throwUnless(Files.exists(path), "--cargo: " + path + " does not exist");
     UserError.throwUnless(
-        isAt(path), "--cargo: " + path + " is not the directory of a " + MANIFEST);
+        isAt(path),
+        "--cargo: %s is not the directory of a %s; glomers init rust starts a project"
+            .formatted(path, MANIFEST));
     directory =
         (Files.isDirectory(path) ? path : path.toAbsolutePath().resolveSibling(".")).toRealPath();
-    Result metadata = run(Map.of(), "cargo", "metadata", "--no-deps", "--format-version=1");
-    UserError.throwUnless(
-        metadata.succeeded(), "cargo cannot read " + path + ":\n" + metadata.stderr().strip());
-    workspace = CargoWorkspace.of(MAPPER.readTree(metadata.stdout()));
+    workspace = readWorkspace(directory);
     binary = workspace.select(directory, binaryName);
+  }
+
+  /**
+   * Returns the names of the binaries in a manifest's workspace, by the manifest of their package.
+   *
+   * @throws UserError if Cargo is missing, or cannot read the manifest
+   */
+  public static Map<Path, List<String>> listBinaries(Path manifest) throws IOException {
+    return readWorkspace(manifest.resolveSibling("").toRealPath()).binaries().stream()
+        .collect(
+            Collectors.groupingBy(
+                CargoWorkspace.Binary::manifest,
+                Collectors.mapping(CargoWorkspace.Binary::name, Collectors.toList())));
+  }
+
+  private static CargoWorkspace readWorkspace(Path directory) throws IOException {
+    Result metadata =
+        run(directory, Map.of(), "cargo", "metadata", "--no-deps", "--format-version=1");
+    UserError.throwUnless(
+        metadata.succeeded(), "cargo cannot read " + directory + ":\n" + metadata.stderr().strip());
+    return CargoWorkspace.of(MAPPER.readTree(metadata.stdout()));
   }
 
   /** Returns whether a path is a Cargo manifest, or the directory of one. */
@@ -120,7 +141,8 @@ public final class CargoProject implements Project {
   }
 
   private void requireTarget() throws IOException {
-    Result library = run(Map.of(), "rustc", "--print", "target-libdir", "--target", TARGET);
+    Result library =
+        run(directory, Map.of(), "rustc", "--print", "target-libdir", "--target", TARGET);
     UserError.throwUnless(
         library.succeeded(), "--cargo needs a Rust that knows " + TARGET + ": run rustup update");
     UserError.throwUnless(
@@ -144,7 +166,7 @@ public final class CargoProject implements Project {
     command.addAll(List.of("--bin", binary.name(), "--target-dir", cacheDirectory().toString()));
     PROFILE.forEach(setting -> command.addAll(List.of("--config", "profile.dev." + setting)));
     command.addAll(List.of(options));
-    Result build = run(environment, command.toArray(String[]::new));
+    Result build = run(directory, environment, command.toArray(String[]::new));
     UserError.throwUnless(
         build.succeeded() || !build.stderr().contains("--locked was passed"),
         "Cargo.lock is missing or out of date, and Glomers does not change your project: run "
@@ -192,7 +214,8 @@ public final class CargoProject implements Project {
   }
 
   /** Runs a command in the project, whose files may select a toolchain and configure Cargo. */
-  private Result run(Map<String, String> environment, String... command) throws IOException {
+  private static Result run(Path directory, Map<String, String> environment, String... command)
+      throws IOException {
     Path stderr = Files.createTempFile("glomers-cargo", ".log");
     try {
       ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());

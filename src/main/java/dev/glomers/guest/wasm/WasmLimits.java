@@ -183,6 +183,7 @@ final class WasmLimits {
 
   private static CannotSimulateException limit(String reason) {
     return new CannotSimulateException(
-        reason + ". This is no verdict on the node: test its native executable with glomers test.");
+        reason + ".",
+        "This is no verdict on the node: test its native executable with glomers test.");
   }
 }

@@ -6,6 +6,7 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Console.Style;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.sweep.Sweep;
+import io.quarkus.runtime.annotations.RegisterForReflection;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -37,21 +38,33 @@ public record FailureReport(
   }
 
   /**
-   * Prints the report after an empty line. The headline is bold, so that the eye finds it first.
+   * A report that has been laid out for the terminal, as lines without styles.
+   *
+   * @param headline the sentence that says what went wrong
    */
+  @RegisterForReflection
+  public record Text(List<String> title, List<String> headline, List<String> body) {
+    /** Prints an empty line and the text. The headline is bold, so that the eye finds it first. */
+    public void print(Console out) {
+      out.printSection(title);
+      headline.forEach(line -> out.printStyled(out.style(Layout.printable(line), Style.BOLD)));
+      body.forEach(out::println);
+    }
+  }
+
   public void print(Console out) {
+    toText().print(out);
+  }
+
+  public Text toText() {
     Layout layout = Layout.current();
     ExplanationPrinter printer = new ExplanationPrinter(layout);
-    out.printSection(layout.item(title));
-    for (String line : printer.headline(explanation.headline())) {
-      out.printStyled(out.style(line, Style.BOLD));
-    }
-    List<String> lines = new ArrayList<>(printer.body(explanation));
-    lines.add("");
-    lines.addAll(CommandLayout.labeled("to reproduce:", replayCommand, layout));
+    List<String> body = new ArrayList<>(printer.body(explanation));
+    body.add("");
+    body.addAll(CommandLayout.labeled("to reproduce:", replayCommand, layout));
     if (!visualizeCommand.isEmpty()) {
-      lines.addAll(CommandLayout.labeled("to visualize:", visualizeCommand, layout));
+      body.addAll(CommandLayout.labeled("to visualize:", visualizeCommand, layout));
     }
-    lines.forEach(out::println);
+    return new Text(layout.item(title), printer.headline(explanation.headline()), body);
   }
 }

@@ -3,8 +3,10 @@ package dev.glomers.output.terminal;
 import dev.glomers.support.text.Notice;
 import java.time.Duration;
 import java.util.OptionalDouble;
+import java.util.Queue;
 import java.util.Timer;
 import java.util.TimerTask;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Shows on stderr that a slow task is advancing, until this object is closed. A terminal gets a
  * {@link StatusLine}, which disappears afterwards. A file or a pipe gets an ordinary line now and
- * then. A quick task prints nothing.
+ * then. A quick task prints nothing. While several tasks run, only the oldest is shown.
  */
 public final class Progress implements AutoCloseable {
   private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
@@ -36,6 +38,9 @@ public final class Progress implements AutoCloseable {
     }
   }
 
+  /** The tasks that have been {@linkplain #start started} and not closed, oldest first. */
+  private static final Queue<Progress> RUNNING = new ConcurrentLinkedQueue<>();
+
   private final String task;
 
   /** The line to draw in, or null if the output is no terminal. */
@@ -45,6 +50,7 @@ public final class Progress implements AutoCloseable {
   private final Timer timer = new Timer("progress", /* isDaemon= */ true);
   private volatile Supplier<Position> position = () -> Position.of("running");
   private Duration nextLogTime = MIN_LOG_INTERVAL;
+  private boolean hasDrawn;
   private boolean isClosed;
 
   Progress(String task, @Nullable StatusLine statusLine, Consumer<String> log) {
@@ -62,9 +68,12 @@ public final class Progress implements AutoCloseable {
         new TimerTask() {
           @Override
           public void run() {
-            progress.refresh(Duration.ofNanos(System.nanoTime() - startNanos));
+            if (progress.equals(RUNNING.peek())) {
+              progress.refresh(Duration.ofNanos(System.nanoTime() - startNanos));
+            }
           }
         };
+    RUNNING.add(progress);
     progress.timer.schedule(refresh, REFRESH_INTERVAL.toMillis(), REFRESH_INTERVAL.toMillis());
     return progress;
   }
@@ -95,6 +104,7 @@ public final class Progress implements AutoCloseable {
       // A line that fills the last column would move the cursor to the next line.
       int maxColumns = Layout.current().width() - 1;
       statusLine.show(Layout.longestPrefix(bar(current) + Layout.printable(text), maxColumns));
+      hasDrawn = true;
     } else if (elapsed.compareTo(nextLogTime) >= 0) {
       log.accept(Notice.PREFIX + text);
       // The intervals double, so that a sweep of many hours does not flood its log.
@@ -115,7 +125,8 @@ public final class Progress implements AutoCloseable {
   public synchronized void close() {
     isClosed = true;
     timer.cancel();
-    if (statusLine != null) {
+    RUNNING.remove(this);
+    if (statusLine != null && hasDrawn) {
       statusLine.erase();
     }
   }

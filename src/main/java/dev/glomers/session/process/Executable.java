@@ -19,16 +19,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The executable that {@code glomers test} starts for each node, with its arguments. */
-record Executable(Path file, List<String> arguments) implements TestRunner {
+public record Executable(Path file, List<String> arguments) implements TestRunner {
   private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(rs|java|kt|c|cpp|cs|zig|hs)");
   private static final int MAX_SHEBANG_BYTES = 256;
 
   /** Returns the executable that {@code --bin} names, or builds one from source. */
-  static Executable findOrBuild(UserProgram program) throws IOException {
+  public static Executable findOrBuild(UserProgram program) throws IOException {
     return find(
         program.isSource() ? ProgramBuilder.buildExecutable(program) : program.path(),
         program.arguments());
@@ -132,11 +133,11 @@ record Executable(Path file, List<String> arguments) implements TestRunner {
     }
   }
 
-  /** Returns a runner of this program whose runs end once an anomaly of one kind is certain. */
-  TestRunner endingEarlyOn(String kind) {
+  /** Returns a runner of this program whose runs end once an anomaly of a fatal kind is certain. */
+  public TestRunner endingEarlyOn(Predicate<String> isFatalKind) {
     return (test, seed, trace) -> {
       try (ProcessPlatform platform = newPlatform(false)) {
-        return Simulation.of(test, platform).endingEarly(kind::equals).run(seed, trace);
+        return Simulation.of(test, platform).endingEarly(isFatalKind).run(seed, trace);
       }
     };
   }

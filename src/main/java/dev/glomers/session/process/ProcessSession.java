@@ -17,6 +17,7 @@ import dev.glomers.output.store.ResultStore;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
+import dev.glomers.session.ChallengeGuide;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.WorkloadDetector;
 import dev.glomers.simulation.Run;
@@ -90,11 +91,9 @@ public final class ProcessSession {
   /** Builds the user's program if it is source, tests it, and prints the results. */
   public static ExitStatus run(TestSpec spec, Settings settings)
       throws IOException, InterruptedException, ExecutionException {
-    List<Part> challenge = PartSelector.selectChallenge(spec);
-    boolean isChallenge = !challenge.isEmpty();
     // A mistyped part should not wait for the build.
-    List<Part> parts = isChallenge ? challenge : PartSelector.select(spec);
-    return new ProcessSession(spec, settings).run(parts, isChallenge);
+    List<Part> parts = PartSelector.selectPartsOrChallenge(spec);
+    return new ProcessSession(spec, settings).run(parts, PartSelector.namesChallenge(spec));
   }
 
   /** Runs the tests in order. The tests of a challenge stop at the first failure. */

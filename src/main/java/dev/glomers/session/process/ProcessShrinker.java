@@ -12,7 +12,7 @@ import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
-import dev.glomers.simulation.workload.History;
+import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
@@ -195,7 +195,7 @@ final class ProcessShrinker {
     OfficialTest test = failure.test;
     Plan plan = failure.run.plan().orElseThrow();
     List<OfficialTest> reductions = new ArrayList<>();
-    List<Integer> involved = operationsInAnomaly(failure);
+    List<Integer> involved = Shrinker.operationsInAnomaly(failure.run);
     if (!involved.isEmpty()) {
       reductions.add(new Plan(plan.faults(), involved).applyTo(test));
     }
@@ -224,19 +224,6 @@ final class ProcessShrinker {
 
   private static int half(int seconds) {
     return (seconds + 1) / 2;
-  }
-
-  /** Returns the numbers, as the plan counts them, of the operations that prove the anomaly. */
-  private static List<Integer> operationsInAnomaly(Reproduction failure) {
-    History history = failure.run.history().orElseThrow();
-    // A history begins with the planned operations in the plan's order, so the indices correspond.
-    List<Integer> numbers = List.copyOf(failure.run.plan().orElseThrow().operations());
-    return failure.run.gravestAnomaly().evidence().operations().stream()
-        .filter(operation -> !operation.isFinal())
-        .map(operation -> history.operations().indexOf(operation))
-        .filter(index -> index >= 0 && index < numbers.size())
-        .map(numbers::get)
-        .toList();
   }
 
   /**

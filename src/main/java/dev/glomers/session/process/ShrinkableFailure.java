@@ -32,7 +32,7 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
       TestCase testCase, Executable executable, Run run, Explanation explanation) {
     TestRunner program =
         run.endedEarlyAt().isPresent()
-            ? executable.endingEarlyOn(explanation.headline().kind())
+            ? executable.endingEarlyOn(explanation.headline().kind()::equals)
             : executable;
     return new ShrinkableFailure(testCase, program, run, explanation);
   }

@@ -102,7 +102,11 @@ final class SimulatorSearch {
       if (run.anomalies().stream().anyMatch(anomaly -> anomaly.kind().equals(kind))) {
         test.sweep().add(run);
         FailureReport report =
-            test.shrinkAndExplain(mayShrink, /* saveFile= */ null, Optional.of(module.toSaved()));
+            test.shrinkAndExplain(
+                mayShrink,
+                /* saveFile= */ null,
+                Optional.of(module.toSaved()),
+                /* preview= */ unused -> {});
         return Optional.of(markAsReproduced(report, variant));
       }
     } while (runCount < MAX_SEEDS * variants.size() && maySearch.getAsBoolean());

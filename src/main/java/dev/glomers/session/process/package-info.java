@@ -3,8 +3,8 @@
  *
  * <p>Begin with {@link dev.glomers.session.process.ProcessSession}, which selects the tests and
  * runs them. An {@link dev.glomers.session.process.Executable} is the program that it starts for
- * each node, and {@link dev.glomers.session.process.ChallengeGuide} leads the user through the
- * parts of a challenge.
+ * each node, and {@link dev.glomers.session.ChallengeGuide} leads the user through the parts of a
+ * challenge.
  *
  * <p>A real run cannot be repeated exactly, so a {@link
  * dev.glomers.session.process.ShrinkableFailure} keeps the failed run. To explain it well, {@link

@@ -8,6 +8,7 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.session.ChallengeGuide;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
@@ -36,7 +37,9 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +77,9 @@ public final class SimulateSession {
   private final OutputWriter writer;
   private final StopCondition stopCondition;
 
+  /** Whether the tests are the parts of one challenge, which stop at the first failure. */
+  private final boolean isChallenge;
+
   private final List<TestCase> plannedTests = new ArrayList<>();
 
   /** The tests that have finished at least one run, in the order in which they ran. */
@@ -91,6 +97,7 @@ public final class SimulateSession {
     this.spec = spec;
     this.settings = settings;
     this.nodes = nodes;
+    isChallenge = PartSelector.namesChallenge(spec);
     report = SweepReport.onStdout(settings.json());
     writer = new OutputWriter(settings.files());
     stopCondition = new StopCondition(settings.plan().budget(), settings.plan().maxFailedRuns());
@@ -101,7 +108,8 @@ public final class SimulateSession {
    */
   public static ExitStatus run(TestSpec spec, Settings settings)
       throws IOException, InterruptedException, ExecutionException {
-    List<Part> parts = PartSelector.select(spec); // A mistyped part should not wait for the build.
+    // A mistyped part should not wait for the build.
+    List<Part> parts = PartSelector.selectPartsOrChallenge(spec);
     UserProgram program = spec.program();
     if (program == null) {
       SimulateSession session = new SimulateSession(spec, settings, new SimulatedNodes.Solutions());
@@ -128,7 +136,11 @@ public final class SimulateSession {
     report.printSummary(settings.plan().untilCovered());
     explainFailures();
     if (parts.size() > 1 && !settings.json()) {
-      printTotal(testCount, Duration.ofNanos(System.nanoTime() - startNanos));
+      if (isChallenge && !report.sweeps().isEmpty()) {
+        ChallengeGuide.printProgress(parts, report.sweeps(), console());
+      } else {
+        printTotal(testCount, Duration.ofNanos(System.nanoTime() - startNanos));
+      }
     }
     if (missingVerdict != null) {
       throw missingVerdict;
@@ -182,6 +194,9 @@ public final class SimulateSession {
       try (Progress progress = Progress.start(testCase.name() + (testCount > 1 ? number : ""))) {
         skipIfMisconfigured(testCase.part(), () -> runTest(testCase, runner, progress));
       }
+      if (isChallenge && !report.sweeps().stream().allMatch(Sweep::passed)) {
+        return;
+      }
     }
     if (!remaining.isEmpty()) {
       Notice.print(
@@ -215,7 +230,8 @@ public final class SimulateSession {
       test.log().forEach(System.err::println);
     }
     if (!settings.files().equals(OutputFiles.NONE)) {
-      test.writeFiles(writer, testCase.fileSuffix(spec.part().equals(PartSelector.ALL)));
+      boolean severalParts = isChallenge || spec.part().equals(PartSelector.ALL);
+      test.writeFiles(writer, testCase.fileSuffix(severalParts));
     }
   }
 
@@ -245,7 +261,7 @@ public final class SimulateSession {
    * Prints one explanation for each test that did not pass. The tests share the time for shrinking,
    * and only the first is saved in the file that the user has named.
    */
-  private void explainFailures() throws IOException {
+  private void explainFailures() {
     long deadlineNanos = System.nanoTime() + settings.shrinkBudget().toNanos();
     BooleanSupplier mayShrink = () -> !spec.isShrunk() && System.nanoTime() - deadlineNanos < 0;
     Path saveFile = settings.saveFile();
@@ -255,17 +271,38 @@ public final class SimulateSession {
       if (!failed.contains(sweep)) {
         continue;
       }
-      FailureReport failure =
-          stopCondition.wasInterrupted()
-              ? FailureReport.of(sweep, sweep.explainWithoutMessages())
-              : test.shrinkAndExplain(mayShrink, saveFile, nodes.toSaved());
+      FailureReport failure = explainAndPrint(test, mayShrink, saveFile);
       boolean wasShrunkAndSaved = failure.isOfAnotherRun();
       if (wasShrunkAndSaved) {
         saveFile = null; // The next failures go to temporary files.
       }
-      failure.print(report.console());
       writer.replaceExplanation(sweep, failure);
     }
+  }
+
+  /**
+   * Prints the explanation of a test's smallest failing run, and returns it. A module is far slower
+   * than a Java solution, so its user gets a first explanation while the shrinker is still at work.
+   */
+  private FailureReport explainAndPrint(
+      SimulatedTest test, BooleanSupplier mayShrink, @Nullable Path saveFile) {
+    List<FailureReport> previews = new ArrayList<>();
+    Consumer<Supplier<FailureReport>> printPreview =
+        preview -> {
+          if (nodes instanceof SimulatedNodes.OwnModule) {
+            previews.add(preview.get());
+            previews.get(0).print(console());
+            Notice.print("looking for a smaller run; Ctrl-C stops the search");
+          }
+        };
+    FailureReport smallest =
+        stopCondition.wasInterrupted()
+            ? FailureReport.of(test.sweep(), test.sweep().explainWithoutMessages())
+            : test.shrinkAndExplain(mayShrink, saveFile, nodes.toSaved(), printPreview);
+    if (!previews.contains(smallest)) {
+      smallest.print(console());
+    }
+    return smallest;
   }
 
   private void printTotal(int testCount, Duration elapsed) {

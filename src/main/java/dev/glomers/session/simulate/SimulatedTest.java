@@ -8,6 +8,8 @@ import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.TestText;
 import dev.glomers.output.terminal.Progress;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
@@ -24,14 +26,19 @@ import dev.glomers.spec.TestSpec.Mode;
 import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Sweep;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,7 +134,8 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
 
   /** If no fault had an effect, reruns a seed to learn whether the nodes need each other at all. */
   void explainFaultsWithoutEffect() {
-    if (sweep.passed() && sweep.faultsHadNoEffect()) {
+    boolean hasServerMessages = sweep.worstFigures().find(Figure.MSGS_PER_OP).orElse(1.0) > 0;
+    if (sweep.passed() && sweep.faultsHadNoEffect() && hasServerMessages) {
       long seed = sweep.representativeSeed();
       Transcript transcript = new Transcript();
       simulationOfSeed.apply(seed).run(seed, transcript);
@@ -142,19 +150,32 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
    * @param mayShrink says whether there is still time for shrinking
    * @param saveFile the file to write, or null for a new temporary file
    * @param module the module that the nodes run, if any
+   * @param preview if shrinking takes long, receives the report on a run that is not yet the
+   *     smallest. That report costs a run, so it is made only on demand.
    */
   public FailureReport shrinkAndExplain(
-      BooleanSupplier mayShrink, @Nullable Path saveFile, Optional<SavedModule> module)
-      throws IOException {
+      BooleanSupplier mayShrink,
+      @Nullable Path saveFile,
+      Optional<SavedModule> module,
+      Consumer<Supplier<FailureReport>> preview) {
     Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
+    // The preview's run may turn out to be the smallest, and then its report is the result.
+    Map<OfficialTest, FailureReport> reports = new HashMap<>();
+    Function<Shrinker.Failure, FailureReport> toReport =
+        shrunk ->
+            reports.computeIfAbsent(
+                shrunk.test(), unused -> saveAndExplain(shrunk, saveFile, module));
     Optional<Shrinker.Failure> result =
         isWorthShrinking(saveFile != null) && mayShrink.getAsBoolean()
-            ? shrink(simulation, mayShrink)
+            ? shrink(simulation, mayShrink, early -> preview.accept(() -> toReport.apply(early)))
             : Optional.empty();
-    if (result.isEmpty()) {
-      return FailureReport.of(sweep, explain(simulation));
-    }
-    Shrinker.Failure shrunk = result.get();
+    return result.map(toReport).orElseGet(() -> FailureReport.of(sweep, explain(simulation)));
+  }
+
+  /** Saves a shrunk run of the representative seed, and explains that run with source lines. */
+  public FailureReport saveAndExplain(
+      Shrinker.Failure shrunk, @Nullable Path saveFile, Optional<SavedModule> module) {
+    Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
     Path file = save(SavedFailure.of(sweep.testCase(), shrunk, module), saveFile);
     return new FailureReport(
         sweep.describeSeed() + ", " + TestText.describeShrunk(shrunk.test(), shrunk.run()),
@@ -172,11 +193,13 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
         .isPresent();
   }
 
-  private Optional<Shrinker.Failure> shrink(Simulation simulation, BooleanSupplier shouldContinue) {
+  private Optional<Shrinker.Failure> shrink(
+      Simulation simulation, BooleanSupplier shouldContinue, Consumer<Shrinker.Failure> preview) {
+    String kind = sweep.gravestAnomaly().orElseThrow().kind();
     long seed = sweep.representativeSeed();
     try (Progress progress = Progress.start(sweep.testCase().name())) {
-      progress.show("shrinking seed " + seed + " (--shrink 0s skips this)");
-      return Shrinker.shrink(simulation, seed, shouldContinue);
+      progress.show("shrinking seed " + seed);
+      return Shrinker.shrink(simulation, seed, kind, shouldContinue, preview);
     }
   }
 
@@ -191,11 +214,15 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
     }
   }
 
-  private static Path save(SavedFailure failure, @Nullable Path saveFile) throws IOException {
-    Path file =
-        saveFile == null
-            ? Files.createTempFile("glomers-" + failure.part() + "-", ".json")
-            : saveFile;
-    return Files.writeString(file, failure.toJson() + "\n");
+  private static Path save(SavedFailure failure, @Nullable Path saveFile) {
+    try {
+      Path file =
+          saveFile == null
+              ? Files.createTempFile("glomers-" + failure.part() + "-", ".json")
+              : saveFile;
+      return Files.writeString(file, failure.toJson() + "\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

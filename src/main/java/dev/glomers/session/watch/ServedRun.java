@@ -41,7 +41,7 @@ final class ServedRun {
   private void explain(Run failed) {
     sink.announceDiagram();
     Optional<Shrinker.Failure> shrunk =
-        isConnected() && mayShrink(failed) ? shrink() : Optional.empty();
+        isConnected() && mayShrink(failed) ? shrink(failed) : Optional.empty();
     if (!isConnected()) {
       return;
     }
@@ -68,17 +68,18 @@ final class ServedRun {
     return !run.valid() && !spec.isShrunk() && spec.interventions().isEmpty();
   }
 
-  private Optional<Shrinker.Failure> shrink() {
+  private Optional<Shrinker.Failure> shrink(Run failed) {
     // With the same budget, this command arrives at the same small run as glomers simulate.
     long deadlineNanos = System.nanoTime() + SimulateSession.DEFAULT_SHRINK_BUDGET.toNanos();
     return Shrinker.shrink(
         simulated.simulation(),
         simulated.seed(),
-        () -> System.nanoTime() - deadlineNanos < 0 && isConnected());
+        failed.gravestAnomaly().kind(),
+        () -> System.nanoTime() - deadlineNanos < 0 && isConnected(),
+        /* preview= */ unused -> {});
   }
 
-  /** The shrinker asks from several threads, and a sink is not thread-safe. */
-  private synchronized boolean isConnected() {
+  private boolean isConnected() {
     return sink.keepAlive();
   }
 }

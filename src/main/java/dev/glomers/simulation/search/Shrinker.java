@@ -6,16 +6,22 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.workload.Anomaly;
+import dev.glomers.simulation.workload.History;
 import dev.glomers.simulation.world.CannotSimulateException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +35,10 @@ import java.util.stream.Stream;
  * of the original kind, and all kinds of facts that explained the original still hold. Faults and
  * operations are removed by delta debugging.
  *
+ * <p>The last few operations cost the most runs to remove, and matter least to the reader. The
+ * shrinker therefore also stops once much work has brought no real gain. It counts work in
+ * simulated messages, and not in seconds, so that it finds the same run on every machine.
+ *
  * @see <a href="https://doi.org/10.1109/32.988498">Zeller and Hildebrandt, Simplifying and
  *     Isolating Failure-Inducing Input (2002), figure 3</a>
  */
@@ -38,12 +48,30 @@ public final class Shrinker {
    */
   private static final int MESSAGE_ALLOWANCE = 1000;
 
+  /** Starting a node takes about as long as delivering this number of messages. */
+  private static final int WORK_PER_NODE = 50;
+
+  /** A run is a real gain if it needs at most this share of the work of the previous gain's run. */
+  private static final double GAIN = 0.75;
+
+  /** After this much work without a real gain, the smallest failure is worth showing. */
+  private static final long WORK_BEFORE_PREVIEW = 1_200;
+
+  /** After this much work without a real gain, the search ends. */
+  private static final long MAX_WORK_WITHOUT_GAIN = 200_000;
+
   private final Simulation simulation;
   private final long seed;
-
   private final BooleanSupplier shouldContinue;
+  private final Consumer<Failure> preview;
   private final Explanation original;
   private Failure smallest;
+  private long workOfLastGain;
+  private long workWithoutGain;
+  private boolean hasPreviewed;
+
+  /** The run of a candidate test: the work that it took, and its failure if it shows the bug. */
+  private record Attempt(long work, Optional<Failure> failure) {}
 
   /**
    * A failing run, together with the test that reproduces it.
@@ -53,7 +81,8 @@ public final class Shrinker {
    * @param explanation the explanation of the run, without source lines
    */
   public record Failure(OfficialTest test, Run run, Anomaly anomaly, Explanation explanation) {
-    static Failure of(OfficialTest test, Run run, Transcript transcript) {
+    /** Describes an invalid run that has kept its history. */
+    public static Failure of(OfficialTest test, Run run, Transcript transcript) {
       return new Failure(
           run.plan().orElseThrow().applyTo(test),
           run,
@@ -63,36 +92,68 @@ public final class Shrinker {
   }
 
   private Shrinker(
-      Simulation simulation, long seed, BooleanSupplier shouldContinue, Failure failure) {
+      Simulation simulation,
+      BooleanSupplier shouldContinue,
+      Consumer<Failure> preview,
+      Failure failure) {
     this.simulation = simulation;
-    this.seed = seed;
     this.shouldContinue = shouldContinue;
+    this.preview = preview;
+    seed = failure.run().seed();
     original = failure.explanation();
     smallest = failure;
+    workOfLastGain = workOf(failure.test(), failure.run().messages());
   }
 
   /**
-   * Finds a small run of a seed that shows the same bug as the seed's whole run. Returns empty if
-   * the whole run is valid.
+   * Finds a small run of a seed that has the same kind of anomaly as the seed's whole run. Returns
+   * empty if the whole run does not fail in that way.
    *
-   * @param shouldContinue is polled from several threads. Once it returns false, the smallest
-   *     failure found so far is the result.
+   * @param kind the kind of the whole run's gravest anomaly
+   * @param shouldContinue is polled between runs. Once it returns false, the smallest failure found
+   *     so far is the result.
+   * @param preview receives the smallest failure so far, once, when the quick gains are over. A
+   *     search that ends before then has no preview.
    */
   public static Optional<Failure> shrink(
-      Simulation simulation, long seed, BooleanSupplier shouldContinue) {
-    Transcript transcript = new Transcript();
-    Run run = simulation.run(seed, transcript);
-    if (run.valid()) {
-      return Optional.empty();
+      Simulation simulation,
+      long seed,
+      String kind,
+      BooleanSupplier shouldContinue,
+      Consumer<Failure> preview) {
+    return findFailingPrefix(simulation, seed, kind, shouldContinue)
+        .map(failure -> new Shrinker(simulation, shouldContinue, preview, failure).shrink());
+  }
+
+  /** Shrinks a known failure only until the quick gains are over, which is up to the preview. */
+  public static Failure shrinkBriefly(
+      Simulation simulation, Failure failure, BooleanSupplier shouldContinue) {
+    AtomicBoolean isOver = new AtomicBoolean();
+    BooleanSupplier isBrief = () -> !isOver.get() && shouldContinue.getAsBoolean();
+    return new Shrinker(simulation, isBrief, preview -> isOver.set(true), failure).shrink();
+  }
+
+  /** Most bugs show early, so the whole run is repeated only if its beginning passes. */
+  private static Optional<Failure> findFailingPrefix(
+      Simulation simulation, long seed, String kind, BooleanSupplier shouldContinue) {
+    OfficialTest whole = simulation.test();
+    for (int seconds = 1; seconds < whole.timeLimit() / 2; seconds *= 4) {
+      if (shouldContinue.getAsBoolean()) {
+        OfficialTest prefix = whole.but().timeLimit(seconds).build();
+        Optional<Failure> failure = attempt(simulation, prefix, seed, kind, Trace.NONE).failure();
+        if (failure.isPresent()) {
+          return failure;
+        }
+      }
     }
-    Failure whole = Failure.of(simulation.test(), run, transcript);
-    return Optional.of(new Shrinker(simulation, seed, shouldContinue, whole).shrink());
+    return attempt(simulation, whole, seed, kind, Trace.NONE).failure();
   }
 
   private Failure shrink() {
     boolean shrunk = true;
-    while (shrunk && shouldContinue.getAsBoolean()) {
-      shrunk = reduceTimeLimit();
+    while (shrunk && mayContinue()) {
+      shrunk = focusOnOperationsOfAnomaly();
+      shrunk |= reduceTimeLimit();
       shrunk |= reduceNodes();
       shrunk |= removeElements(TestOption.FAULTS);
       shrunk |= removeElements(TestOption.OPERATIONS);
@@ -100,6 +161,39 @@ public final class Shrinker {
       shrunk |= simplifyLatency();
     }
     return smallest;
+  }
+
+  private boolean mayContinue() {
+    return workWithoutGain < MAX_WORK_WITHOUT_GAIN && shouldContinue.getAsBoolean();
+  }
+
+  /**
+   * Tries only the operations that prove the anomaly, which often cause it too, and then all
+   * operations up to the last of those.
+   */
+  private boolean focusOnOperationsOfAnomaly() {
+    Plan plan = smallest.run().plan().orElseThrow();
+    NavigableSet<Integer> involved = new TreeSet<>(operationsInAnomaly(smallest.run()));
+    return !involved.isEmpty()
+        && adoptFirstFailing(
+            Stream.of(involved, plan.operations().headSet(involved.last(), /* inclusive= */ true))
+                .distinct()
+                .filter(operations -> operations.size() < plan.operations().size())
+                .map(operations -> new Plan(plan.faults(), operations).applyTo(smallest.test()))
+                .toList());
+  }
+
+  /** Returns the numbers, as the plan counts them, of the operations that prove a run's anomaly. */
+  public static List<Integer> operationsInAnomaly(Run run) {
+    History history = run.history().orElseThrow();
+    // A history begins with the planned operations in the plan's order, so the indices correspond.
+    List<Integer> numbers = List.copyOf(run.plan().orElseThrow().operations());
+    return run.gravestAnomaly().evidence().operations().stream()
+        .filter(operation -> !operation.isFinal())
+        .map(operation -> history.operations().indexOf(operation))
+        .filter(index -> index >= 0 && index < numbers.size())
+        .map(numbers::get)
+        .toList();
   }
 
   private boolean reduceTimeLimit() {
@@ -147,7 +241,7 @@ public final class Shrinker {
   private <T> boolean removeElements(TestOption<List<T>> option) {
     boolean removedAny = false;
     int chunkCount = 1;
-    while (shouldContinue.getAsBoolean() && !smallest.test().get(option).isEmpty()) {
+    while (mayContinue() && !smallest.test().get(option).isEmpty()) {
       int size = smallest.test().get(option).size();
       // An empty chunk would make a candidate equal to the current test.
       chunkCount = Math.min(chunkCount, size);
@@ -178,17 +272,39 @@ public final class Shrinker {
   }
 
   /**
-   * Runs the candidates in parallel, and makes the first in the list that still fails the smallest
-   * known failure. Returns whether there was such a candidate.
+   * Makes the first candidate that still fails the smallest known failure, and returns whether
+   * there was such a candidate. Candidates may run in parallel, but the attempts count in the order
+   * of the list, so the number of cores does not change the result.
    */
   private boolean adoptFirstFailing(List<OfficialTest> candidates) {
-    Optional<Failure> smaller =
-        candidates.parallelStream()
-            .filter(unused -> shouldContinue.getAsBoolean())
-            .flatMap(candidate -> reproduce(candidate).stream())
-            .findFirst();
-    smaller.ifPresent(failure -> smallest = failure);
-    return smaller.isPresent();
+    // Another core needs a module's engine of its own, whose start outlasts a short search.
+    int batchSize = !hasPreviewed ? 1 : Runtime.getRuntime().availableProcessors();
+    for (int from = 0; from < candidates.size() && mayContinue(); from += batchSize) {
+      List<OfficialTest> batch =
+          candidates.subList(from, Math.min(candidates.size(), from + batchSize));
+      for (Attempt attempt : batch.parallelStream().map(this::reproduce).toList()) {
+        if (mayContinue() && record(attempt)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Adopts an attempt's failure and counts its work. Returns whether the attempt has failed. */
+  private boolean record(Attempt attempt) {
+    attempt.failure().ifPresent(failure -> smallest = failure);
+    if (attempt.failure().isPresent() && attempt.work() <= GAIN * workOfLastGain) {
+      workOfLastGain = attempt.work();
+      workWithoutGain = 0;
+    } else {
+      workWithoutGain += attempt.work();
+    }
+    if (workWithoutGain >= WORK_BEFORE_PREVIEW && !hasPreviewed) {
+      hasPreviewed = true;
+      preview.accept(smallest);
+    }
+    return attempt.failure().isPresent();
   }
 
   /**
@@ -207,20 +323,32 @@ public final class Shrinker {
     };
   }
 
-  /** Runs a candidate test, and returns its failure if it shows the original bug. */
-  private Optional<Failure> reproduce(OfficialTest candidate) {
+  /** Runs a candidate test, which counts as a failure only if it shows the original bug. */
+  private Attempt reproduce(OfficialTest candidate) {
+    Attempt attempt =
+        attempt(simulation, candidate, seed, original.headline().kind(), messageLimit());
+    return new Attempt(
+        attempt.work(),
+        attempt.failure().filter(failure -> failure.explanation().keepsFactsOf(original)));
+  }
+
+  private static Attempt attempt(
+      Simulation simulation, OfficialTest test, long seed, String kind, Trace limit) {
+    Transcript transcript = new Transcript();
     try {
-      Transcript transcript = new Transcript();
-      Run run = simulation.testing(candidate).run(seed, Trace.all(transcript, messageLimit()));
-      if (run.valid() || !run.gravestAnomaly().kind().equals(original.headline().kind())) {
-        return Optional.empty();
-      }
-      return Optional.of(Failure.of(candidate, run, transcript))
-          .filter(failure -> failure.explanation().keepsFactsOf(original));
+      Run run = simulation.testing(test).run(seed, Trace.all(transcript, limit));
+      boolean fails = !run.valid() && run.gravestAnomaly().kind().equals(kind);
+      return new Attempt(
+          workOf(test, run.messages()),
+          fails ? Optional.of(Failure.of(test, run, transcript)) : Optional.empty());
     } catch (IllegalArgumentException | CannotSimulateException e) {
-      // The workload rejects the candidate's settings, such as its number of clients, or the
-      // candidate's run has no verdict.
-      return Optional.empty();
+      // The workload rejects the test's settings, such as its number of clients, or the run has no
+      // verdict.
+      return new Attempt(workOf(test, transcript.messages().size()), Optional.empty());
     }
+  }
+
+  private static long workOf(OfficialTest test, long messages) {
+    return messages + (long) WORK_PER_NODE * test.nodeCount();
   }
 }

@@ -3,6 +3,7 @@ package dev.glomers.simulation.search;
 import static dev.glomers.workload.When.atNodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.NodeFactory;
 import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Tests the shrinking of failed runs, and the independence of faults on which shrinking relies. */
@@ -27,7 +29,7 @@ class ShrinkerTest {
     Simulation simulation =
         Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS, "pause", "duplication");
     Run failed = simulation.run(1);
-    Shrinker.Failure shrunk = Shrinker.shrink(simulation, 1, () -> true).orElseThrow();
+    Shrinker.Failure shrunk = Runs.shrink(simulation, 1);
     assertThat(Runs.anomalyKinds(shrunk.run())).contains(failed.anomalies().get(0).kind());
     assertThat(shrunk.run().plan().orElseThrow().faults()).isEmpty();
     assertThat(shrunk.run().plan().orElseThrow().operations()).hasSizeLessThanOrEqualTo(2);
@@ -39,7 +41,9 @@ class ShrinkerTest {
   void shrinkingReturnsTheOriginalRunIfItIsStoppedImmediately() {
     Simulation simulation = Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS);
     Run failed = simulation.run(1);
-    Shrinker.Failure result = Shrinker.shrink(simulation, 1, () -> false).orElseThrow();
+    Shrinker.Failure result =
+        Shrinker.shrink(simulation, 1, failed.gravestAnomaly().kind(), () -> false, preview -> {})
+            .orElseThrow();
     assertThat(result.run().anomalies()).isEqualTo(failed.anomalies());
     assertThat(result.run().plan().orElseThrow().operations())
         .hasSameSizeAs(failed.plan().orElseThrow().operations());
@@ -71,5 +75,21 @@ class ShrinkerTest {
           }
         });
     return starts;
+  }
+
+  @Test
+  void briefShrinkingEndsOnceItStopsGaining() {
+    Simulation simulation = Runs.simulation("broadcast", 5, 30, N1_IGNORES_ITS_PEERS);
+    Transcript transcript = new Transcript();
+    Run failed = simulation.run(1, transcript);
+    Shrinker.Failure whole = Shrinker.Failure.of(simulation.test(), failed, transcript);
+    AtomicInteger runs = new AtomicInteger();
+    // Correct nodes never reproduce the failure, so no candidate is a gain.
+    Simulation correct =
+        Runs.simulation("broadcast", 5, 30, FloodingNode::new)
+            .directed(unused -> runs.incrementAndGet());
+
+    assertThat(Shrinker.shrinkBriefly(correct, whole, () -> true)).isEqualTo(whole);
+    assertThat(runs).hasValueBetween(1, 10);
   }
 }

@@ -1,0 +1,125 @@
+package dev.glomers.cli;
+
+import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.config.CommandLineProperties;
+import dev.glomers.session.check.CheckSession;
+import dev.glomers.session.check.WatchLoop;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.TestSpec;
+import dev.glomers.spec.UserProgram;
+import dev.glomers.support.error.UserError;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The command {@code glomers check}, which leads a learner through the parts. */
+@Command(
+    name = "check",
+    customSynopsis = "glomers check [<part>] [options] [-- <argument>...]",
+    description = {
+      "Test your project's first unsolved part, and show your progress.",
+      "The command builds your node, and runs small tests, the official test and then harder tests,"
+          + " until one fails. It simulates Go and Rust nodes, and runs other nodes as real"
+          + " processes. The file glomers.properties says which program solves which part; in an"
+          + " existing repository, the first check writes it."
+    },
+    footer = {
+      "glomers check --watch",
+      "glomers check 3c --hints 1",
+      "glomers check all",
+      "glomers check 4 --bin ./counter.py"
+    })
+final class CheckCommand implements Callable<Integer> {
+  @Spec CommandSpec command;
+
+  /** The part, if there is one, followed by the arguments for the program. */
+  @Parameters(
+      arity = "0..*",
+      paramLabel = "<part|argument>",
+      completionCandidates = PartArgument.class,
+      description =
+          "A part, such as 3d; a challenge, such as 3; or 'all', which goes on after a part has"
+              + " failed. Default: all parts up to the first that fails. With --go, --cargo or"
+              + " --bin, the arguments after -- go to the node.")
+  List<String> positionals = new ArrayList<>();
+
+  @InGroup(OptionGroup.NODE)
+  @Option(
+      names = "--go",
+      paramLabel = "<directory>",
+      description = "Check this Go main package, instead of the project's programs.")
+  @Nullable Path goPackage;
+
+  @InGroup(OptionGroup.NODE)
+  @Option(
+      names = "--cargo",
+      paramLabel = "<directory>",
+      description = "Check this Cargo project, instead of the project's programs.")
+  @Nullable Path cargoProject;
+
+  @InGroup(OptionGroup.NODE)
+  @Option(
+      names = "--bin",
+      paramLabel = "<file>",
+      description =
+          "Check this program, instead of the project's programs. With --cargo, the name of the"
+              + " project's binary.")
+  @Nullable Path bin;
+
+  @Mixin SolutionOption solution;
+
+  @InGroup(OptionGroup.RUN)
+  @Option(
+      names = "--watch",
+      description = "Stay open, check again after each save, and give hints on request.")
+  boolean watch;
+
+  @InGroup(OptionGroup.RUN)
+  @Option(names = "--rerun", description = "Test the parts whose programs have not changed too.")
+  boolean rerun;
+
+  @InGroup(OptionGroup.OUTPUT)
+  @Option(
+      names = "--hints",
+      paramLabel = "<n>",
+      description = "Print the first n hints of the walkthrough for the part that fails.")
+  int hintCount;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException, ExecutionException {
+    String part = namesPart() ? positionals.get(0) : null;
+    List<String> arguments = positionals.subList(part == null ? 0 : 1, positionals.size());
+    UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
+    if (program == null && !arguments.isEmpty()) {
+      throw new UserError(
+          "unexpected argument: " + arguments.get(0) + "; see glomers check --help");
+    }
+    solution.rejectIfGivenWith(program);
+    UserError.throwUnless(hintCount >= 0, "--hints must not be negative");
+    TestSpec spec =
+        TestSpec.of(Objects.requireNonNullElse(part, PartSelector.ALL))
+            .program(program == null ? null : program.withFileArgumentsIn(Path.of("")))
+            .properties(CommandLineProperties.get())
+            .build();
+    CheckSession session = new CheckSession(spec, /* namesPart= */ part != null);
+    return (watch ? WatchLoop.run(session, rerun) : session.run(rerun, hintCount)).code();
+  }
+
+  /** Returns whether a positional argument stands before {@code --}. */
+  private boolean namesPart() {
+    List<String> words = command.commandLine().getParseResult().expandedArgs();
+    int end = words.indexOf("--");
+    return positionals.size() > (end < 0 ? 0 : words.size() - end - 1);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.glomers.session;
+
+import dev.glomers.output.terminal.Console;
+import dev.glomers.output.terminal.Layout;
+import dev.glomers.part.Part;
+import dev.glomers.session.course.Course;
+import dev.glomers.sweep.Sweep;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Guides a user through the parts of one challenge, such as 3a to 3e. It lists the parts that the
+ * user's program has passed, and gives the course's first hint for the first part that failed.
+ */
+public final class ChallengeGuide {
+  private ChallengeGuide() {}
+
+  /**
+   * Prints the status of each part, followed by a hint if a part failed.
+   *
+   * @param sweeps the results in the order of the parts; only the last sweep may have failed
+   */
+  public static void printProgress(List<Part> parts, List<Sweep> sweeps, Console out) {
+    Sweep lastSweep = sweeps.get(sweeps.size() - 1);
+    Part lastPart = lastSweep.testCase().part();
+    int passedCount = lastSweep.passed() ? parts.size() : parts.indexOf(lastPart);
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < parts.size(); i++) {
+      String name = parts.get(i).name();
+      String title = Course.lessonOf(parts.get(i)).map(lesson -> ": " + lesson.title()).orElse("");
+      String status = "%-7s  ".formatted(status(i, passedCount));
+      lines.addAll(Layout.current().paragraph(status, name + title));
+    }
+    out.printSection(lines);
+    if (!lastSweep.passed()) {
+      Course.lessonOf(lastPart)
+          .flatMap(lesson -> lesson.hints().stream().findFirst())
+          .ifPresent(hint -> out.printSection(Layout.current().paragraph("Hint:  ", hint)));
+    }
+  }
+
+  private static String status(int partIndex, int passedCount) {
+    if (partIndex < passedCount) {
+      return "passed";
+    }
+    return partIndex == passedCount ? "FAILED" : "not run";
+  }
+}

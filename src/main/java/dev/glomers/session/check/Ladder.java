@@ -1,0 +1,133 @@
+package dev.glomers.session.check;
+
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.NodeNames;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.simulation.fault.Fault;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+
+/**
+ * The tests of one part, from the smallest to the hardest.
+ *
+ * <p>A small test only takes away from the official test: it is shorter, and has no more nodes,
+ * clients, load or faults. Its failure is therefore one that the official test could have too. A
+ * harder test adds something, so its failure is only a weakness.
+ */
+final class Ladder {
+  /** The partitions of this seed drop messages in every official test that has partitions. */
+  private static final long OFFICIAL_SEED = 1;
+
+  private static final String SMALL = "a small test";
+  private static final int TINY_NODE_COUNT = 2;
+  private static final double TINY_RATE = 10;
+  private static final double SMALL_RATE = 100;
+
+  /** A random fault often misses, and a store is not always stale, so each gets several seeds. */
+  private static final int SEEDS = 3;
+
+  /** Each start of a fault draws its strength anew, so the harder tests have many short faults. */
+  private static final int FAULT_SECONDS = 3;
+
+  private static final double FAULT_INTERVAL_SECONDS = 0.5;
+
+  private static final int BUSY_CLIENTS_PER_NODE = 4;
+  private static final double BUSY_RATE = 200;
+
+  private final List<OfficialTest> officialTests;
+
+  /** One second of the last official test, which is the hardest, without faults. */
+  private final OfficialTest brief;
+
+  Ladder(Part part) {
+    officialTests = part.tests();
+    OfficialTest last = officialTests.get(officialTests.size() - 1);
+    brief =
+        last.but().timeLimit(1).rate(Math.min(last.rate(), SMALL_RATE)).nemesis(List.of()).build();
+  }
+
+  /** Returns the tests that come before the official tests. The first has at most two nodes. */
+  List<Trial> small() {
+    OfficialTest last = officialTests.get(officialTests.size() - 1);
+    OfficialTest tiny = brief.but().rate(Math.min(brief.rate(), TINY_RATE)).build();
+    int tinyNodeCount = Math.min(tiny.nodeCount(), TINY_NODE_COUNT);
+    Set<Trial> trials = new LinkedHashSet<>();
+    trials.add(new Trial(SMALL, tiny.but().nodeCount(tinyNodeCount).build(), 1));
+    trials.add(new Trial(SMALL, tiny, 1));
+    trials.add(brief());
+    if (!last.nemesis().isEmpty()) {
+      // The first fault starts at once, and ends at the time limit.
+      trials.addAll(
+          withSeeds(SMALL + " with partitions", brief.but().nemesis(last.nemesis()).build()));
+    }
+    if (last.rate() > brief.rate()) {
+      trials.add(new Trial(SMALL, brief.but().rate(last.rate()).build(), 3));
+    }
+    return List.copyOf(trials);
+  }
+
+  /** Returns the small test whose figures predict those of the official test. */
+  Trial brief() {
+    return new Trial(SMALL, brief, 2);
+  }
+
+  /** Returns whether a trial has fewer nodes than the official test. */
+  boolean hasFewerNodes(Trial trial) {
+    return trial.test().nodeCount() < brief.nodeCount();
+  }
+
+  List<Trial> official() {
+    return officialTests.stream()
+        .map(test -> new Trial("the official test", test, OFFICIAL_SEED))
+        .toList();
+  }
+
+  /**
+   * Returns the tests beyond the official one that can affect the nodes.
+   *
+   * @param official the messages of an official test, which show whom the nodes talk to
+   */
+  List<Trial> harder(Transcript official, boolean canBePreempted) {
+    List<Trial> trials = new ArrayList<>();
+    trials.addAll(
+        withSeeds("a test with several clients for each node", busy(brief, canBePreempted)));
+    if (official.messages().stream().anyMatch(message -> NodeNames.isService(message.dest()))) {
+      // Nodes that wait for a slow store cannot answer every client in time.
+      OfficialTest patient = brief.but().availability(Optional.empty()).build();
+      trials.addAll(withSeeds("a test with slow stores", withFault(patient, Fault.SLOW_SERVICES)));
+    }
+    boolean mustSurvivePartitions =
+        officialTests.stream().anyMatch(test -> test.nemesis().contains(Fault.PARTITION.id()));
+    if (mustSurvivePartitions && official.hasMessageBetweenNodes()) {
+      trials.addAll(withSeeds("a test with message loss", withFault(brief, Fault.LOSS)));
+    }
+    return trials;
+  }
+
+  private static OfficialTest busy(OfficialTest test, boolean canBePreempted) {
+    return test.but()
+        .nemesis(canBePreempted ? List.of(Fault.PREEMPTION.id()) : List.of())
+        .concurrency(BUSY_CLIENTS_PER_NODE + "n")
+        .rate(BUSY_RATE)
+        .build();
+  }
+
+  private static OfficialTest withFault(OfficialTest test, Fault fault) {
+    return test.but()
+        .nemesis(List.of(fault.id()))
+        .timeLimit(FAULT_SECONDS)
+        .nemesisInterval(FAULT_INTERVAL_SECONDS)
+        .build();
+  }
+
+  private static List<Trial> withSeeds(String description, OfficialTest test) {
+    return LongStream.rangeClosed(1, SEEDS)
+        .mapToObj(seed -> new Trial(description, test, seed))
+        .toList();
+  }
+}

@@ -1,0 +1,51 @@
+package dev.glomers.session.check;
+
+import dev.glomers.explanation.recording.Call;
+import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.simulation.Run;
+import dev.glomers.sweep.Sweep;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * One run on a part's {@link Ladder}.
+ *
+ * @param description names the test for the user, such as {@code a test with message loss}
+ */
+record Trial(String description, OfficialTest test, long seed) {
+  /**
+   * The finished run of a trial.
+   *
+   * @param sweep holds this run alone, and knows whether the part's limits apply to it
+   */
+  record Outcome(Trial trial, Sweep sweep, Run run, Transcript transcript) {
+    boolean passed() {
+      return sweep.passed();
+    }
+
+    /**
+     * Returns the run's figures, without the messages after the last regular operation. In a short
+     * run, the periodic messages of the recovery would outnumber all others.
+     */
+    Figures figuresOfMainPhase() {
+      int operations = 0;
+      int serverMessages = 0;
+      double messagesPerOperation = 0;
+      for (RecordedMessage message : transcript.messages()) {
+        if (message.isBetweenServers()) {
+          serverMessages++;
+        } else if (message.isFromClient() && new Call(message).isOfMainPhase()) {
+          operations++;
+          messagesPerOperation = (double) serverMessages / operations;
+        }
+      }
+      Map<Figure, Double> figures = new TreeMap<>(run.measured().values());
+      figures.put(Figure.MSGS_PER_OP, messagesPerOperation);
+      return new Figures(figures);
+    }
+  }
+}

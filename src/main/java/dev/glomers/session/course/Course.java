@@ -1,0 +1,116 @@
+package dev.glomers.session.course;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.part.Figures;
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.Part;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The lessons of the 14 parts of Gossip Glomers, as the pages of the course state them. */
+public final class Course {
+  private static final String OVERVIEW = "course.md";
+
+  /** Matches the overview's link to a walkthrough, in the table of contents. */
+  private static final Pattern WALKTHROUGH =
+      Pattern.compile("(?m)^\\| \\[\\d\\. .*?]\\((course/[\\w-]+\\.md)\\)");
+
+  /** Matches an item such as "- **3c: Fault-tolerant broadcast.** The task." */
+  private static final Pattern TASK =
+      Pattern.compile("(?m)^- \\*\\*(\\d[a-e]?): (.*?)\\.\\*\\* (.*(?:\n  .*)*)");
+
+  /** Matches a step. The heading names the step's part if the challenge has several parts. */
+  private static final Pattern STEP =
+      Pattern.compile("(?ms)^## Step [^\n]*?(?:\\((\\d[a-e])\\))?$(.*?)(?=^## |\\z)");
+
+  private static final Pattern HINT =
+      Pattern.compile("(?s)<summary>Hint \\d+</summary>(.*?)</details>");
+
+  private static final List<Lesson> LESSONS = readLessons();
+
+  private Course() {}
+
+  /** Returns the lessons in the order in which a learner takes them. */
+  public static List<Lesson> lessons() {
+    return LESSONS;
+  }
+
+  /** Returns the lesson of a part, or empty for a part beyond the course, such as lin-kv. */
+  public static Optional<Lesson> lessonOf(Part part) {
+    return LESSONS.stream()
+        .filter(lesson -> part.name().startsWith(lesson.number() + "-"))
+        .findFirst();
+  }
+
+  private static List<Lesson> readLessons() {
+    String overview = readPage(OVERVIEW);
+    List<Lesson> lessons = new ArrayList<>();
+    for (MatchResult link : WALKTHROUGH.matcher(overview).results().toList()) {
+      String page = readPage(link.group(1));
+      for (MatchResult task : TASK.matcher(page).results().toList()) {
+        String number = task.group(1);
+        lessons.add(
+            new Lesson(
+                number,
+                task.group(2),
+                toPlainText(task.group(3)),
+                hintsOf(number, page),
+                "src/docs/" + link.group(1),
+                textbookFiguresOf(number, overview)));
+      }
+    }
+    return List.copyOf(lessons);
+  }
+
+  private static List<String> hintsOf(String number, String page) {
+    return STEP.matcher(page)
+        .results()
+        .filter(step -> step.group(1) == null || step.group(1).equals(number))
+        .flatMap(step -> HINT.matcher(step.group(2)).results())
+        .map(hint -> toPlainText(hint.group(1)))
+        .toList();
+  }
+
+  /** Reads a row of the overview's table of figures, which a test generates. */
+  private static Figures textbookFiguresOf(String number, String overview) {
+    Matcher row =
+        Pattern.compile("(?m)^\\| " + number + "-\\S+" + " \\| ([\\d.]+)".repeat(3))
+            .matcher(overview);
+    if (!row.find()) {
+      return Figures.NONE;
+    }
+    return new Figures(
+        Map.of(
+            Figure.MSGS_PER_OP, Double.valueOf(row.group(1)),
+            Figure.LATENCY_MEDIAN, Double.valueOf(row.group(2)),
+            Figure.LATENCY_MAX, Double.valueOf(row.group(3))));
+  }
+
+  /** Joins the lines, and removes links and emphasis. Backticks stay, because they mark names. */
+  private static String toPlainText(String markdown) {
+    return markdown
+        .strip()
+        .replaceAll("\\s+", " ")
+        .replaceAll("\\[([^]\\[]+)]\\([^)]+\\)", "$1")
+        .replace("*", "");
+  }
+
+  private static String readPage(String path) {
+    try (InputStream page = Course.class.getResourceAsStream("/dev/glomers/docs/" + path)) {
+      return new String(Objects.requireNonNull(page, path).readAllBytes(), UTF_8)
+          .replace("\r\n", "\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package dev.glomers.session.project;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.glomers.support.error.UserError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A project with which a learner begins: the protocol's plumbing, and an unsolved program for each
+ * challenge. Its files are resources under {@code dev/glomers/starters}.
+ */
+public enum Starter {
+  GO,
+  RUST,
+  JAVA,
+  PYTHON;
+
+  /** The resource that lists a starter's files, because a jar's directories cannot be listed. */
+  private static final String INDEX = "files.txt";
+
+  /** The lines of our own {@code mvnw} that call a script which a starter lacks. */
+  private static final Pattern OUR_WRAPPER_LINES =
+      Pattern.compile("# Not part of the wrapper.*\n.*\n\n");
+
+  /** Returns the name of the language as the user types it. */
+  public String language() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Writes the starter's files, and returns their relative paths. An existing {@code .gitignore} is
+   * kept, because a new repository often has one.
+   *
+   * @throws UserError if any other of the files exists. Nothing is written then.
+   */
+  public List<String> writeTo(Path directory) throws IOException {
+    UserError.throwUnless(
+        Files.isDirectory(directory) || !Files.exists(directory),
+        directory + " is not a directory");
+    List<String> files = new ArrayList<>(read(INDEX).lines().toList());
+    List<String> existing =
+        new ArrayList<>(files.stream().filter(file -> exists(directory.resolve(file))).toList());
+    files.removeAll(existing);
+    existing.remove(".gitignore");
+    UserError.throwUnless(
+        existing.isEmpty(),
+        ("nothing was written, because these files exist: %s. Name an empty directory, or run"
+                + " glomers check to test the project that is there.")
+            .formatted(
+                existing.stream()
+                    .map(file -> directory.resolve(file).normalize().toString())
+                    .collect(Collectors.joining(", "))));
+    for (String file : files) {
+      // Maven does not copy a resource that is named .gitignore.
+      String text = read(file.replace(".gitignore", "gitignore"));
+      write(directory.resolve(file), OUR_WRAPPER_LINES.matcher(text).replaceFirst(""));
+    }
+    return files;
+  }
+
+  private static boolean exists(Path file) {
+    return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+  }
+
+  private static void write(Path file, String text) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().resolveSibling("").normalize());
+    Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+    if (text.startsWith("#!/")) {
+      UserError.throwUnless(
+          file.toFile().setExecutable(true, /* ownerOnly= */ false),
+          "cannot make " + file + " executable");
+    }
+  }
+
+  /** A clone on Windows may have given the resources CRLF, with which a script cannot start. */
+  private String read(String file) throws IOException {
+    String resource = "/dev/glomers/starters/" + language() + "/" + file;
+    try (InputStream in = Starter.class.getResourceAsStream(resource)) {
+      return new String(Objects.requireNonNull(in, resource).readAllBytes(), UTF_8)
+          .replace("\r\n", "\n");
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package dev.glomers.session.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.part.Solution;
+import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Handlers;
+import dev.glomers.runtime.MessageBus;
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
+import dev.glomers.simulation.Simulation;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.TestSpec;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that the ladder passes the textbook solutions, and catches planted bugs. */
+class LadderTest {
+  /** Sends each delta until it is acknowledged, and counts a repeated delta again. */
+  private static final class DeltaCounter implements Challenge {
+    record Add(long delta) {}
+
+    record AddOk() {}
+
+    record Delta(long delta) {}
+
+    record DeltaOk() {}
+
+    record Read() {}
+
+    record ReadOk(long value) {}
+
+    private final MessageBus bus;
+    private long sum;
+
+    DeltaCounter(MessageBus bus) {
+      this.bus = bus;
+    }
+
+    @Override
+    public void start(Cluster cluster, Handlers on) {
+      on.request(
+          Add.class,
+          add -> {
+            sum += add.delta();
+            cluster.peers().forEach(peer -> send(peer, new Delta(add.delta())));
+            return new AddOk();
+          });
+      on.request(
+          Delta.class,
+          delta -> {
+            sum += delta.delta();
+            return new DeltaOk();
+          });
+      on.request(Read.class, read -> new ReadOk(sum));
+    }
+
+    private void send(String peer, Delta delta) {
+      var unused =
+          bus.request(peer, delta, DeltaOk.class)
+              .whenComplete(
+                  (reply, failure) -> {
+                    if (failure != null) {
+                      send(peer, delta);
+                    }
+                  });
+    }
+  }
+
+  static List<String> parts() {
+    return Course.lessons().stream().map(Lesson::number).toList();
+  }
+
+  private static PartResult check(String number, String solution) throws Exception {
+    TestSpec spec = TestSpec.of(number).properties(Map.of(Solution.PROPERTY, solution)).build();
+    Part part = PartSelector.select(spec).get(0);
+    return new PartChecker(spec, part, new Nodes.Solution(), () -> false, warning -> {}).check();
+  }
+
+  @ParameterizedTest
+  @MethodSource("parts")
+  void smallTestsAskNoMoreThanTheOfficialTest(String number) {
+    Ladder ladder = new Ladder(Parts.find().get(number));
+    OfficialTest official = ladder.official().get(ladder.official().size() - 1).test();
+
+    assertThat(ladder.small().stream().map(Trial::test))
+        .allMatch(test -> test.nodeCount() <= official.nodeCount())
+        .allMatch(test -> test.clients() <= official.clients())
+        .allMatch(test -> test.rate() <= official.rate())
+        .allMatch(test -> test.timeLimit() < official.timeLimit())
+        .allMatch(test -> test.nemesisInterval() >= official.nemesisInterval())
+        .allMatch(test -> official.nemesis().containsAll(test.nemesis()));
+  }
+
+  @ParameterizedTest
+  @MethodSource("parts")
+  @Tag("long")
+  void textbookSolutionPassesAllTests(String number) throws Exception {
+    assertThat(check(number, "textbook").verdict()).isEqualTo(PartResult.Verdict.PASSED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3c", "4", "6b", "6c"})
+  @Tag("long")
+  void partitionsOfTheOfficialSeedDropMessages(String number) {
+    Part part = Parts.find().get(number);
+    List<Trial> official = new Ladder(part).official();
+    Trial last = official.get(official.size() - 1);
+
+    assertThat(Simulation.of(part, last.test()).run(last.seed()).effects())
+        .containsKey("partition: dropped");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, textbook-counting-ids",
+    "3b, textbook-local-broadcast",
+    "3c, textbook-flooding",
+    "4, textbook-read-write-counter",
+    "4, textbook-cas-counter",
+    "5b, textbook-local-log",
+    "6b, textbook-local-txn"
+  })
+  void smallTestCatchesThePreviousStepOfTheCourse(String number, String solution) throws Exception {
+    PartResult result = check(number, solution);
+
+    assertThat(result.verdict()).isEqualTo(PartResult.Verdict.FAILED);
+    assertThat(result.summary()).startsWith("a small test");
+  }
+
+  /** The official test passes the solution of 6b, although that is not read committed. */
+  @Test
+  @Tag("long")
+  void harderTestExposesWritesThatReplicateOneByOne() throws Exception {
+    assertThat(check("6c", "textbook-replicated-txn").verdict()).isEqualTo(PartResult.Verdict.WEAK);
+  }
+
+  @Test
+  void messageLossExposesARetryThatIsAppliedTwice() {
+    Ladder ladder = new Ladder(Parts.find().get("4"));
+    Simulation simulation =
+        Simulation.of(ladder.brief().test(), node -> new DeltaCounter(node.bus()));
+    Transcript withoutFaults = new Transcript();
+    assertThat(simulation.run(1, withoutFaults).anomalies()).isEmpty();
+
+    assertThat(ladder.harder(withoutFaults, /* canBePreempted= */ false))
+        .filteredOn(trial -> !simulation.testing(trial.test()).run(trial.seed()).valid())
+        .extracting(Trial::description)
+        .containsOnly("a test with message loss");
+  }
+}

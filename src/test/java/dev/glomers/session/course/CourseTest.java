@@ -1,0 +1,43 @@
+package dev.glomers.session.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.Figures.Figure;
+import dev.glomers.part.Parts;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests that the pages of the course still have the form that {@link Course} reads. */
+class CourseTest {
+  static List<Lesson> lessons() {
+    return Course.lessons();
+  }
+
+  @Test
+  void courseHasOneLessonForEachNumberedPart() {
+    assertThat(Course.lessons())
+        .extracting(lesson -> Parts.find().get(lesson.number()).name())
+        .containsExactlyElementsOf(
+            Parts.find().names().stream().filter(name -> name.matches("\\d.*")).toList());
+  }
+
+  @ParameterizedTest
+  @MethodSource("lessons")
+  void lessonHasATaskHintsAndFigures(Lesson lesson) {
+    assertThat(lesson.task()).endsWith(".").doesNotContain("](", "*", "\n");
+    assertThat(lesson.hints()).isNotEmpty().noneMatch(hint -> hint.contains("<"));
+    assertThat(lesson.textbook().find(Figure.MSGS_PER_OP)).isPresent();
+    assertThat(Path.of(lesson.page())).isRegularFile();
+  }
+
+  @Test
+  void partHasOnlyTheHintsOfItsOwnStep() {
+    assertThat(Course.lessonOf(Parts.find().get("3e")).orElseThrow().hints())
+        .singleElement()
+        .asString()
+        .contains("fewer links than a tree");
+  }
+}

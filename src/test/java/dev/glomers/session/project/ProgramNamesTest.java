@@ -1,0 +1,56 @@
+package dev.glomers.session.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
+import dev.glomers.spec.UserProgram;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Tests the assignment of programs to parts, with the layouts that repositories commonly have. */
+class ProgramNamesTest {
+  private static UserProgram program(String path) {
+    return new UserProgram(Path.of(path), UserProgram.Kind.GO, null, List.of());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cmd/maelstrom-echo, 1",
+    "UniqueIds, 2",
+    "challenge-03b, 3",
+    "src/g_counter.py, 4",
+    "ch6bc, 6",
+    "step1, ''",
+    "3rd-party/v2, ''"
+  })
+  void pathNamesItsChallenge(String path, String challenge) {
+    assertThat(Stream.of("1", "2", "3", "4", "5", "6"))
+        .filteredOn(each -> ProgramNames.namesChallenge(program(path), each))
+        .containsExactlyElementsOf(challenge.isEmpty() ? List.of() : List.of(challenge));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3, broadcast, 3=broadcast",
+    "3, 3a 3b 3d, 3a=3a 3b=3b 3c=3b 3d=3d 3e=3d",
+    "5, kafka_c.go kafka.go, 5a=kafka.go 5b=kafka.go 5c=kafka_c.go",
+    "5, efficient multi-node single-node, 5a=single-node 5b=multi-node 5c=efficient",
+    "6, 6bc-txn 6a-txn, 6a=6a-txn 6b=6bc-txn 6c=6bc-txn",
+    "6, committed single uncommitted, 6a=single 6b=uncommitted 6c=committed",
+    "4, counter-with-crdt counter, 4=counter"
+  })
+  void eachPartGetsTheProgramWhoseNameFitsBest(String challenge, String paths, String expected) {
+    List<Lesson> lessons =
+        Course.lessons().stream().filter(each -> each.challenge().equals(challenge)).toList();
+    List<UserProgram> programs =
+        Stream.of(paths.split(" ")).map(ProgramNamesTest::program).toList();
+
+    assertThat(ProgramNames.assign(lessons, programs).entrySet())
+        .extracting(entry -> entry.getKey() + "=" + entry.getValue().path())
+        .containsExactly(expected.split(" "));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.glomers.session.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.glomers.part.Parts;
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
+import dev.glomers.spec.UserProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests the writing of starters. The script {@code .ci/lint-starters} compiles their code. */
+class StarterTest {
+  @TempDir Path directory;
+
+  @ParameterizedTest
+  @EnumSource
+  void starterHasAProgramForEveryPart(Starter starter) throws IOException {
+    starter.writeTo(directory.resolve("my nodes"));
+
+    ProjectFile file = ProjectFile.find(directory.resolve("my nodes"));
+    for (Lesson lesson : Course.lessons()) {
+      UserProgram program =
+          file.programOf(Parts.find().get(lesson.number()).name()).orElseThrow().program();
+      // The scripts must be executable, and a directory always is.
+      assertThat(program.path()).isExecutable();
+    }
+  }
+
+  @Test
+  void wrapperOfTheJavaStarterNeedsNoScriptOfOurs() throws IOException {
+    Starter.JAVA.writeTo(directory);
+
+    assertThat(directory.resolve("mvnw")).isExecutable().content().doesNotContain("progress.sh");
+  }
+
+  @Test
+  void nothingIsWrittenIfAFileExists() throws IOException {
+    Path mine = Files.writeString(directory.resolve("go.mod"), "mine");
+
+    assertThatThrownBy(() -> Starter.GO.writeTo(directory)).hasMessageContaining("go.mod");
+    assertThat(directory.toFile().list()).containsExactly("go.mod");
+    assertThat(mine).hasContent("mine");
+  }
+
+  @Test
+  void existingGitignoreIsKept() throws IOException {
+    Path mine = Files.writeString(directory.resolve(".gitignore"), "mine");
+
+    assertThat(Starter.GO.writeTo(directory)).contains("go.mod").doesNotContain(".gitignore");
+    assertThat(mine).hasContent("mine");
+  }
+}
