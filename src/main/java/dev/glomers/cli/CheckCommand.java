@@ -107,6 +107,7 @@ final class CheckCommand implements Callable<Integer> {
     }
     solution.rejectIfGivenWith(program);
     UserError.throwUnless(hintCount >= 0, "--hints must not be negative");
+    UserError.throwUnless(hintCount == 0 || !watch, "--hints: with --watch, type h for a hint");
     TestSpec spec =
         TestSpec.of(Objects.requireNonNullElse(part, PartSelector.ALL))
             .program(program == null ? null : program.withFileArgumentsIn(Path.of("")))

@@ -8,6 +8,8 @@ import dev.glomers.session.check.PartResult.Verdict;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.session.project.ProjectFile;
+import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,6 +21,7 @@ final class CheckReport {
   private final Programs programs;
   private final Workspace workspace;
   private final List<Part> course;
+  private final List<String> partsThatCouldNotRun = new ArrayList<>();
   private final Console out = Console.stdout();
   private final Layout layout = Layout.current();
 
@@ -26,6 +29,18 @@ final class CheckReport {
     this.programs = programs;
     this.workspace = workspace;
     this.course = course;
+  }
+
+  void printCannotRun(Part part, UserError reason) {
+    Notice.print(part + " cannot run: " + reason.getMessage());
+    partsThatCouldNotRun.add(part.name());
+  }
+
+  /** Throws a {@link UserError} if a part could not run. */
+  void throwIfIncomplete() {
+    UserError.throwUnless(
+        partsThatCouldNotRun.isEmpty(),
+        "these parts could not run: " + String.join(", ", partsThatCouldNotRun));
   }
 
   /** Says that a part has just passed, and names its weakness if it has one. */
@@ -50,7 +65,7 @@ final class CheckReport {
     parts.stream().filter(part -> Course.lessonOf(part).isEmpty()).forEach(shown::add);
     new ProgressTable(out).print(shown.stream().map(this::toRow).toList());
     unsolved.forEach(this::printUnsolved);
-    if (!unsolved.isEmpty()) {
+    if (!unsolved.isEmpty() || !partsThatCouldNotRun.isEmpty()) {
       return;
     }
     if (parts.equals(course)) {

@@ -109,6 +109,7 @@ public final class CheckSession {
               ? missing.stream().filter(part -> !programs.hasNodes(part)).limit(1).toList()
               : failed;
       report.print(parts, unsolved);
+      report.throwIfIncomplete();
       return unsolved.stream().findFirst();
     }
   }
@@ -121,7 +122,16 @@ public final class CheckSession {
     Deque<Part> remaining = new ArrayDeque<>(withPartInProgressFirst(parts, workspace));
     while (!remaining.isEmpty() && (failed.isEmpty() || goesOnAfterFailure())) {
       Part part = remaining.removeFirst();
-      boolean hasRun = workspace.update(part);
+      boolean hasRun;
+      try {
+        hasRun = workspace.update(part);
+      } catch (UserError e) {
+        if (!goesOnAfterFailure()) {
+          throw e;
+        }
+        report.printCannotRun(part, e);
+        continue;
+      }
       PartResult result = workspace.latestResult(part).orElseThrow();
       if (!result.passed()) {
         failed.add(part);

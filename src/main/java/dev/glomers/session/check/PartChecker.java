@@ -25,6 +25,7 @@ import dev.glomers.spec.TestSpec.Runner;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.sweep.Sweep;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -36,6 +37,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Runs the {@link Ladder} of one part until a test fails, and explains that failure. */
 final class PartChecker {
@@ -47,6 +49,7 @@ final class PartChecker {
   private final Nodes nodes;
   private final BooleanSupplier isCanceled;
   private final Consumer<String> warnings;
+  private final @Nullable Path failureFile;
   private final Ladder ladder;
 
   /**
@@ -56,13 +59,16 @@ final class PartChecker {
    * @param isCanceled is polled often, from several threads. Once it returns true, {@link #check}
    *     throws a {@link CancellationException}.
    * @param warnings receives an early warning that the official test will probably fail
+   * @param failureFile the file for a simulated failure, or null for a temporary file
    */
   PartChecker(
       TestSpec spec,
       Part part,
       Nodes nodes,
       BooleanSupplier isCanceled,
-      Consumer<String> warnings) {
+      Consumer<String> warnings,
+      @Nullable Path failureFile) {
+    this.failureFile = failureFile;
     this.warnings = warnings;
     Runner runner = nodes instanceof Nodes.Simulated ? Runner.SIMULATOR : Runner.PROCESSES;
     this.spec = spec.but().runner(runner).build();
@@ -208,7 +214,7 @@ final class PartChecker {
     if (nodes instanceof Nodes.Simulated simulated && !failure.run().valid()) {
       Simulation simulation = simulated.simulation(part, failure.trial().test());
       return new SimulatedTest(sweep, seed -> simulation)
-          .saveAndExplain(shrink(simulation, failure), /* saveFile= */ null, simulated.toSaved());
+          .saveAndExplain(shrink(simulation, failure), failureFile, simulated.toSaved());
     }
     Explanation explanation =
         Explainer.explain(failure.run(), failure.transcript(), sweep.limits()).orElseThrow();

@@ -71,8 +71,7 @@ final class ResultCache {
       return;
     }
     try {
-      Path directory = Files.createDirectories(file.resolveSibling(""));
-      Files.writeString(directory.resolve(".gitignore"), "*\n");
+      Path directory = createDirectory(file);
       Path draft = directory.resolve(ProcessHandle.current().pid() + ".tmp");
       MAPPER.writeValue(draft.toFile(), entriesByPart);
       Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
@@ -80,5 +79,22 @@ final class ResultCache {
       Notice.printOnce(
           "the next check will test all parts again, because %s cannot be written".formatted(file));
     }
+  }
+
+  /** Returns the file for a part's saved failure, or null if a temporary file has to do. */
+  @Nullable Path failureFile(Part part) {
+    try {
+      return file == null
+          ? null
+          : Path.of("").toAbsolutePath().relativize(createDirectory(file).resolve(part + ".json"));
+    } catch (IOException notWritable) {
+      return null;
+    }
+  }
+
+  private static Path createDirectory(Path file) throws IOException {
+    Path directory = Files.createDirectories(file.resolveSibling(""));
+    Files.writeString(directory.resolve(".gitignore"), "*\n");
+    return directory;
   }
 }

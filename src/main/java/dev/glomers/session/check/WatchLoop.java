@@ -27,7 +27,6 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,7 +59,7 @@ public final class WatchLoop {
   private final Path root;
   private final List<ProjectProgram> programs;
   private final BlockingQueue<Event> events = new LinkedBlockingQueue<>();
-  private final AtomicBoolean isCanceled = new AtomicBoolean();
+
   private final Console out = Console.stdout();
   private ExitStatus status = ExitStatus.TEST_FAILED;
 
@@ -105,17 +104,17 @@ public final class WatchLoop {
   }
 
   private void check(boolean rerun) throws InterruptedException {
-    isCanceled.set(false);
+
     events.removeIf(event -> event == Event.SAVED);
     try {
-      Optional<Part> unsolved = session.checkAndReport(rerun, isCanceled::get);
+      Optional<Part> unsolved = session.checkAndReport(rerun, this::isCanceled);
       status = unsolved.isPresent() ? ExitStatus.TEST_FAILED : ExitStatus.OK;
       Lesson lesson = unsolved.flatMap(Course::lessonOf).orElse(null);
       if (hints == null || !hints.lesson().equals(lesson)) {
         hints = lesson == null ? null : new HintGiver(lesson);
       }
     } catch (IOException | ExecutionException | RuntimeException e) {
-      if (isCanceled.get()) {
+      if (isCanceled()) {
         return;
       }
       // The next save may well repair a build or the project's file.
@@ -140,18 +139,16 @@ public final class WatchLoop {
     }
   }
 
-  private void post(Event event) {
-    if (event != Event.HINT) {
-      isCanceled.set(true);
-    }
-    events.add(event);
+  /** Several threads call this method for each message, so the empty queue has to be cheap. */
+  private boolean isCanceled() {
+    return !events.isEmpty() && events.stream().anyMatch(event -> event != Event.HINT);
   }
 
   private void readCommands() {
     new BufferedReader(new InputStreamReader(System.in, UTF_8))
         .lines()
         .flatMap(line -> Stream.ofNullable(COMMANDS.get(line.strip().toLowerCase(Locale.ROOT))))
-        .forEach(this::post);
+        .forEach(events::add);
   }
 
   private void pollFiles(ProjectSources first) {
@@ -164,7 +161,7 @@ public final class WatchLoop {
         ProjectSources current = ProjectSources.scan(root, programs);
         if (current.differsFrom(known)) {
           known = current;
-          post(Event.SAVED);
+          events.add(Event.SAVED);
         }
       } catch (IOException | UserError e) {
         Notice.printOnce("cannot watch the files: " + e.getMessage());

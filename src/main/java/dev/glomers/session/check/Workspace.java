@@ -97,7 +97,14 @@ final class Workspace implements AutoCloseable {
     try (Nodes nodes = new Nodes.Module(new UserModule(program, unused -> {}))) {
       BooleanSupplier shouldStop = () -> isOver.getAsBoolean() || isCanceled.getAsBoolean();
       PartResult result =
-          new PartChecker(specOf(part, program), part, nodes, shouldStop, unused -> {}).check();
+          new PartChecker(
+                  specOf(part, program),
+                  part,
+                  nodes,
+                  shouldStop,
+                  unused -> {},
+                  cache.failureFile(part))
+              .check();
       return new Entry(sourcesHash, buildHash(part, program, nodes).orElseThrow(), result);
     }
   }
@@ -162,7 +169,14 @@ final class Workspace implements AutoCloseable {
       }
     }
     try {
-      return new PartChecker(specOf(part, program), part, nodes, isCanceled, Notice::print).check();
+      return new PartChecker(
+              specOf(part, program),
+              part,
+              nodes,
+              isCanceled,
+              Notice::print,
+              cache.failureFile(part))
+          .check();
     } catch (CannotSimulateException e) {
       if (program == null || !program.isSource() || nodes instanceof Nodes.Processes) {
         throw e;

@@ -8,6 +8,9 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +29,10 @@ public record ProjectProgram(UserProgram program, String build, @Nullable Path s
     if (source != null) {
       return source.toString();
     }
-    return program.binary() != null ? program.binary() : program.path().toString();
+    List<String> words = new ArrayList<>();
+    words.add(Objects.requireNonNullElse(program.binary(), program.path().toString()));
+    program.arguments().forEach(word -> words.add(word.replaceFirst("^/.*/", "")));
+    return String.join(" ", words);
   }
 
   /** Returns the absolute path of the program's own file or directory. */

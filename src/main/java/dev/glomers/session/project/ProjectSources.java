@@ -6,6 +6,7 @@ import dev.glomers.guest.wasm.WasmModule;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -26,10 +27,12 @@ import java.util.stream.Stream;
 public final class ProjectSources {
   /** The directories that hold what tools have built, downloaded or recorded. */
   private static final Set<String> GENERATED_DIRECTORIES =
-      Set.of("__pycache__", "node_modules", "target", "vendor", "venv");
+      Set.of(
+          "__pycache__", "build", "dist", "node_modules", "obj", "out", "target", "vendor", "venv");
 
-  /** Matches the names of notes, logs, and the temporary files of editors. */
-  private static final Pattern IRRELEVANT_FILE = Pattern.compile("[.#].*|.*(\\.md|\\.log|~)");
+  /** Matches the names of notes, logs, compiled code, and the temporary files of editors. */
+  private static final Pattern IRRELEVANT_FILE =
+      Pattern.compile("[.#].*|.*([.](md|log|o|class|jar)|~)");
 
   private static final int MAX_FILES = 20_000;
 
@@ -57,8 +60,11 @@ public final class ProjectSources {
     ProjectSources sources = new ProjectSources();
     sources.addTree(root);
     for (ProjectProgram each : programs) {
-      for (Path path : pathsNamedBy(each)) {
-        if (!path.startsWith(root) || Files.isRegularFile(path)) {
+      for (Path path : pathsNamedBy(each.program())) {
+        if (!each.build().isEmpty()) {
+          // A build must not look like a save, but a script that starts the product is source.
+          sources.stamps.keySet().removeIf(file -> file.equals(path) && !isScript(file));
+        } else if (!path.startsWith(root) || Files.isRegularFile(path)) {
           sources.addTree(path);
         }
       }
@@ -66,16 +72,20 @@ public final class ProjectSources {
     return sources;
   }
 
-  /** The files of a program that has a build command are products, and not sources. */
-  private static List<Path> pathsNamedBy(ProjectProgram each) {
-    if (!each.build().isEmpty()) {
-      return List.of();
-    }
+  private static List<Path> pathsNamedBy(UserProgram program) {
     Stream<Path> arguments =
-        each.program().arguments().stream().map(Path::of).filter(Files::isRegularFile);
-    return Stream.concat(Stream.of(each.program().path()), arguments)
+        program.arguments().stream().map(Path::of).filter(Files::isRegularFile);
+    return Stream.concat(Stream.of(program.path()), arguments)
         .map(path -> path.toAbsolutePath().normalize())
         .toList();
+  }
+
+  private static boolean isScript(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(in.readNBytes(2), UTF_8).equals("#!");
+    } catch (IOException unreadable) {
+      return false;
+    }
   }
 
   private void addTree(Path top) throws IOException {
@@ -93,7 +103,9 @@ public final class ProjectSources {
 
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-            if (attributes.isRegularFile() && !IRRELEVANT_FILE.matcher(nameOf(file)).matches()) {
+            boolean isRelevant =
+                file.equals(top) || !IRRELEVANT_FILE.matcher(nameOf(file)).matches();
+            if (attributes.isRegularFile() && isRelevant) {
               stamps.put(file, new Stamp(attributes.size(), attributes.lastModifiedTime()));
             }
             UserError.throwUnless(

@@ -85,7 +85,9 @@ class LadderTest {
   private static PartResult check(String number, String solution) throws Exception {
     TestSpec spec = TestSpec.of(number).properties(Map.of(Solution.PROPERTY, solution)).build();
     Part part = PartSelector.select(spec).get(0);
-    return new PartChecker(spec, part, new Nodes.Solution(), () -> false, warning -> {}).check();
+    return new PartChecker(
+            spec, part, new Nodes.Solution(), () -> false, warning -> {}, /* failureFile= */ null)
+        .check();
   }
 
   @ParameterizedTest

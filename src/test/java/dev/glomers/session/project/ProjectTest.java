@@ -144,4 +144,14 @@ class ProjectTest {
 
     assertThat(!hashOf(part).equals(before)).isEqualTo(changes);
   }
+
+  @Test
+  void productOfABuildIsNoChange() throws IOException {
+    write(ProjectFile.NAME, "build=cc -o node node.c\nbin=./node");
+    String before = hashOf("1-echo");
+
+    write("node", "machine code");
+
+    assertThat(hashOf("1-echo")).isEqualTo(before);
+  }
 }
