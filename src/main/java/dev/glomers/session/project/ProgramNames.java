@@ -40,8 +40,9 @@ public final class ProgramNames {
   /** Returns whether a program's path names a challenge: by a word, or by a part such as 3b. */
   public static boolean namesChallenge(UserProgram program, String challenge) {
     List<String> words = wordsOf(program);
+    Pattern challengeWords = Objects.requireNonNull(CHALLENGE_WORDS.get(challenge));
     int number = words.indexOf(challenge);
-    return words.stream().anyMatch(CHALLENGE_WORDS.get(challenge).asMatchPredicate())
+    return words.stream().anyMatch(challengeWords.asMatchPredicate())
         || (number >= 0
             && number + 1 < words.size()
             && PART_LETTERS.matcher(words.get(number + 1)).matches());

@@ -115,8 +115,8 @@ public final class ProjectFile {
     List<String> arguments = ShellWords.split(settings.getOrDefault("args", ""));
     if (bin != null && !settings.containsKey("cargo")) {
       // A bare name that is no file of the project is a command on the PATH.
-      boolean isFile = settings.get("bin").contains("/") || Files.exists(root.resolve(bin));
-      bin = isFile ? resolve(settings.get("bin")) : bin;
+      boolean isFile = bin.getParent() != null || Files.exists(root.resolve(bin));
+      bin = isFile ? resolve(bin.toString()) : bin;
     }
     UserProgram program =
         UserProgram.ofOptions(path.apply("go"), path.apply("cargo"), bin, arguments);
