@@ -22,10 +22,12 @@ class ManualCommandsTest {
   private static final Pattern SHELL_WORD = Pattern.compile("'[^']*'|\\S+");
 
   /**
-   * Matches a call of {@code glomers}. Group 1 holds the arguments, up to a redirection or the end
-   * of a subshell. In {@code docker build -t glomers}, the name is only an image's tag.
+   * Matches a call of {@code glomers}. Group 1 holds the arguments, up to a redirection, a {@code
+   * &&} or the end of a subshell. In {@code docker build -t glomers}, the name is only an image's
+   * tag.
    */
-  private static final Pattern CALL = Pattern.compile("(?<!-t )\\bglomers ((?:'[^']*'|[^>)\\n])*)");
+  private static final Pattern CALL =
+      Pattern.compile("(?<!-t )\\bglomers ((?:'[^']*'|[^>)&\\n])*)");
 
   static Stream<String> argumentsInTheManual() throws IOException {
     return ManualPage.all().stream()

@@ -129,20 +129,19 @@ class SimulateCommandTest {
   @Launch(
       value = {
         "simulate",
-        "5",
+        "3",
+        "--nemesis",
+        "loss",
         "--time-limit",
-        "1",
-        "--rate",
-        "20",
+        "2",
         "--recovery",
         "0",
         "--shrink",
-        "0s",
-        "--nemesis",
-        "kill"
+        "0s"
       },
       exitCode = 1)
   void challengeRunsItsPartsUntilOneFails(LaunchResult result) {
-    assertThat(result.getOutput()).contains("FAILED   5a-kafka", "not run  5b-kafka", "Hint: ");
+    assertThat(result.getOutput())
+        .contains("passed   3a-broadcast", "FAILED", "not run  3e-broadcast");
   }
 }
