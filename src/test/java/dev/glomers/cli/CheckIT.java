@@ -41,7 +41,8 @@ class CheckIT extends LauncherFixture {
   }
 
   private String outputWithStatus(int status, String... arguments) throws Exception {
-    Shell.Result result = run(Map.of(), "", inProject(arguments));
+    // Go needs the user's real cache directory, which the fixture would replace.
+    Shell.Result result = new Shell(workDirectory, Map.of()).run("", inProject(arguments));
     String output = InProcess.unwrapped(result.out() + result.err());
     assertThat(result.status()).as(output).isEqualTo(status);
     return output;

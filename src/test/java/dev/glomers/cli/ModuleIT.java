@@ -32,7 +32,8 @@ class ModuleIT extends LauncherFixture {
   @Tag("long")
   @Requires(Tool.NODE)
   void missingGoIsExplainedInOneLine() throws Exception {
-    assertAsksToInstall("Go 1.21", runWithout("go", "simulate", "1", "--go", "."));
+    assertAsksToInstall(
+        "Go 1.21", runWithout("go", "simulate", "1", "--go", GoNodes.SOURCE.toString()));
   }
 
   @Test
