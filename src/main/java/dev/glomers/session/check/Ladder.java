@@ -37,7 +37,14 @@ final class Ladder {
   private static final double FAULT_INTERVAL_SECONDS = 0.5;
 
   private static final int BUSY_CLIENTS_PER_NODE = 4;
-  private static final double BUSY_RATE = 200;
+
+  /** Preemption makes requests overlap by itself, so it needs no higher rate than this. */
+  private static final double MIN_BUSY_RATE = 200;
+
+  private static final double MAX_BUSY_RATE = 2000;
+
+  /** The work of a broadcast grows with the number of nodes, so a larger cluster gets less load. */
+  private static final double BUSY_RATE_TIMES_NODES = 5000;
 
   private final List<OfficialTest> officialTests;
 
@@ -109,11 +116,13 @@ final class Ladder {
     return trials;
   }
 
+  /** Requests go to the nodes in turn, so without preemption they overlap only at a high rate. */
   private static OfficialTest busy(OfficialTest test, boolean canBePreempted) {
+    double highRate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / test.nodeCount()));
     return test.but()
         .nemesis(canBePreempted ? List.of(Fault.PREEMPTION.id()) : List.of())
         .concurrency(BUSY_CLIENTS_PER_NODE + "n")
-        .rate(BUSY_RATE)
+        .rate(canBePreempted ? MIN_BUSY_RATE : Math.max(MIN_BUSY_RATE, highRate))
         .build();
   }
 
