@@ -101,10 +101,7 @@ final class CheckCommand implements Callable<Integer> {
     String part = namesPart() ? positionals.get(0) : null;
     List<String> arguments = positionals.subList(part == null ? 0 : 1, positionals.size());
     UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
-    if (program == null && !arguments.isEmpty()) {
-      throw new UserError(
-          "unexpected argument: " + arguments.get(0) + "; see glomers check --help");
-    }
+    ModuleOptions.requireProgramFor(arguments, program, "check");
     solution.rejectIfGivenWith(program);
     UserError.throwUnless(hintCount >= 0, "--hints must not be negative");
     UserError.throwUnless(hintCount == 0 || !watch, "--hints: with --watch, type h for a hint");

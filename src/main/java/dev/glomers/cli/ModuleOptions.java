@@ -49,11 +49,17 @@ final class ModuleOptions {
    */
   @Nullable UserProgram toProgram(List<String> arguments, String command) {
     UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, file, arguments);
+    requireProgramFor(arguments, program, command);
+    solution.rejectIfGivenWith(program);
+    return program;
+  }
+
+  /** Throws a {@link UserError} if a command has arguments for a program, but no program. */
+  static void requireProgramFor(
+      List<String> arguments, @Nullable UserProgram program, String command) {
     if (program == null && !arguments.isEmpty()) {
       throw new UserError(
           "unexpected argument: %s; see glomers %s --help".formatted(arguments.get(0), command));
     }
-    solution.rejectIfGivenWith(program);
-    return program;
   }
 }

@@ -157,9 +157,12 @@ public final class CheckSession {
   /** A program that the command line names is tested only with the challenges that it answers. */
   private List<Part> selectParts(Programs programs)
       throws IOException, InterruptedException, ExecutionException {
+    if (!namedParts.isEmpty()) {
+      return namedParts;
+    }
     UserProgram program = spec.program();
-    if (!namedParts.isEmpty() || program == null || programs.areOfProject()) {
-      return namedParts.isEmpty() ? course : namedParts;
+    if (program == null || programs.areOfProject()) {
+      return course;
     }
     List<Part> answered = Discovery.probe(program, course);
     return answered.isEmpty() ? course.subList(0, 1) : answered;

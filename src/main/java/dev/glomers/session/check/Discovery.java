@@ -40,12 +40,12 @@ final class Discovery {
    */
   static ProjectFile createFile(ProjectFile empty, @Nullable UserProgram named)
       throws IOException, InterruptedException, ExecutionException {
-    List<UserProgram> candidates =
-        named == null
-            ? ProgramFinder.find(ProjectSources.scan(empty.root(), List.of()))
-            : List.of(named);
-    if (named != null) {
+    List<UserProgram> candidates;
+    if (named == null) {
+      candidates = ProgramFinder.find(ProjectSources.scan(empty.root(), List.of()));
+    } else {
       Nodes.build(named).close(); // A mistyped name must not end up in the file.
+      candidates = List.of(named);
     }
     ProjectFile file = complete(empty, candidates);
     if (file.exists()) {

@@ -1,7 +1,7 @@
 package dev.glomers.session.check;
 
+import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
-import dev.glomers.part.NodeNames;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.simulation.fault.Fault;
@@ -15,9 +15,9 @@ import java.util.stream.LongStream;
 /**
  * The tests of one part, from the smallest to the hardest.
  *
- * <p>A small test only takes away from the official test: it is shorter, and has no more nodes,
- * clients, load or faults. Its failure is therefore one that the official test could have too. A
- * harder test adds something, so its failure is only a weakness.
+ * <p>A small test is a reduced official test: it is shorter, and has no more nodes, clients, load
+ * or faults. Its failure is therefore one that the official test could have too. A harder test has
+ * more clients or other faults than the official test, so its failure is only a weakness.
  */
 final class Ladder {
   /** The partitions of this seed drop messages in every official test that has partitions. */
@@ -103,7 +103,7 @@ final class Ladder {
     List<Trial> trials = new ArrayList<>();
     trials.addAll(
         withSeeds("a test with several clients for each node", busy(brief, canBePreempted)));
-    if (official.messages().stream().anyMatch(message -> NodeNames.isService(message.dest()))) {
+    if (official.messages().stream().anyMatch(RecordedMessage::isToService)) {
       // Nodes that wait for a slow store cannot answer every client in time.
       OfficialTest patient = brief.but().availability(Optional.empty()).build();
       trials.addAll(withSeeds("a test with slow stores", withFault(patient, Fault.SLOW_SERVICES)));

@@ -7,6 +7,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
+import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.TestPool;
@@ -114,7 +115,9 @@ final class PartChecker {
         Outcome outcome = finish(trial, started);
         if (outcome.passed()) {
           unconfirmed = Optional.empty();
-          warnIfOverLimits(outcome);
+          if (trial.equals(ladder.brief())) {
+            warnIfOverLimits(outcome);
+          }
         } else if (ladder.hasFewerNodes(trial)) {
           unconfirmed = Optional.of(outcome);
         } else {
@@ -155,10 +158,13 @@ final class PartChecker {
     return missedInit && trial.test().nodeCount() > 1 ? run(trial, Trace.NONE) : outcome;
   }
 
-  /** Only the official test can exceed a limit, but a node with many messages makes that slow. */
+  /**
+   * Warns early, because the official test, which alone decides the limits, is slow for nodes that
+   * send many messages.
+   */
   private void warnIfOverLimits(Outcome outcome) {
     List<String> exceeded = outcome.figuresOfMainPhase().overLimit(part.limit());
-    if (outcome.trial().equals(ladder.brief()) && !exceeded.isEmpty()) {
+    if (!exceeded.isEmpty()) {
       warnings.accept(
           "%s is over its limits in a small test (%s). The official test decides."
               .formatted(part, String.join("; ", exceeded)));
@@ -186,14 +192,19 @@ final class PartChecker {
         };
     Run run =
         nodes.run(part, trial.test(), trial.seed(), Trace.all(cancellation, transcript, listener));
-    TestSpec ofTrial = spec.but().optionsOf(trial.test(), part.tests()).build();
-    Sweep sweep =
-        part.tests().contains(trial.test())
-            ? new Sweep(TestCase.allOf(spec, part).get(part.tests().indexOf(trial.test())))
-            : new Sweep(
-                new TestCase(ofTrial, part, part.name(), trial.test()), /* official= */ false);
+    Sweep sweep = newSweep(trial.test());
     sweep.add(run);
     return new Outcome(trial, sweep, run, transcript);
+  }
+
+  /** The part's limits apply only to the sweep of an official test. */
+  private Sweep newSweep(OfficialTest test) {
+    List<OfficialTest> officialTests = part.tests();
+    if (officialTests.contains(test)) {
+      return new Sweep(TestCase.allOf(spec, part).get(officialTests.indexOf(test)));
+    }
+    TestSpec changed = spec.but().optionsOf(test, officialTests).build();
+    return new Sweep(new TestCase(changed, part, part.name(), test), /* official= */ false);
   }
 
   private PartResult explain(Verdict verdict, Figures figures, Outcome failure) {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the result of each part up to date, and runs tests only if the part's program changed. */
@@ -96,15 +97,7 @@ final class Workspace implements AutoCloseable {
       throws IOException, InterruptedException, ExecutionException {
     try (Nodes nodes = new Nodes.Module(new UserModule(program, unused -> {}))) {
       BooleanSupplier shouldStop = () -> isOver.getAsBoolean() || isCanceled.getAsBoolean();
-      PartResult result =
-          new PartChecker(
-                  specOf(part, program),
-                  part,
-                  nodes,
-                  shouldStop,
-                  unused -> {},
-                  cache.failureFile(part))
-              .check();
+      PartResult result = runLadder(part, program, nodes, shouldStop, /* warnings= */ unused -> {});
       return new Entry(sourcesHash, buildHash(part, program, nodes).orElseThrow(), result);
     }
   }
@@ -169,14 +162,7 @@ final class Workspace implements AutoCloseable {
       }
     }
     try {
-      return new PartChecker(
-              specOf(part, program),
-              part,
-              nodes,
-              isCanceled,
-              Notice::print,
-              cache.failureFile(part))
-          .check();
+      return runLadder(part, program, nodes, isCanceled, Notice::print);
     } catch (CannotSimulateException e) {
       if (program == null || !program.isSource() || nodes instanceof Nodes.Processes) {
         throw e;
@@ -186,8 +172,16 @@ final class Workspace implements AutoCloseable {
     }
   }
 
-  private TestSpec specOf(Part part, @Nullable UserProgram program) {
-    return spec.but().part(part.name()).program(program).build();
+  private PartResult runLadder(
+      Part part,
+      @Nullable UserProgram program,
+      Nodes nodes,
+      BooleanSupplier shouldStop,
+      Consumer<String> warnings)
+      throws IOException, InterruptedException, ExecutionException {
+    TestSpec ofPart = spec.but().part(part.name()).program(program).build();
+    return new PartChecker(ofPart, part, nodes, shouldStop, warnings, cache.failureFile(part))
+        .check();
   }
 
   private void closeBuild() {

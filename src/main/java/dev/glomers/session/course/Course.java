@@ -1,17 +1,12 @@
 package dev.glomers.session.course;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.glomers.support.text.TextResources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -106,11 +101,6 @@ public final class Course {
   }
 
   private static String readPage(String path) {
-    try (InputStream page = Course.class.getResourceAsStream("/dev/glomers/docs/" + path)) {
-      return new String(Objects.requireNonNull(page, path).readAllBytes(), UTF_8)
-          .replace("\r\n", "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return TextResources.read("/dev/glomers/docs/" + path);
   }
 }

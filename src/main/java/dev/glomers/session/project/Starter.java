@@ -1,10 +1,8 @@
 package dev.glomers.session.project;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.TextResources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -12,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -83,12 +80,7 @@ public enum Starter {
     }
   }
 
-  /** A clone on Windows may have given the resources CRLF, with which a script cannot start. */
-  private String read(String file) throws IOException {
-    String resource = "/dev/glomers/starters/" + language() + "/" + file;
-    try (InputStream in = Starter.class.getResourceAsStream(resource)) {
-      return new String(Objects.requireNonNull(in, resource).readAllBytes(), UTF_8)
-          .replace("\r\n", "\n");
-    }
+  private String read(String file) {
+    return TextResources.read("/dev/glomers/starters/" + language() + "/" + file);
   }
 }

@@ -198,7 +198,7 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
     String kind = sweep.gravestAnomaly().orElseThrow().kind();
     long seed = sweep.representativeSeed();
     try (Progress progress = Progress.start(sweep.testCase().name())) {
-      progress.show("shrinking seed " + seed);
+      progress.show("shrinking seed " + seed + " (--shrink 0s skips this)");
       return Shrinker.shrink(simulation, seed, kind, shouldContinue, preview);
     }
   }

@@ -125,7 +125,7 @@ public final class Shrinker {
         .map(failure -> new Shrinker(simulation, shouldContinue, preview, failure).shrink());
   }
 
-  /** Shrinks a known failure only until the quick gains are over, which is up to the preview. */
+  /** Shrinks a known failure, and stops where {@link #shrink} would offer its preview. */
   public static Failure shrinkBriefly(
       Simulation simulation, Failure failure, BooleanSupplier shouldContinue) {
     AtomicBoolean isOver = new AtomicBoolean();
@@ -277,7 +277,7 @@ public final class Shrinker {
    * of the list, so the number of cores does not change the result.
    */
   private boolean adoptFirstFailing(List<OfficialTest> candidates) {
-    // Another core needs a module's engine of its own, whose start outlasts a short search.
+    // Each parallel run of a module starts an engine, which takes longer than a short search.
     int batchSize = !hasPreviewed ? 1 : Runtime.getRuntime().availableProcessors();
     for (int from = 0; from < candidates.size() && mayContinue(); from += batchSize) {
       List<OfficialTest> batch =
