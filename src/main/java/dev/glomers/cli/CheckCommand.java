@@ -9,6 +9,7 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +37,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "glomers check --watch",
       "glomers check 3c --hints 1",
+      "glomers check 5b --search 2m",
       "glomers check all",
       "glomers check 4 --bin ./counter.py"
     })
@@ -90,6 +92,16 @@ final class CheckCommand implements Callable<Integer> {
 
   @InGroup(OptionGroup.RUN)
   @Option(
+      names = "--search",
+      paramLabel = "<time>",
+      converter = TimeConverter.class,
+      description =
+          "Search each part for rare bugs for this long, such as 90s or 10m, under further"
+              + " conditions that Maelstrom can draw. Implies --rerun.")
+  Duration searchTime = Duration.ZERO;
+
+  @InGroup(OptionGroup.RUN)
+  @Option(
       names = "--hints",
       paramLabel = "<n>",
       description = "Print the first n hints for the part that fails.")
@@ -102,6 +114,7 @@ final class CheckCommand implements Callable<Integer> {
     UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
     ModuleOptions.requireProgramFor(arguments, program, "check");
     solution.rejectIfGivenWith(program);
+    UserError.throwUnless(!searchTime.isNegative(), "--search must not be negative");
     UserError.throwUnless(hintCount >= 0, "--hints must not be negative");
     UserError.throwUnless(hintCount == 0 || !watch, "--hints: with --watch, press h for a hint");
     TestSpec spec =
@@ -114,9 +127,10 @@ final class CheckCommand implements Callable<Integer> {
     List<String> line = command.root().commandLine().getParseResult().originalArgs();
     CheckSession session =
         ProjectDispatch.projectOf(options)
-            .map(project -> CheckSession.ofBeans(project, spec, namesParts, line))
-            .orElseGet(() -> CheckSession.ofPrograms(spec, namesParts));
-    return (watch ? session.watch(rerun) : session.run(rerun, hintCount)).code();
+            .map(project -> CheckSession.ofBeans(project, spec, namesParts, searchTime, line))
+            .orElseGet(() -> CheckSession.ofPrograms(spec, namesParts, searchTime));
+    boolean runsAllTests = rerun || !searchTime.isZero();
+    return (watch ? session.watch(runsAllTests) : session.run(runsAllTests, hintCount)).code();
   }
 
   /** Returns whether a positional argument stands before {@code --}. */

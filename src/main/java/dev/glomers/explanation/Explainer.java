@@ -114,6 +114,7 @@ public final class Explainer {
     List<Fact> facts = Facts.findAll(focus, path);
     Waits waits = new Waits(focus);
     List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
+    anomaly.evidence().messageIds().forEach(id -> run.message(id).ifPresent(leads::add));
     findTrigger(focus).ifPresent(leads::add);
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
     List<RecordedMessage> slice = Slice.select(focus, path, facts, leads);

@@ -75,6 +75,12 @@ public interface PartConfig extends NeverDeferred {
      * not.
      */
     Optional<String> store();
+
+    /**
+     * The time within which the statement wants a value to reach every node, although its official
+     * test has no such limit. A slower value is a weakness in {@code glomers check}.
+     */
+    Optional<Duration> advisedLatency();
   }
 
   /** Upper bounds on the measurements of a run. An absent value means that there is no bound. */

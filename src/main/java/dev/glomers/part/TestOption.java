@@ -51,6 +51,9 @@ public record TestOption<T>(
    */
   private static final int MAX_KEYS = 60;
 
+  /** A longer jitter would make the clients of a correct node time out. */
+  private static final int MAX_JITTER_MILLIS = 100;
+
   private static final AllowedRange<Integer> POSITIVE = between(1, Integer.MAX_VALUE);
   private static final AllowedRange<Double> RATES =
       new AllowedRange<>(
@@ -251,6 +254,16 @@ public record TestOption<T>(
           "Turn off the imitation of a bug in Maelstrom's seq-kv service, which serves the wrong"
               + " version to a client that lags more than 32 versions behind.");
 
+  public static final TestOption<Integer> JITTER =
+      declare(
+          "jitter",
+          "<ms>",
+          INTEGER,
+          null,
+          between(0, MAX_JITTER_MILLIS),
+          "The longest time for which a message waits before it enters the network, as it does in a"
+              + " pipe or on a busy machine. The messages of each node, client and service keep their order.");
+
   public static final TestOption<List<String>> FAULTS =
       declare(
           "faults",
@@ -344,7 +357,7 @@ public record TestOption<T>(
 
   /** Returns the options that this project adds to those of {@code maelstrom test}. */
   static List<TestOption<?>> nonMaelstromOptions() {
-    return List.of(VICTIMS, HEAL, RECOVERY, NO_WRAP_AROUND, FAULTS, OPERATIONS);
+    return List.of(VICTIMS, HEAL, RECOVERY, NO_WRAP_AROUND, JITTER, FAULTS, OPERATIONS);
   }
 
   /**

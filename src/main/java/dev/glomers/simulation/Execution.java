@@ -113,6 +113,7 @@ final class Execution {
     LatencyDistribution latency = LatencyDistribution.of(test.latencyDist(), test.latency());
     RandomStreams random = new RandomStreams(seed);
     world = new World(test.nodeIds(), latency, clock, random, coverage, trace);
+    test.find(TestOption.JITTER).ifPresent(world.network()::setMaxJitterMillis);
     boolean seqKvWrapsAround = !test.find(TestOption.NO_WRAP_AROUND).orElse(false);
     servers = new Servers(world, platform.nodeFactory(world), seqKvWrapsAround);
     clients = new Clients(world, servers, test);

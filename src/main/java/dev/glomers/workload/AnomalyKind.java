@@ -22,7 +22,7 @@ public final class AnomalyKind {
   private final String meaning;
   private final Basis basis;
   private final Predicate<OfficialTest> scope;
-  private final boolean needsManyOperations;
+  private final Predicate<Anomaly> needsManyOperations;
   private final boolean checkedByMaelstrom;
   private final String maelstromNote;
   private final String hint;
@@ -72,8 +72,8 @@ public final class AnomalyKind {
   }
 
   /** See {@link Builder#needsManyOperations}. */
-  public boolean needsManyOperations() {
-    return needsManyOperations;
+  public boolean needsManyOperations(Anomaly anomaly) {
+    return needsManyOperations.test(anomaly);
   }
 
   /** Returns whether Maelstrom looks for this kind. It may still miss a particular anomaly. */
@@ -130,7 +130,7 @@ public final class AnomalyKind {
     private String meaning = "";
     private @Nullable Basis basis;
     private Predicate<OfficialTest> scope = test -> true;
-    private boolean needsManyOperations;
+    private Predicate<Anomaly> needsManyOperations = anomaly -> false;
     private boolean checkedByMaelstrom;
     private String maelstromNote = "";
     private String hint = "";
@@ -167,7 +167,12 @@ public final class AnomalyKind {
      * have such an anomaly by chance in a run of a few operations.
      */
     public Builder needsManyOperations() {
-      needsManyOperations = true;
+      return needsManyOperationsIf(anomaly -> true);
+    }
+
+    /** States the same as {@link #needsManyOperations} of the anomalies that meet a condition. */
+    public Builder needsManyOperationsIf(Predicate<Anomaly> condition) {
+      needsManyOperations = condition;
       return this;
     }
 

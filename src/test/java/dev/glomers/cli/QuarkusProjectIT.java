@@ -3,6 +3,7 @@ package dev.glomers.cli;
 import static dev.glomers.session.beans.QuarkusStarter.LINE_OF_STATEMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.Released;
 import dev.glomers.session.beans.QuarkusStarter;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,12 +11,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Uses the project of {@code glomers init quarkus} as a learner does. */
 class QuarkusProjectIT {
@@ -136,8 +140,8 @@ class QuarkusProjectIT {
     starter.paste("FloodingBroadcast", "BroadcastNode", "my-broadcast");
     starter.replaceIn("src/main/java/org/acme/BroadcastNode.java", "if (!isNew)", "if (false)");
 
-    assertThat(InProcess.unwrapped(run(2, "glomers check 3b")))
-        .contains("The busiest", "Gossip(value));");
+    assertThat(InProcess.unwrapped(run(1, "glomers check 3b")))
+        .contains("without end", "Gossip(value));");
   }
 
   @Test
@@ -177,6 +181,32 @@ class QuarkusProjectIT {
 
     starter.addProperties("quarkus.jackson.property-naming-strategy=UPPER_CAMEL_CASE");
     assertThat(run(1, "glomers check 1")).contains("full Maven build", "FAILED 1");
+  }
+
+  static List<Path> releasedProjects() {
+    return Released.samples("*/projects/quarkus");
+  }
+
+  /**
+   * A sample has solved only part 1. It lacks its copy of the library, which is a build's output.
+   */
+  @ParameterizedTest
+  @MethodSource("releasedProjects")
+  void projectOfAReleaseKeepsItsVerdicts(Path sample) throws Exception {
+    Released.copy(sample, directory);
+
+    run(0, "cd ../quarkus; glomers check 1");
+    run(1, "cd ../quarkus; glomers check 2");
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasedProjects")
+  @Tag("long")
+  void projectOfAReleaseBuildsAndRunsAfterAnUpgrade(Path sample) throws Exception {
+    Released.copy(sample, directory);
+
+    run(0, "cp -R mvnw .mvn ../quarkus; cd ../quarkus; glomers init quarkus --upgrade");
+    run(0, "cd ../quarkus; ./mvnw -q package; glomers test 1 --time-limit 1");
   }
 
   @Test

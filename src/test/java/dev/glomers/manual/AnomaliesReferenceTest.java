@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.session.check.BroadcastHabits;
 import dev.glomers.simulation.check.HistoryExample;
 import dev.glomers.simulation.evidence.ProtocolViolation.NotReadingStdin;
 import dev.glomers.simulation.workload.Anomaly;
@@ -17,6 +18,7 @@ import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import dev.glomers.workload.transaction.TransactionAnomalies;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,6 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -107,10 +110,10 @@ class AnomaliesReferenceTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("examples")
-  void exampleCausesItsAnomalyAndMaelstromChecksItAsDeclared(AnomalyExample example)
-      throws IOException {
+  void exampleCausesItsAnomalyAndMaelstromChecksItAsDeclared(
+      AnomalyExample example, @TempDir Path directory) throws IOException {
     AnomalyKind kind = example.shownKind();
-    List<Anomaly> anomalies = runExample(example);
+    List<Anomaly> anomalies = runExample(example, directory);
     assertThat(anomalies)
         .extracting(Anomaly::kind)
         .as("the anomalies of the example for %s", example)
@@ -153,12 +156,14 @@ class AnomaliesReferenceTest {
         .containsExactlyInAnyOrderElementsOf(names);
   }
 
-  private static List<Anomaly> runExample(AnomalyExample example) throws IOException {
+  private static List<Anomaly> runExample(AnomalyExample example, Path directory)
+      throws IOException {
     return switch (example.type()) {
       case "process" -> ProcessExample.run("echo", example.lines());
       case "process broadcast" -> ProcessExample.run("broadcast", example.lines());
       case "node" -> NodeExample.run(example.lines());
       case "handler" -> HandlerExample.run(example.lines());
+      case "check 3b" -> List.of(BroadcastHabits.check(example.lines().get(0), directory));
       case "report" -> List.of(deafNodeWithReport(example.lines()));
       default -> HistoryExample.run(example.type(), example.lines());
     };

@@ -13,6 +13,7 @@ import dev.glomers.sweep.Sweep;
  * @param title names the test and the seed, and says how far the run was shrunk
  * @param isOfAnotherRun whether the explained run is not the test's own, but for example a shrunk
  *     one
+ * @param replayCommand the command that repeats the run; may be empty
  * @param visualizeCommand the command that opens the run in the visualizer; may be empty
  */
 public record FailureReport(
@@ -38,6 +39,11 @@ public record FailureReport(
     return new FailureReport(title, isOfAnotherRun, other, replayCommand, visualizeCommand);
   }
 
+  /** Returns the same report for a run that no command can repeat. */
+  public FailureReport withoutCommands() {
+    return new FailureReport(title, isOfAnotherRun, explanation, "", "");
+  }
+
   /** Prints an empty line and the report. */
   public void print(Console out) {
     Layout layout = Layout.current();
@@ -45,7 +51,9 @@ public record FailureReport(
     out.printSection(layout.item(title));
     out.printBold(printer.headline(explanation.headline()));
     printer.body(explanation).forEach(out::println);
-    out.printSection(CommandLayout.labeled("to reproduce:", replayCommand, layout));
+    if (!replayCommand.isEmpty()) {
+      out.printSection(CommandLayout.labeled("to reproduce:", replayCommand, layout));
+    }
     if (!visualizeCommand.isEmpty()) {
       CommandLayout.labeled("to visualize:", visualizeCommand, layout).forEach(out::println);
     }

@@ -11,6 +11,7 @@ import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,7 +39,7 @@ public final class CheckSession {
   }
 
   /** Creates a session for the programs in the working directory, or for the named nodes. */
-  public static CheckSession ofPrograms(TestSpec spec, boolean namesParts) {
+  public static CheckSession ofPrograms(TestSpec spec, boolean namesParts, Duration searchTime) {
     Path directory = Path.of("").toAbsolutePath();
     CheckRequest request = CheckRequest.of(spec, namesParts, /* rerun= */ false, directory);
     CacheDirectory cache = CacheDirectory.ofProject(ProjectFile.findRoot(directory));
@@ -50,7 +51,7 @@ public final class CheckSession {
                 request.withRerun(rerun),
                 directory,
                 Builder.INSTALLED_TOOLS,
-                new LadderRunner(files),
+                new LadderRunner(files, searchTime),
                 new LiveReport(Console.stdout())),
         files,
         () -> ProjectFile.findRoot(directory),
@@ -63,11 +64,16 @@ public final class CheckSession {
    * @param arguments the whole command line
    */
   public static CheckSession ofBeans(
-      BeanProject project, TestSpec spec, boolean namesParts, List<String> arguments) {
+      BeanProject project,
+      TestSpec spec,
+      boolean namesParts,
+      Duration searchTime,
+      List<String> arguments) {
     FindingFiles files = new FindingFiles(Optional.of(CacheDirectory.ofProject(project.root())));
     BeanCheck check = new BeanCheck(project, spec, namesParts, arguments);
     return new CheckSession(
-        rerun -> check.run(rerun, new LadderRunner(files), new LiveReport(Console.stdout())),
+        rerun ->
+            check.run(rerun, new LadderRunner(files, searchTime), new LiveReport(Console.stdout())),
         files,
         project::root,
         Optional.empty());

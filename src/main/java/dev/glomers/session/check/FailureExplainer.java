@@ -15,10 +15,13 @@ import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.workload.AnomalyKind;
+import dev.glomers.workload.set.SetChecker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Turns the outcome of a trial into a {@link Finding}, and shrinks the run first if it can. */
@@ -26,11 +29,22 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   /** Shrinking counts its work, so this limit only stops nodes that compute for very long. */
   private static final Duration MAX_SHRINK_TIME = Duration.ofSeconds(10);
 
+  private static final List<AnomalyKind> KINDS_OF_WHOLE_RUNS =
+      List.of(
+          CommonAnomalies.TIMEOUTS,
+          CommonAnomalies.BLOCKED,
+          CommonAnomalies.STORM,
+          SetChecker.SLOW_SPREAD,
+          SetChecker.REMOTE_READ);
+
   /** Explains the broken rule or the exceeded limit of a trial, and otherwise its weakness. */
   Finding explain(Outcome outcome, String summary) {
     try {
       FailureReport report =
           isWorthShrinking(outcome) ? shrinkAndExplain(outcome) : explainAsItRan(outcome);
+      if (StormGuard.hasEnded(outcome.run()) || runner.busyLoop().isPresent()) {
+        report = report.withoutCommands(); // The command simulate has no defense against a loop.
+      }
       Optional<Path> runFiles = Optional.empty();
       if (outcome.realRun().isPresent()) {
         runFiles = Optional.of(files.keepRealRun(part, outcome, report));
@@ -56,15 +70,16 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   }
 
   /**
-   * A real run cannot be repeated exactly. An exceeded limit and the number of timeouts belong to
-   * the whole test, and each run of a blocked node would wait for seconds.
+   * A real run cannot be repeated exactly. An exceeded limit, and an anomaly that only this command
+   * reports, belong to the whole test. Each run of a blocked node would wait for seconds, and so
+   * would each run of a loop.
    */
   private boolean isWorthShrinking(Outcome outcome) {
-    if (!runner.isSimulated() || outcome.isOnlyOverLimit()) {
+    if (!runner.isSimulated() || outcome.isOnlyOverLimit() || runner.busyLoop().isPresent()) {
       return false;
     }
     Anomaly gravest = outcome.run().gravestAnomaly();
-    return !CommonAnomalies.TIMEOUTS.matches(gravest) && !CommonAnomalies.BLOCKED.matches(gravest);
+    return KINDS_OF_WHOLE_RUNS.stream().noneMatch(kind -> kind.matches(gravest));
   }
 
   static FailureReport explainAsItRan(Outcome outcome) {

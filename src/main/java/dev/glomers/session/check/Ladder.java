@@ -7,10 +7,8 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
 import dev.glomers.simulation.Run;
-import dev.glomers.simulation.check.Timeouts;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.Anomaly;
-import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -25,8 +23,9 @@ import java.util.stream.Stream;
  *
  * <p>The official tests are those that the part's statement asks for. A small test is a reduced
  * official test: it is shorter, and has no more nodes, clients, load or faults. Its failure is
- * therefore one that the official test could have too. A harder test has more clients or other
- * faults than the official test, so its failure is only a weakness.
+ * therefore one that the official test could have too, and so is the failure of a trial from the
+ * part's {@link Conditions}. A harder test has more clients than the official test, or a fault that
+ * Maelstrom's command cannot cause, so its failure is only a weakness.
  */
 final class Ladder {
   /** The partitions of this seed drop messages in every official test that has partitions. */
@@ -45,8 +44,11 @@ final class Ladder {
 
   private static final double FAULT_INTERVAL_SECONDS = 0.5;
 
-  /** The mean time for which a busy machine leaves a process waiting for a processor. */
-  private static final double STALL_SECONDS = 0.02;
+  /** Real processes repeat each harder test less often, because they share the machine. */
+  private static final int SEEDS_OF_PROCESSES = 2;
+
+  /** Two readings of a clock collide only at a high rate. */
+  private static final double CLOCK_RATE = 500;
 
   private static final int BUSY_CLIENTS_PER_NODE = 4;
 
@@ -59,6 +61,9 @@ final class Ladder {
   private static final double BUSY_RATE_TIMES_NODES = 5000;
 
   private final Part part;
+  private final boolean isSimulated;
+  private final boolean canBePreempted;
+
   private final List<Trial> official = new ArrayList<>();
   private final List<String> requiredFaults;
   private final List<String> advisedFaults;
@@ -66,8 +71,15 @@ final class Ladder {
   /** One second of the last official test, which is the hardest, without faults. */
   private final OfficialTest brief;
 
+  /** Creates the ladder for simulated nodes that cannot be preempted. */
   Ladder(Part part) {
+    this(part, /* isSimulated= */ true, /* canBePreempted= */ false);
+  }
+
+  Ladder(Part part, boolean isSimulated, boolean canBePreempted) {
     this.part = part;
+    this.isSimulated = isSimulated;
+    this.canBePreempted = canBePreempted;
     for (OfficialTest test : part.tests()) {
       official.add(new Trial("the official test", test, OFFICIAL_SEED));
     }
@@ -101,6 +113,7 @@ final class Ladder {
             official.stream().map(trial -> trial.test().options()).toList(),
             advisedFaults,
             part.config(PartConfig.class).check().store(),
+            part.config(PartConfig.class).check().advisedLatency(),
             new TreeMap<>(part.limit().values()))
         .toString();
   }
@@ -119,12 +132,24 @@ final class Ladder {
       trials.addAll(
           withSeeds(
               SMALL + " with " + describe(last.nemesis()),
-              brief.but().nemesis(last.nemesis()).build()));
+              brief.but().nemesis(last.nemesis()).build(),
+              SEEDS));
     }
-    if (last.rate() > brief.rate()) {
+    if (isSimulated) {
+      trials.addAll(conditions().firstRound());
+    } else if (last.rate() > brief.rate()) {
       trials.add(new Trial(SMALL, brief.but().rate(last.rate()).build(), 3));
     }
     return List.copyOf(trials);
+  }
+
+  Conditions conditions() {
+    return new Conditions(lastOfficialTest(), isSimulated, canBePreempted);
+  }
+
+  /** Returns whether a trial lasts so long that repeating it would make the user wait. */
+  boolean isLong(Trial trial) {
+    return official.contains(trial) || trial.test().timeLimit() > FAULT_SECONDS;
   }
 
   /** Returns the small test whose figures predict those of the official test. */
@@ -133,15 +158,14 @@ final class Ladder {
   }
 
   /**
-   * Returns a trial's run with the anomalies that count on the ladder. The timeouts of an official
-   * test count as a weakness. Any other run counts for nothing if its only failures are of the
-   * kinds that a correct node can have by chance, because the official test will decide those.
+   * Returns a trial's run with the anomalies that count on the ladder. An official test also has
+   * the weaknesses that {@link OfficialAdvice} finds. Any other run counts for nothing if its only
+   * failures are of the kinds that a correct node can have by chance, because the official test
+   * will decide those.
    */
-  Run judge(Trial trial, Run run) {
+  Run judge(Trial trial, Run run, Transcript transcript) {
     if (official.stream().anyMatch(each -> each.test().equals(trial.test()))) {
-      return Timeouts.toAnomaly(run.figures(), run.history().orElseThrow())
-          .map(run::with)
-          .orElse(run);
+      return OfficialAdvice.addWeaknesses(part, run, transcript);
     }
     Run failures = run.without(Anomaly::isWeakness);
     boolean mayBeChance =
@@ -151,7 +175,7 @@ final class Ladder {
 
   private boolean needsManyOperations(Anomaly anomaly) {
     return AnomalyKinds.find(brief.workload(), anomaly.kind())
-        .filter(AnomalyKind::needsManyOperations)
+        .filter(kind -> kind.needsManyOperations(anomaly))
         .isPresent();
   }
 
@@ -183,46 +207,74 @@ final class Ladder {
    *
    * @param transcript the messages of an earlier test, which show whom the nodes talk to
    */
-  List<Trial> harder(Transcript transcript, boolean canBePreempted) {
+  List<Trial> harder(Transcript transcript) {
+    int seeds = isSimulated ? SEEDS : SEEDS_OF_PROCESSES;
     List<Trial> trials = new ArrayList<>();
     if (!advisedFaults.isEmpty()) {
+      String description = "a test with " + describe(advisedFaults);
+      trials.addAll(withSeeds(description, brief.but().nemesis(advisedFaults).build(), seeds - 1));
+      OfficialTest advised = lastOfficialTest().but().nemesis(advisedFaults).build();
+      for (Trial trial : new Conditions(advised, isSimulated, canBePreempted).longPartition()) {
+        trials.add(new Trial(description, trial.test(), trial.seed()));
+      }
+    }
+    // A simulated run repeats the official clients in many trials, so one seed is enough here.
+    trials.addAll(
+        withSeeds(
+            "a test with several clients for each node",
+            busy(brief),
+            isSimulated && !canBePreempted ? 1 : seeds));
+    if (transcript.messages().stream().anyMatch(RecordedMessage::isToService)) {
+      // Nodes that wait for a store cannot answer every client in time.
+      OfficialTest patient = withoutAvailability(brief);
+      trials.addAll(
+          withSeeds("a test with slow stores", withFault(patient, Fault.SLOW_SERVICES), seeds));
       trials.addAll(
           withSeeds(
-              "a test with " + describe(advisedFaults),
-              brief.but().nemesis(advisedFaults).build()));
+              "a test in which a store's messages get lost",
+              withFault(patient, Fault.SERVICE_LOSS),
+              seeds));
     }
-    trials.addAll(
-        withSeeds("a test with several clients for each node", busy(brief, canBePreempted)));
-    if (transcript.messages().stream().anyMatch(RecordedMessage::isToService)) {
-      // Nodes that wait for a slow store cannot answer every client in time.
-      OfficialTest patient = withoutAvailability(brief);
-      trials.addAll(withSeeds("a test with slow stores", withFault(patient, Fault.SLOW_SERVICES)));
+    if (transcript.hasMessageBetweenNodes()) {
+      if (shouldTolerateLoss()) {
+        trials.addAll(withSeeds("a test with message loss", withFault(brief, Fault.LOSS), seeds));
+      }
+      trials.addAll(
+          withSeeds(
+              "a test with reordered messages", withFault(brief, Fault.REORDERING), seeds - 1));
     }
-    boolean mustSurvivePartitions =
-        part.tests().stream().anyMatch(test -> test.nemesis().contains(Fault.PARTITION.id()));
-    if (mustSurvivePartitions && transcript.hasMessageBetweenNodes()) {
-      trials.addAll(withSeeds("a test with message loss", withFault(brief, Fault.LOSS)));
+    if (isSimulated) {
+      OfficialTest fast = brief.but().rate(Math.min(lastOfficialTest().rate(), CLOCK_RATE)).build();
+      trials.addAll(withSeeds("a test with clocks that jump", withFault(fast, Fault.CLOCK), 1));
     }
     return trials;
   }
 
+  /** The course asks for retries from its first lossy broadcast on, and not in the parts before. */
+  private boolean shouldTolerateLoss() {
+    return !brief.workload().equals("broadcast")
+        || !lastOfficialTest().nemesis().isEmpty()
+        || !advisedFaults.isEmpty();
+  }
+
   /**
-   * Returns further runs of the official load, in which nodes stall for moments, as they do under
-   * Maelstrom on a busy machine. These runs are long, so they serve only to find out whether a race
-   * that a harder test has exposed can break the official test too.
+   * Returns a harder trial without all that makes it harder. If this trial fails too, the nodes
+   * have a bug that Maelstrom can find.
    */
-  List<Trial> onBusyMachine() {
-    OfficialTest stalling =
-        lastOfficialTest()
+  Trial withoutHardship(Trial harder) {
+    OfficialTest test =
+        harder
+            .test()
             .but()
-            .nemesis(List.of(Fault.PAUSE.id()))
-            .nemesisInterval(STALL_SECONDS)
+            .nemesis(List.of())
+            .concurrency(brief.concurrency())
+            .rate(Math.min(harder.test().rate(), lastOfficialTest().rate()))
             .build();
-    return withSeeds("the official load on a simulated busy machine", stalling);
+    return new Trial(SMALL, test, harder.seed());
   }
 
   /** Requests go to the nodes in turn, so without preemption they overlap only at a high rate. */
-  private static OfficialTest busy(OfficialTest test, boolean canBePreempted) {
+  private OfficialTest busy(OfficialTest test) {
     double highRate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / test.nodeCount()));
     return test.but()
         .nemesis(canBePreempted ? List.of(Fault.PREEMPTION.id()) : List.of())
@@ -244,8 +296,8 @@ final class Ladder {
         .build();
   }
 
-  private static List<Trial> withSeeds(String description, OfficialTest test) {
-    return LongStream.rangeClosed(1, SEEDS)
+  private static List<Trial> withSeeds(String description, OfficialTest test, int count) {
+    return LongStream.rangeClosed(1, count)
         .mapToObj(seed -> new Trial(description, test, seed))
         .toList();
   }

@@ -9,6 +9,7 @@ import dev.glomers.part.PartConfig;
 import dev.glomers.session.check.PartResult.Failed;
 import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.Trial.Outcome;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.search.Recurrence;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
@@ -17,6 +18,7 @@ import dev.glomers.support.error.UserError;
 import dev.glomers.support.text.Notice;
 import dev.glomers.sweep.Verdict;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,6 +40,11 @@ final class LadderRun {
   private final FailureExplainer explainer;
   private final Ladder ladder;
 
+  /** The time for which the user wants the search to go on. */
+  private final Duration searchTime;
+
+  private final Search search = new Search();
+
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
   private final Map<String, Outcome> weakOutcomes = new LinkedHashMap<>();
 
@@ -47,7 +54,13 @@ final class LadderRun {
   /** The messages of the trial that was judged last. */
   private Transcript latestTranscript = new Transcript();
 
-  LadderRun(Part part, TrialRunner runner, TrialSchedule schedule, FailureExplainer explainer) {
+  LadderRun(
+      Part part,
+      TrialRunner runner,
+      TrialSchedule schedule,
+      FailureExplainer explainer,
+      Duration searchTime) {
+    this.searchTime = searchTime;
     this.schedule = schedule;
     this.part = part;
     this.runner = runner;
@@ -58,12 +71,17 @@ final class LadderRun {
   /**
    * Returns the result of the part.
    *
-   * @throws UserError if a small or an official test allows no verdict
+   * @throws UserError if a test that is no harder than the official test allows no verdict
    */
   PartResult check() throws IOException {
+    // The simulator's small tests include the long partition, for which real processes need as long
+    // as for the official test.
+    List<Trial> besideOfficial =
+        runner.isSimulated() ? List.of() : ladder.conditions().longPartition();
     schedule.announce(ladder.small());
     if (ladder.official().stream().noneMatch(ladder::limitsLatency)) {
       schedule.announce(ladder.official());
+      schedule.announce(besideOfficial);
     }
     Optional<Outcome> failure = findFirstFailure(ladder.small());
     if (failure.isPresent()) {
@@ -73,8 +91,9 @@ final class LadderRun {
     for (Trial trial : ladder.official()) {
       if (!ladder.limitsLatency(trial)) {
         schedule.announce(List.of(trial));
+        schedule.announce(besideOfficial);
         // The nodes probably talk to the same peers and stores in the official test.
-        schedule.announce(ladder.harder(latestTranscript, runner.canBePreempted()));
+        schedule.announce(ladder.harder(latestTranscript));
       }
       Outcome outcome = await(trial);
       if (outcome.hasFailed()) {
@@ -84,16 +103,38 @@ final class LadderRun {
       official.add(outcome);
     }
     noteCaveats(official);
-
-    List<Outcome> harderFailures =
-        findFailureOfEachTest(ladder.harder(official.get(0).transcript(), runner.canBePreempted()));
-    if (runner.isSimulated() && harderFailures.stream().anyMatch(Outcome::hasWrongData)) {
-      List<Outcome> confirmed = findFailureOfEachTest(ladder.onBusyMachine());
-      if (!confirmed.isEmpty()) {
-        return toFailure(confirmed.get(0));
-      }
+    failure = findFirstFailure(besideOfficial);
+    if (failure.isEmpty()) {
+      failure = searchLaterRounds(official.get(0).run().serverMessages() > 0);
     }
-    return toPass(official, harderFailures);
+    if (failure.isPresent()) {
+      return toFailure(failure.get());
+    }
+    List<Outcome> harderFailures =
+        findFailureOfEachTest(ladder.harder(official.get(0).transcript()));
+    if (runner.isSimulated()) {
+      failure =
+          findFirstFailure(
+              harderFailures.stream().map(Outcome::trial).map(ladder::withoutHardship).toList());
+    }
+    return failure.isPresent() ? toFailure(failure.get()) : toPass(official, harderFailures);
+  }
+
+  /**
+   * Runs further rounds of the part's conditions until one fails.
+   *
+   * @param nodesCommunicate whether the nodes talk to each other or to a store. Otherwise the
+   *     network cannot affect them in a way that the first round has not tried.
+   */
+  private Optional<Outcome> searchLaterRounds(boolean nodesCommunicate) throws IOException {
+    search.beginLaterRounds(runner.isSimulated() && nodesCommunicate, searchTime);
+    Optional<Outcome> failure = Optional.empty();
+    for (long round = 1; failure.isEmpty() && search.needsAnotherRound(); round++) {
+      List<Trial> trials = ladder.conditions().round(round);
+      schedule.announce(trials);
+      failure = findFirstFailure(trials);
+    }
+    return failure;
   }
 
   /**
@@ -162,25 +203,31 @@ final class LadderRun {
 
   /** Explains one weakness of a part that has passed, if it has any, and names the others. */
   private PartResult toPass(List<Outcome> official, List<Outcome> harderFailures) {
+    runner.busyLoop().ifPresent(loop -> weakOutcomes.put(CommonAnomalies.BUSY_LOOP.name(), loop));
     List<Outcome> weak =
         Stream.concat(harderFailures.stream(), weakOutcomes.values().stream()).toList();
     Optional<Finding> finding = Optional.empty();
     if (!weak.isEmpty()) {
       Outcome shown = weak.get(0);
+      Set<String> namedKinds = new HashSet<>(Set.of(shown.run().gravestAnomaly().kind()));
       String how =
           shown.hasFailed()
-              ? ", which is harder than the official test, fails"
-              : " shows a weakness";
-      finding = Optional.of(explainer.explain(shown, shown.trial().description() + how));
+              ? shown.trial().description() + ", which is harder than the official test, fails"
+              : shown.trial().description() + " shows a weakness";
+      finding = Optional.of(explainer.explain(shown, how));
       for (Outcome other : weak.subList(1, weak.size())) {
         Anomaly weakness = other.run().gravestAnomaly();
-        caveats.add(
-            "another weakness is %s: %s".formatted(weakness.kind(), weakness.evidence().summary()));
+        if (namedKinds.add(weakness.kind())) {
+          caveats.add(
+              "another weakness is %s: %s"
+                  .formatted(weakness.kind(), weakness.evidence().summary()));
+        }
       }
     }
     return new Passed(
         Verdict.worstOf(official.stream().map(Outcome::verdict)),
         runner.isSimulated(),
+        search.describe(),
         official.get(0).run().measured(),
         /* isWeak= */ finding.isPresent(),
         List.copyOf(caveats),
@@ -249,6 +296,7 @@ final class LadderRun {
     try (Progress progress = Progress.start(part.name())) {
       Outcome outcome = schedule.await(trial, progress);
       latestTranscript = outcome.transcript();
+      search.count(outcome);
       return outcome;
     }
   }

@@ -7,10 +7,15 @@ import dev.glomers.session.WorkloadDetector;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 
-/** The runner of the real command, which takes the nodes up the {@link Ladder} of each part. */
-record LadderRunner(FindingFiles files) implements Runner {
+/**
+ * The runner of the real command, which takes the nodes up the {@link Ladder} of each part.
+ *
+ * @param searchTime how long to search the {@link Conditions} of each part at least
+ */
+record LadderRunner(FindingFiles files, Duration searchTime) implements Runner {
   @Override
   public PartResult test(TestSpec spec, Part part, NodesUnderTest nodes) throws IOException {
     ProvisionalEvidence evidence = new ProvisionalEvidence(part, System.err::println);
@@ -19,7 +24,8 @@ record LadderRunner(FindingFiles files) implements Runner {
             trials.isSimulated()
                 ? TrialSchedule.onDemand(trials)
                 : new OverlappingSchedule(trials, evidence)) {
-      return new LadderRun(part, trials, schedule, new FailureExplainer(part, trials, files))
+      return new LadderRun(
+              part, trials, schedule, new FailureExplainer(part, trials, files), searchTime)
           .check();
     }
   }

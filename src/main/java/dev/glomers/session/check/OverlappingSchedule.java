@@ -109,7 +109,7 @@ final class OverlappingSchedule implements TrialSchedule {
     Attempts(Trial trial) {
       this.trial = trial;
       position = new RunProgress(trial.test(), System::nanoTime);
-      if (runner.ladder().official().contains(trial)) {
+      if (runner.ladder().isLong(trial)) {
         shortRun = null;
         startFullRun();
       } else {

@@ -23,12 +23,14 @@ sealed interface PartResult {
    * The nodes have broken no rule of the challenge.
    *
    * @param verdict {@link Verdict#PASSED}, or {@link Verdict#INCONCLUSIVE}
+   * @param basis a phrase that says how many runs have passed; empty for a remembered pass
    * @param isWeak whether the nodes have broken a rule of ours, or have failed a harder test
    * @param caveats sentences that limit what the pass means
    */
   record Passed(
       Verdict verdict,
       boolean isSimulated,
+      String basis,
       Figures figures,
       boolean isWeak,
       List<String> caveats,

@@ -64,7 +64,13 @@ final class ProgressStore {
       return verdict.allowsProgress()
           ? Optional.of(
               new Passed(
-                  verdict, isSimulated, new Figures(figures), isWeak, caveats, Optional.empty()))
+                  verdict,
+                  isSimulated,
+                  /* basis= */ "",
+                  new Figures(figures),
+                  isWeak,
+                  caveats,
+                  Optional.empty()))
           : Optional.empty();
     }
   }

@@ -48,8 +48,9 @@ final class StatusText {
     if (status.origin() != Origin.THIS_CHECK) {
       return "an earlier check tested the same build of %s.".formatted(status.programName());
     }
-    String weakness = pass.finding().map(finding -> ", but " + finding.summary()).orElse("");
-    return "%s ran %s%s.".formatted(status.programName(), where(pass.isSimulated()), weakness);
+    String ran =
+        "%s ran %s (%s)".formatted(status.programName(), where(pass.isSimulated()), pass.basis());
+    return ran + pass.finding().map(finding -> ", but " + finding.summary()).orElse("") + ".";
   }
 
   private static String where(boolean isSimulated) {

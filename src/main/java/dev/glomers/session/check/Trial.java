@@ -11,8 +11,6 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.sweep.Verdict;
-import dev.glomers.workload.Gravity;
-import dev.glomers.workload.catalog.AnomalyKinds;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -58,11 +56,6 @@ record Trial(String description, OfficialTest test, long seed) {
     /** Returns whether the run has an anomaly that is more than a weakness. */
     boolean isIncorrect() {
       return !run.anomalies().stream().allMatch(Anomaly::isWeakness);
-    }
-
-    /** Returns whether the gravest anomaly of an invalid run is a reply with wrong data. */
-    boolean hasWrongData() {
-      return AnomalyKinds.gravityOf(run.gravestAnomaly()) == Gravity.WRONG_DATA;
     }
 
     /** Returns whether this run has the same kind of gravest anomaly as an invalid run. */

@@ -6,6 +6,8 @@ import dev.glomers.output.page.Recording;
 import dev.glomers.output.store.NodeLogs;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.session.check.Trial.Outcome;
 import dev.glomers.session.check.Trial.RealRun;
 import dev.glomers.session.nodes.NodesUnderTest;
@@ -13,8 +15,11 @@ import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.nodes.SimulatedBeans;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.evidence.FailedOperation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
+import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.spec.SavedModule;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
@@ -32,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -41,6 +47,9 @@ import java.util.function.UnaryOperator;
  */
 final class TrialRunner implements AutoCloseable {
   private static final long MAX_LOG_BYTES_PER_NODE = 16 << 20;
+
+  /** Gives the messages of a bounded loop enough time that the virtual clock gets on. */
+  private static final int JITTER_OF_LOOPS_MILLIS = 40;
 
   /** Ends a run at its next message once the run's thread has been interrupted. */
   private static final Trace CANCELLATION =
@@ -57,6 +66,9 @@ final class TrialRunner implements AutoCloseable {
   private final Ladder ladder;
   private final Queue<Path> logDirectories = new ConcurrentLinkedQueue<>();
 
+  /** The run that shows a bounded loop of the simulated nodes, once a trial has found one. */
+  private Optional<Outcome> busyLoop = Optional.empty();
+
   /**
    * Creates a runner.
    *
@@ -69,7 +81,7 @@ final class TrialRunner implements AutoCloseable {
         spec.but()
             .runner(isSimulated() ? TestSpec.Runner.SIMULATOR : TestSpec.Runner.PROCESSES)
             .build();
-    ladder = new Ladder(part);
+    ladder = new Ladder(part, isSimulated(), nodes.canBePreempted());
   }
 
   Ladder ladder() {
@@ -88,10 +100,6 @@ final class TrialRunner implements AutoCloseable {
 
   boolean runsBeansOfProject() {
     return nodes instanceof SimulatedBeans && ClassIndex.hasSeparateProject();
-  }
-
-  boolean canBePreempted() {
-    return nodes.canBePreempted();
   }
 
   Optional<String> preemptionObstacle() {
@@ -147,18 +155,76 @@ final class TrialRunner implements AutoCloseable {
           trace);
     }
     Run run = simulate(trial, trace);
-    return Outcome.of(trial, sweep, ladder.judge(trial, run), transcript, Optional.empty());
+    if (StormGuard.hasEnded(run)) {
+      return judgeStorm(trial, listener);
+    }
+    return Outcome.of(
+        trial, sweep, ladder.judge(trial, run, transcript), transcript, Optional.empty());
+  }
+
+  /** Returns the weakness that a trial has found if the nodes exchange messages without a pause. */
+  Optional<Outcome> busyLoop() {
+    return busyLoop;
+  }
+
+  /**
+   * Decides a trial whose nodes have flooded each other. Traffic that grows without bound fails the
+   * trial. A bounded loop is a weakness, and this trial and all later ones then run with jitter.
+   *
+   * @throws CannotSimulateException if the traffic is only too heavy for the simulator
+   */
+  private Outcome judgeStorm(Trial trial, Trace listener) throws IOException {
+    if (busyLoop.isEmpty()) {
+      Simulation stormy = simulationOf(trial.test());
+      StormProbe probe = StormProbe.run(stormy, trial.seed(), CANCELLATION);
+      Trial probed = new Trial(trial.description(), probe.test, trial.seed());
+      Function<Run, Outcome> toOutcome =
+          run -> Outcome.of(probed, newSweep(probe.test), run, probe.transcript, Optional.empty());
+      Optional<Run> growth = probe.findUnboundedGrowth(stormy, CANCELLATION);
+      if (growth.isPresent()) {
+        return toOutcome.apply(growth.get());
+      }
+      busyLoop = probe.findBusyLoop().map(toOutcome);
+      if (busyLoop.isPresent()) {
+        return run(trial, listener);
+      }
+    }
+    throw new CannotSimulateException(
+        "the nodes handled more than %,d messages or timers in one second."
+            .formatted(stormLimit(trial)));
+  }
+
+  private Run simulate(Trial trial, Trace trace) {
+    OfficialTest test = trial.test();
+    if (busyLoop.isPresent()) {
+      test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
+    }
+    Run run =
+        simulationOf(test).run(trial.seed(), Trace.all(trace, new StormGuard(stormLimit(trial))));
+    if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
+      return run;
+    }
+    // Without a fault, only the loop can have kept a client waiting.
+    return run.history().orElseThrow().operations().stream()
+        .filter(operation -> operation.failedWith(ErrorCode.TIMEOUT) && !operation.isCrash())
+        .findFirst()
+        .map(FailedOperation.InEndlessLoop::new)
+        .map(CommonAnomalies.UNANSWERED::toAnomaly)
+        .map(run::with)
+        .orElse(run);
   }
 
   /** Real processes can take over a small test of a module at little cost. */
-  private Run simulate(Trial trial, Trace trace) {
+  private int stormLimit(Trial trial) {
     UserProgram program = spec.program();
-    int limit = StormGuard.LIMIT_FOR_BEANS;
-    if (program != null) {
-      boolean isCheap = program.isSource() && ladder.small().contains(trial);
-      limit = isCheap ? StormGuard.LIMIT_FOR_SMALL_TESTS : StormGuard.LIMIT_FOR_MODULES;
+    if (program == null) {
+      return StormGuard.LIMIT_FOR_BEANS;
     }
-    return StormGuard.run(simulationOf(trial.test()), trial.seed(), trace, limit);
+    boolean isCheap =
+        program.isSource()
+            && trial.test().rate() <= ladder.brief().test().rate()
+            && ladder.small().contains(trial);
+    return isCheap ? StormGuard.LIMIT_FOR_SMALL_TESTS : StormGuard.LIMIT_FOR_MODULES;
   }
 
   /** A real run cannot be repeated, so all that a report may need is recorded at once. */
@@ -184,7 +250,7 @@ final class TrialRunner implements AutoCloseable {
                   trial.seed(),
                   Trace.all(trace, recording.trace(), processes.initListener()));
     }
-    Run judged = ladder.judge(trial, run);
+    Run judged = ladder.judge(trial, run, transcript);
     Optional<String> excuse = processes.blameMachine(judged, sweep.limits());
     if (excuse.isPresent()) {
       throw new BusyMachineException(excuse.get());

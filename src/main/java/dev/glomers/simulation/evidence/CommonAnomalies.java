@@ -32,8 +32,8 @@ public final class CommonAnomalies {
 
   private static final Basis REQUESTS_ARE_SERVED =
       new Requirement(
-          Source.WORKLOADS,
-          "Serve every type of request, at the latest once the faults have ended.");
+          Source.maelstromCode("core.clj").byInference(),
+          "Serve every request once the faults have ended.");
 
   // The kinds of a ProtocolViolation.
 
@@ -43,7 +43,7 @@ public final class CommonAnomalies {
           .meaning("A node did not reply to `init` with `init_ok` within 10 s.")
           .basis(
               new Requirement(
-                  Source.PROTOCOL,
+                  Source.maelstromCode("db.clj"),
                   "Reply to `init` with `init_ok`, for which Maelstrom waits 10 s."))
           .checkedByMaelstrom()
           .declare();
@@ -124,7 +124,7 @@ public final class CommonAnomalies {
                   + " `init` or `topology`, or after a timeout of 5 s.")
           .basis(
               new Requirement(
-                  Source.PROTOCOL,
+                  Source.maelstromCode("client.clj").byInference(),
                   "Send nothing to a client that no longer exists. A client may leave once"
                       + " it has its reply, or has waited for 5 s."))
           .hint("Reply before the client's timeout, or not at all.")
@@ -138,7 +138,7 @@ public final class CommonAnomalies {
                   + " killed or paused node do not count.")
           .basis(
               new Requirement(
-                  Source.MAELSTROM_VERDICT,
+                  Source.maelstromCode("checker.clj"),
                   "Be totally available where the test asks for it: every request must"
                       + " succeed."))
           .possibleOnlyIf(test -> test.share() > 0)
@@ -150,7 +150,7 @@ public final class CommonAnomalies {
           .kind("unanswered", FAILED_OPERATION, AFTER_RECOVERY)
           .meaning(
               "A final operation timed out, or failed in nine attempts. A counter's"
-                  + " final read is retried only after error 11 or 30. In a simulated module,"
+                  + " final read is retried only after error 11 or 30. In the simulator,"
                   + " any operation timed out during an endless loop of messages.")
           .basis(REQUESTS_ARE_SERVED)
           .declare();
@@ -159,7 +159,10 @@ public final class CommonAnomalies {
       ANOMALIES
           .kind("never-ok", FAILED_OPERATION, AT_THE_END)
           .meaning("No operation of some type succeeded, although the test had no faults.")
-          .basis(REQUESTS_ARE_SERVED)
+          .basis(
+              new Requirement(
+                  Source.maelstromCode("core.clj"),
+                  "Each type of request must succeed at least once."))
           .needsManyOperations()
           .checkedByMaelstrom("even with faults")
           .declare();
@@ -182,6 +185,31 @@ public final class CommonAnomalies {
           .declare();
 
   // The bugs that only the simulator can see.
+
+  public static final AnomalyKind STORM =
+      ANOMALIES
+          .kind("storm", BROKEN_PROTOCOL, AT_THE_END)
+          .meaning(
+              "Simulated nodes pass messages on without end, and their traffic grows without bound. Only `glomers check` reports this kind.")
+          .basis(
+              new Requirement(
+                  Source.maelstromCode("net.clj").byInference(),
+                  "Do not pass messages on without end, because such traffic grows until requests time out."))
+          .checkedByMaelstrom("through the timeouts")
+          .hint("Pass a value or a request on only if this node has not done so before.")
+          .declare();
+
+  public static final AnomalyKind BUSY_LOOP =
+      ANOMALIES
+          .kind("busy-loop", FAILED_OPERATION, AT_THE_END)
+          .meaning(
+              "Simulated nodes exchange messages without a pause, but their traffic is bounded. Only `glomers check` reports this kind.")
+          .basis(
+              new Advice(
+                  Source.PROTOCOL,
+                  "Wait before you repeat a message, or the nodes keep the processors busy.",
+                  "The protocol does not limit the messages between nodes."))
+          .declare();
 
   public static final AnomalyKind INVARIANT =
       ANOMALIES

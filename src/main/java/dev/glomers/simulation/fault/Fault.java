@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 @SuppressWarnings("ImmutableEnumChecker") // The sets are immutable, and an injection has no state.
 public enum Fault {
   PARTITION(
-      "partition",
+      Partition.NAME,
       "Drops all messages between certain nodes, in one of [four shapes](#partition-shapes).",
       "missing retransmission, split brain, stale reads",
       NodeKind.ALL,
       InMaelstrom.YES,
-      Injection.partition("partition", Partition::draw)),
+      Injection.partition(Partition.NAME, Partition::draw)),
 
   ONE_WAY(
       "one-way",

@@ -1,6 +1,7 @@
 package dev.glomers.simulation.fault;
 
 import dev.glomers.simulation.network.RandomDraws;
+import dev.glomers.simulation.network.RandomStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -21,6 +22,9 @@ import java.util.random.RandomGenerator;
  *     grudges</a>
  */
 public record Partition(String description, Map<String, Set<String>> blockedSenders) {
+  /** The ID of the fault, which also names its random generators. */
+  static final String NAME = "partition";
+
   /** Jepsen builds an exact ring of majorities up to this cluster size, and a random one above. */
   private static final int MAX_EXACT_RING_SIZE = 5;
 
@@ -41,6 +45,15 @@ public record Partition(String description, Map<String, Set<String>> blockedSend
               "a ring of majorities",
               size <= MAX_EXACT_RING_SIZE ? exactRing(shuffled) : randomRing(shuffled, random));
     };
+  }
+
+  /**
+   * Returns whether the first partition of a run with a seed cuts some node off from all others.
+   */
+  public static boolean firstIsolatesANode(List<String> nodes, long seed) {
+    Partition first = draw(nodes, new RandomStreams(seed).of(NAME, 0));
+    return first.blockedSenders().values().stream()
+        .anyMatch(senders -> senders.size() == nodes.size() - 1);
   }
 
   /** Draws an asymmetric partition: a group of nodes can receive from the rest but not send. */

@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The simulated network, which delivers and counts the messages between nodes, services and
  * clients. As in Maelstrom, "servers" means the nodes and the services together.
  *
- * <p>Messages from or to a client have no latency, and network faults do not affect them. Messages
- * from or to a service can be delayed or lost, but the nemesis never partitions a service.
+ * <p>Messages from or to a client have no latency apart from {@link Jitter}, and network faults do
+ * not affect them. Messages from or to a service can be delayed or lost, but the nemesis never
+ * partitions a service.
  */
 public final class Network {
   private static final long NANOS_PER_MS = 1_000_000;
@@ -39,6 +40,12 @@ public final class Network {
   private final Map<Link, SplittableRandom> linkRandoms = new HashMap<>();
 
   private LatencyDistribution latency;
+
+  /** Null if messages enter the network at once. */
+  private @Nullable Jitter jitter;
+
+  /** The number of packets that {@link #jitter} still keeps out of their inboxes. */
+  private long waitingPacketCount;
 
   /** The latest time at which any packet that was sent so far is due. */
   private long latestDueNanos;
@@ -71,6 +78,11 @@ public final class Network {
     this.faults = faults;
     this.random = random;
     this.trace = trace;
+  }
+
+  /** Makes each later message wait for a random time below a bound; see {@link Jitter}. */
+  public void setMaxJitterMillis(int maxMillis) {
+    jitter = maxMillis == 0 ? null : new Jitter(maxMillis * NANOS_PER_MS, random);
   }
 
   /** Connects a node, service or client, so that {@code receiver} gets the packets for its ID. */
@@ -173,9 +185,24 @@ public final class Network {
   }
 
   private void enqueue(String src, String dest, byte[] line, long delayNanos) {
-    Packet packet = createPacket(src, dest, line, delayNanos);
+    long waitNanos = jitter == null ? 0 : jitter.drawWaitNanos(src, clock.nowNanos());
+    Packet packet = createPacket(src, dest, line, waitNanos + delayNanos);
     latestDueNanos = Math.max(latestDueNanos, packet.dueNanos());
-    Inbox inbox = inboxes.get(dest);
+    if (jitter == null) {
+      addToInbox(packet);
+      return;
+    }
+    waitingPacketCount++;
+    clock.after(
+        waitNanos,
+        () -> {
+          waitingPacketCount--;
+          addToInbox(packet);
+        });
+  }
+
+  private void addToInbox(Packet packet) {
+    Inbox inbox = inboxes.get(packet.dest());
     if (inbox != null) {
       inbox.add(packet);
     } else {
@@ -200,7 +227,7 @@ public final class Network {
 
   /** Returns whether every packet so far was delivered, was dropped or is still in flight. */
   public boolean accountsForAllPackets() {
-    long inFlightCount = 0;
+    long inFlightCount = waitingPacketCount;
     for (Inbox inbox : inboxes.values()) {
       inFlightCount += inbox.inFlightCount();
     }

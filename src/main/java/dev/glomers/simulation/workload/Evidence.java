@@ -42,6 +42,11 @@ public interface Evidence {
     return OptionalLong.empty();
   }
 
+  /** Returns the IDs of the packets that show the anomaly, apart from the clients' operations. */
+  default List<Long> messageIds() {
+    return List.of();
+  }
+
   /** Selects the requests that matter, where one of the {@link #operations} sends several. */
   default boolean concernsRequest(String type) {
     return true;

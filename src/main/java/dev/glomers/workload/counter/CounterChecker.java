@@ -42,8 +42,8 @@ public final class CounterChecker implements Checker {
   private static final Basis FINAL_READS_ARE_EXACT =
       new Requirement(
           Source.statement("4"),
-          "The final read of every node must return the same, exact sum. An add"
-              + " that got a definite error must not count.");
+          "The final read of every node must return the same, exact sum. By Maelstrom's"
+              + " protocol.md, an add that got a definite error must not count.");
 
   private static final AnomalyKind LOST_ADD =
       ANOMALIES

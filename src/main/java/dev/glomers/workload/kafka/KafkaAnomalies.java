@@ -32,7 +32,7 @@ public final class KafkaAnomalies {
 
   private static final Basis MESSAGES_ARE_POLLED =
       new Requirement(
-          Source.MAELSTROM_VERDICT,
+          Source.KAFKA_CHECKER,
           "By the end of the test, some poll must return each acknowledged message."
               + " A poll counts only if the commit after it succeeds.");
 

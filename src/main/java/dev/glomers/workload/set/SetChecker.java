@@ -2,6 +2,7 @@ package dev.glomers.workload.set;
 
 import static dev.glomers.workload.Certainty.AFTER_RECOVERY;
 import static dev.glomers.workload.Certainty.AT_ONCE;
+import static dev.glomers.workload.Certainty.AT_THE_END;
 import static dev.glomers.workload.Gravity.MISSING_DATA;
 import static dev.glomers.workload.Gravity.WRONG_DATA;
 import static dev.glomers.workload.set.SetHistory.difference;
@@ -108,6 +109,30 @@ public final class SetChecker implements Checker {
                   + " the node was not killed in between.")
           .basis(READS_ARE_EXACT)
           .excusedBySeqKv()
+          .declare();
+
+  public static final AnomalyKind SLOW_SPREAD =
+      ANOMALIES
+          .kind("slow-spread", MISSING_DATA, AT_THE_END)
+          .meaning(
+              "In part 3b, a value took more than 5 s to reach every node. Only `glomers check` reports this kind.")
+          .basis(
+              new Advice(
+                  Source.statement("3b"),
+                  "A value should reach every node within 5 s.",
+                  "The statement says \"within a few seconds\", and its test sets no limit."))
+          .declare();
+
+  public static final AnomalyKind REMOTE_READ =
+      ANOMALIES
+          .kind("remote-read", MISSING_DATA, AT_THE_END)
+          .meaning(
+              "The nodes of a broadcast asked a store during every read. Only `glomers check` reports this kind.")
+          .basis(
+              new Advice(
+                  Source.statement("3a"),
+                  "Answer a read from the node's own values.",
+                  "The statement asks for the values that the node has seen, but does not forbid a store."))
           .declare();
 
   private final Findings findings = new Findings();

@@ -31,8 +31,7 @@ public final class TransactionAnomalies {
   private static final Basis READS_RETURN_WRITES =
       new Requirement(
           Source.statement("6a"),
-          "A read must return its key's value, or `null` for a key that was never"
-              + " written, so no write may vanish.");
+          "A read must return its key's value, or `null` for a key that was never" + " written.");
 
   private static final Basis NO_WRITE_CYCLE =
       new Requirement(
@@ -195,6 +194,11 @@ public final class TransactionAnomalies {
           .basis(
               new Requirement(Source.statement("6b"), "Replicate each write to all other nodes."))
           .possibleOnlyIf(test -> test.nodeCount() > 1)
+          // In a few operations, a node's own writes may all happen to win against its peers'.
+          .needsManyOperationsIf(
+              anomaly ->
+                  anomaly.evidence() instanceof ReadEvidence evidence
+                      && !evidence.read().access().values().isEmpty())
           .declare();
 
   public static final AnomalyKind DIVERGED =
@@ -214,7 +218,9 @@ public final class TransactionAnomalies {
           .meaning(
               "A committed write to a register is gone, and no newer write has replaced it."
                   + " The write is excused if only killed nodes without a disk had seen it.")
-          .basis(READS_RETURN_WRITES)
+          .basis(
+              new Requirement(
+                  Source.statement("6a").byInference(), "No committed write may vanish."))
           .declare();
 
   public static final AnomalyKind IGNORED_WRITE =

@@ -3,9 +3,11 @@ package dev.glomers.session.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Suite;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
@@ -13,6 +15,7 @@ import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.workload.freedom.CorrectNode;
 import dev.glomers.workload.freedom.CorrectNodes;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -54,12 +57,24 @@ class CorrectNodesTest {
   @ParameterizedTest(name = "{0} in {1}")
   @MethodSource("nodesAndParts")
   @Tag("long")
-  void busyMachineCausesNoFailure(CorrectNode node, String number) {
-    Part part = Parts.find().get(number);
-    Trial trial = new Ladder(part).onBusyMachine().get(0);
-    Run run = new FactoryNodes(node.nodes()).run(part, trial.test(), trial.seed(), Trace.NONE);
+  void drawnConditionsCauseNoFailure(CorrectNode node, String number) {
+    assertNeverBlocked(new FactoryNodes(node.nodes()), Parts.find().get(number));
+  }
 
-    assertThat(run.anomalies()).as(node.name()).allMatch(Anomaly::isWeakness);
+  static void assertNeverBlocked(NodesUnderTest.Simulated nodes, Part part) {
+    Ladder ladder = new Ladder(part);
+    List<Trial> trials =
+        LongStream.iterate(0, round -> round + 1)
+            .boxed()
+            .flatMap(round -> ladder.conditions().round(round).stream())
+            .limit(Suite.seeds(200))
+            .toList();
+    for (Trial trial : trials) {
+      Run run = nodes.run(part, trial.test(), trial.seed(), Trace.NONE);
+      assertThat(ladder.judge(trial, run, new Transcript()).anomalies())
+          .as("%s: %s", part, trial)
+          .allMatch(Anomaly::isWeakness);
+    }
   }
 
   @ParameterizedTest(name = "{0} in {1}")

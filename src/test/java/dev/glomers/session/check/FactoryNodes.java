@@ -11,6 +11,7 @@ import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Nodes that a test creates itself, so that they can climb a part's {@link Ladder}. */
@@ -31,7 +32,8 @@ record FactoryNodes(NodeFactory factory) implements NodesUnderTest.Simulated {
 
   static PartResult check(TestSpec spec, NodesUnderTest nodes, Path directory) throws IOException {
     FindingFiles files = new FindingFiles(Optional.of(new CacheDirectory(directory)));
-    return new LadderRunner(files).test(spec, PartSelector.select(spec).get(0), nodes);
+    return new LadderRunner(files, Duration.ZERO)
+        .test(spec, PartSelector.select(spec).get(0), nodes);
   }
 
   /** Returns FAILED, WEAK or PASSED, as the table of the command would. */

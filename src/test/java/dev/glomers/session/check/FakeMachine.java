@@ -174,7 +174,13 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
     boolean needsConfirmation = nodes.isSimulated && text.contains("USIZE");
     if (text.contains("solves:" + number + " ") && !text.contains("BUG") && !needsConfirmation) {
       return new PartResult.Passed(
-          Verdict.PASSED, nodes.isSimulated, Figures.NONE, false, List.of(), Optional.empty());
+          Verdict.PASSED,
+          nodes.isSimulated,
+          "1 run",
+          Figures.NONE,
+          false,
+          List.of(),
+          Optional.empty());
     }
     Anomaly lost = new Anomaly("lost", new Evidence.Text("a value is lost"), false);
     FailureReport report =

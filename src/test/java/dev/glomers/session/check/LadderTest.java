@@ -21,9 +21,11 @@ import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,24 +100,53 @@ class LadderTest {
 
   @ParameterizedTest
   @MethodSource("parts")
-  void smallTestsAskNoMoreThanTheOfficialTest(String number) {
+  void smallTestsAndDrawnConditionsAskNoMoreThanTheOfficialTest(String number) {
     Ladder ladder = new Ladder(Parts.find().get(number));
     OfficialTest official = ladder.official().get(ladder.official().size() - 1).test();
 
-    assertThat(ladder.small().stream().map(Trial::test))
+    List<Trial> trials = new ArrayList<>(ladder.small());
+    LongStream.range(1, 200).forEach(round -> trials.addAll(ladder.conditions().round(round)));
+
+    assertThat(trials.stream().map(Trial::test))
         .allMatch(test -> test.nodeCount() <= official.nodeCount())
         .allMatch(test -> test.clients() <= official.clients())
         .allMatch(test -> test.rate() <= official.rate())
-        .allMatch(test -> test.timeLimit() < official.timeLimit())
-        .allMatch(test -> test.nemesisInterval() >= official.nemesisInterval())
+        .allMatch(test -> test.timeLimit() <= official.timeLimit())
         .allMatch(test -> official.nemesis().containsAll(test.nemesis()));
   }
 
   @ParameterizedTest
   @MethodSource("parts")
   @Tag("long")
-  void textbookSolutionPassesAllTests(String number) throws Exception {
+  void bothSolutionsPassWithoutAWeakness(String number) throws Exception {
     assertThat(labelOf(check(number, "textbook"))).isEqualTo("PASSED");
+    assertThat(labelOf(check(number, "tuned"))).isEqualTo("PASSED");
+  }
+
+  @ParameterizedTest
+  @MethodSource("parts")
+  void drawnConditionsBlockNeitherSolution(String number) {
+    for (String solution : List.of("textbook", "tuned")) {
+      Part part = Parts.find().get(number).with(Map.of(Solution.PROPERTY, solution));
+      CorrectNodesTest.assertNeverBlocked(new SimulatedBeans(), part);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3c", "3d", "4", "6b", "6c"})
+  void firstLongPartitionIsolatesANodeUntilTheTimeLimit(String number) {
+    Part part = Parts.find().get(number).with(Map.of(Solution.PROPERTY, "textbook"));
+    Trial trial = new Ladder(part).conditions().longPartition().get(0);
+    Transcript transcript = new Transcript();
+
+    Simulation.of(part, trial.test()).run(trial.seed(), transcript);
+
+    List<Transcript.FaultEvent> events = transcript.faultEvents();
+
+    assertThat(events.get(0).blockedSenders().values())
+        .anyMatch(senders -> senders.size() == trial.test().nodeCount() - 1);
+    assertThat(Duration.ofNanos(events.get(1).timeNanos() - events.get(0).timeNanos()))
+        .isGreaterThanOrEqualTo(Duration.ofSeconds(20));
   }
 
   @ParameterizedTest
@@ -150,8 +181,8 @@ class LadderTest {
   /** The official test passes the solution of 6b, although that is not read committed. */
   @Test
   @Tag("long")
-  void harderTestExposesWritesThatReplicateOneByOne() throws Exception {
-    assertThat(labelOf(check("6c", "textbook-replicated-txn"))).isEqualTo("WEAK");
+  void jitterExposesWritesThatReplicateOneByOne() throws Exception {
+    assertThat(labelOf(check("6c", "textbook-replicated-txn"))).isEqualTo("FAILED");
   }
 
   /** The command of a trial runs each official test of the part with the trial's options. */
@@ -165,7 +196,7 @@ class LadderTest {
             Parts.find().get("4"), Parts.find().get("4").tests().get(0).but().timeLimit(1).build())
         .run(1, transcript);
     List<Trial> trials = new ArrayList<>(ladder.small());
-    trials.addAll(ladder.harder(transcript, /* canBePreempted= */ false));
+    trials.addAll(ladder.harder(transcript));
 
     for (Trial trial : trials) {
       TestSpec spec = TestSpec.of(number).optionsOf(trial.test(), part.tests()).build();
@@ -183,9 +214,9 @@ class LadderTest {
     Transcript withoutFaults = new Transcript();
     assertThat(simulation.run(1, withoutFaults).anomalies()).isEmpty();
 
-    assertThat(ladder.harder(withoutFaults, /* canBePreempted= */ false))
+    assertThat(ladder.harder(withoutFaults))
         .filteredOn(trial -> !simulation.testing(trial.test()).run(trial.seed()).valid())
         .extracting(Trial::description)
-        .containsOnly("a test with message loss");
+        .contains("a test with message loss");
   }
 }

@@ -143,8 +143,8 @@ class VerdictsTest {
         check("4", BrokenNodes.ignoringClients(correct("counter-write-behind"), forASecond));
 
     assertThat(labelOf(result)).isEqualTo("WEAK");
-    assertThat(textOf(result)).startsWith("timeouts: 3 of ");
-    assertThat(((PartResult.Passed) result).caveats()).isEmpty();
+    assertThat(((PartResult.Passed) result).caveats())
+        .anyMatch(caveat -> caveat.contains("timeouts: 3 of "));
   }
 
   @Test
@@ -239,7 +239,7 @@ class VerdictsTest {
 
   @Test
   void raceThatABusyMachineExposesFailsThePart() throws Exception {
-    PartResult result = check("2", node -> idsUnderALease(node, /* leaseMillis= */ 5));
+    PartResult result = check("2", node -> idsUnderALease(node, /* leaseMillis= */ 20));
 
     assertThat(labelOf(result)).isEqualTo("FAILED");
     assertThat(summaryOf(result)).contains("busy machine");
@@ -303,5 +303,30 @@ class VerdictsTest {
     public void invariants(Invariants always) {
       always.holds("no ID is issued", count == 0);
     }
+  }
+
+  @Test
+  void passSaysWhatItRestsOn() throws Exception {
+    PartResult.Passed pass =
+        (PartResult.Passed)
+            check(
+                "3c",
+                correct(
+                    CorrectNodes.all().stream()
+                        .filter(node -> node.parts().contains("3c"))
+                        .findFirst()
+                        .orElseThrow()
+                        .name()));
+
+    assertThat(pass.basis()).matches("\\d+ runs, with partitions of up to 2\\d s");
+  }
+
+  @Test
+  void valuesThatCirculateFailThePartWithTheMessagesOfTheLoop() throws Exception {
+    PartResult result = check("3b", BroadcastHabits.forwardingEverything());
+
+    assertThat(labelOf(result)).isEqualTo("FAILED");
+    assertThat(textOf(result))
+        .containsSubsequence("without end", "broadcast message=", "gossip", "gossip", "gossip");
   }
 }

@@ -1,0 +1,162 @@
+package dev.glomers.session.check;
+
+import dev.glomers.part.OfficialTest;
+import dev.glomers.part.TestOption;
+import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.fault.Partition;
+import dev.glomers.simulation.network.RandomDraws;
+import dev.glomers.simulation.network.RandomStreams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Draws the conditions under which Maelstrom can run a part's command. Every seed gives one trial,
+ * which has the official nodes and clients, and no more load than the official test. A rule that
+ * breaks in such a trial can therefore break under Maelstrom too.
+ *
+ * <p>Consecutive seeds take the {@link Kind}s in turn. In the first round, each kind has its most
+ * revealing settings. The later rounds draw the size, the jitter and the pace of the faults. Most
+ * of their runs are small, because a bug that shows only at the end of a run needs many runs.
+ */
+final class Conditions {
+  private enum Kind {
+    /** One partition, whose shape the seed chooses, for as long as Maelstrom can keep one. */
+    LONG_PARTITION,
+
+    /** The official load, in which messages take a moment, so that requests overlap. */
+    OVERLAP,
+
+    /** Nodes that wait for a processor, and whose threads are preempted. */
+    BUSY_MACHINE,
+
+    /** Partitions that come and go while messages are in flight. */
+    CHANGING_PARTITIONS
+  }
+
+  /** The longest time for which a busy machine leaves a process waiting for a processor. */
+  private static final int STALL_MILLIS = 40;
+
+  /** The first element is the jitter of the first round. */
+  private static final List<Integer> JITTER_MILLIS = List.of(2, 1, 5);
+
+  /** The work of an operation grows with the cluster, so a larger cluster gets fewer operations. */
+  private static final double OPERATIONS_TIMES_NODES = 2000;
+
+  private static final double MIN_OPERATIONS = 10;
+
+  /** The operations of the first long partition. Each of them may be retried for all that time. */
+  private static final double LONG_PARTITION_OPERATIONS = 60;
+
+  /** After this many rounds, a run may be as large as the official test. */
+  private static final int SMALL_ROUNDS = 100;
+
+  private static final double MIN_INTERVAL_SECONDS = 0.05;
+
+  /** With this mean interval, the first fault practically never ends before the time limit. */
+  private static final double ENDLESS_INTERVAL_SECONDS = 86_400;
+
+  private final OfficialTest official;
+  private final boolean canBePreempted;
+  private final List<Kind> kinds = new ArrayList<>(List.of(Kind.values()));
+
+  /**
+   * Creates the generator for an official test.
+   *
+   * @param isSimulated false for real processes, which stall by themselves
+   */
+  Conditions(OfficialTest official, boolean isSimulated, boolean canBePreempted) {
+    this.official = official;
+    this.canBePreempted = canBePreempted;
+    if (!official.nemesis().contains(Fault.PARTITION.id())) {
+      kinds.removeAll(List.of(Kind.LONG_PARTITION, Kind.CHANGING_PARTITIONS));
+    }
+    if (!isSimulated) {
+      kinds.remove(Kind.BUSY_MACHINE);
+    }
+  }
+
+  /** Returns the trials of the first seeds, which have each kind of condition once. */
+  List<Trial> firstRound() {
+    return round(0);
+  }
+
+  /** Returns the trials of a round. The rounds are counted from 0, and have no end. */
+  List<Trial> round(long number) {
+    List<Trial> trials = new ArrayList<>();
+    for (Kind kind : kinds) {
+      long seed = number * kinds.size() + trials.size() + 1;
+      // Other shapes leave a path around the partition, or on few nodes block no link at all.
+      while (number == 0
+          && kind == Kind.LONG_PARTITION
+          && !Partition.firstIsolatesANode(official.nodeIds(), seed)) {
+        seed++;
+      }
+      trials.add(draw(kind, number, seed));
+    }
+    return trials;
+  }
+
+  /** Returns the first round's long partition, if the official test has partitions. */
+  List<Trial> longPartition() {
+    return kinds.contains(Kind.LONG_PARTITION) ? firstRound().subList(0, 1) : List.of();
+  }
+
+  private Trial draw(Kind kind, long round, long seed) {
+    RandomGenerator random = new RandomStreams(seed).of("conditions");
+    double maxOperations =
+        round < SMALL_ROUNDS
+            ? OPERATIONS_TIMES_NODES / Math.max(2, official.nodeCount())
+            : official.rate() * official.timeLimit();
+    double operations = RandomDraws.logUniform(MIN_OPERATIONS, maxOperations, random);
+    int jitter = RandomDraws.pick(JITTER_MILLIS, random);
+    if (round == 0) {
+      operations = kind == Kind.LONG_PARTITION ? LONG_PARTITION_OPERATIONS : maxOperations;
+      jitter = JITTER_MILLIS.get(0);
+    }
+    OfficialTest.Builder test = official.but().with(TestOption.JITTER, jitter);
+    int secondsAtFullRate =
+        (int) Math.min(official.timeLimit(), Math.ceil(operations / official.rate()));
+    String description =
+        switch (kind) {
+          case LONG_PARTITION -> {
+            // Maelstrom ends a partition after at most twice the mean interval.
+            int seconds =
+                (int) Math.min(official.timeLimit(), Math.ceil(2 * official.nemesisInterval()));
+            spread(test, operations, seconds).nemesisInterval(ENDLESS_INTERVAL_SECONDS);
+            yield "a test with one partition of %d s".formatted(seconds);
+          }
+          case OVERLAP -> {
+            spread(test, operations, secondsAtFullRate).nemesis(List.of());
+            yield "a test whose messages take up to %d ms longer".formatted(jitter);
+          }
+          case BUSY_MACHINE -> {
+            spread(test, operations, secondsAtFullRate)
+                .with(TestOption.JITTER, STALL_MILLIS)
+                .nemesis(canBePreempted ? List.of(Fault.PREEMPTION.id()) : List.of())
+                .nemesisInterval(ENDLESS_INTERVAL_SECONDS);
+            yield "a test on a simulated busy machine (with stalls of up to %d ms)"
+                .formatted(STALL_MILLIS);
+          }
+          case CHANGING_PARTITIONS -> {
+            double interval =
+                RandomDraws.logUniform(MIN_INTERVAL_SECONDS, official.nemesisInterval(), random);
+            // The run has room for a few partitions.
+            int seconds =
+                (int)
+                    Math.min(
+                        official.timeLimit(), Math.max(secondsAtFullRate, Math.ceil(6 * interval)));
+            spread(test, operations, seconds).nemesisInterval(Math.ceil(100 * interval) / 100);
+            yield "a test with partitions that come and go";
+          }
+        };
+    return new Trial(description, test.build(), seed);
+  }
+
+  /** Spreads about a number of operations over a time, at no more than the official rate. */
+  private OfficialTest.Builder spread(OfficialTest.Builder test, double operations, int seconds) {
+    int timeLimit = Math.max(1, seconds);
+    return test.timeLimit(timeLimit)
+        .rate(Math.min(official.rate(), Math.ceil(operations / timeLimit)));
+  }
+}
