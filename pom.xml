@@ -256,6 +256,11 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
+            <!-- Only a learner's project has to tell whether its build is current -->
+            <id>record-inputs</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
             <id>package</id>
             <phase>package</phase>
             <goals>
@@ -421,21 +426,6 @@
         <error-prone.version>2.54.0</error-prone.version>
         <nullaway.version>0.14.4</nullaway.version>
         <google-java-format.version>1.36.1</google-java-format.version>
-      </properties>
-    </profile>
-
-    <!-- ./mvnw package -Dquickly builds the same, but neither compiles nor runs tests -->
-    <profile>
-      <id>quickly</id>
-      <activation>
-        <property>
-          <name>quickly</name>
-        </property>
-      </activation>
-      <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <skipTests>true</skipTests>
-        <skipITs>true</skipITs>
       </properties>
     </profile>
 

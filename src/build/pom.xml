@@ -102,6 +102,24 @@
         <version>3.2.0</version>
         <executions>
           <execution>
+            <!-- Glomers compares this copy with the project, to tell whether the build is current.
+                 The classes go, because Maven would keep one whose source was saved meanwhile. -->
+            <id>record-inputs</id>
+            <phase>validate</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <delete dir="target/inputs"/>
+                <delete dir="target/classes"/>
+                <copy todir="target/inputs">
+                  <fileset dir="." includes="pom.xml src/main/** config/**"/>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Otherwise a jar could hide behind an older executable -->
             <id>remove-earlier-build</id>
             <phase>prepare-package</phase>
@@ -145,6 +163,7 @@
                     <isfailure code="${status}"/>
                   </condition>
                 </fail>
+                <move file="target/inputs" tofile="target/quarkus-app/inputs" failonerror="false" quiet="true"/>
               </target>
             </configuration>
           </execution>
@@ -154,6 +173,21 @@
   </build>
 
   <profiles>
+    <!-- ./mvnw package -Dquickly builds the same, but neither compiles nor runs tests -->
+    <profile>
+      <id>quickly</id>
+      <activation>
+        <property>
+          <name>quickly</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <skipTests>true</skipTests>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
+
     <!-- -Dnative builds an executable instead of the jar.
          Without GraalVM add -Dquarkus.native.container-build=true. -->
     <profile>

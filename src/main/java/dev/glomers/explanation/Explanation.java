@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The one explanation of a failed run, which the terminal, the report and the sequence diagram all
@@ -60,6 +61,15 @@ public record Explanation(
       withText.add(new CitedLine(cited.line(), reader.apply(cited.line()).orElse("").strip()));
     }
     return new Explanation(headline, rows, facts, waits, log, withText, hint);
+  }
+
+  /** Returns a copy with one more line below the headline. */
+  public Explanation withDetail(String line) {
+    List<String> details = Stream.concat(headline.details().stream(), Stream.of(line)).toList();
+    Headline longer =
+        new Headline(
+            headline.kind(), headline.isCause(), headline.sentence(), details, headline.rule());
+    return new Explanation(longer, rows, facts, waits, log, source, hint);
   }
 
   public Explanation withoutHint() {

@@ -92,7 +92,15 @@ final class RecordReader implements ValueReader<Object> {
             if (index == readers.length) {
               throw new JsonTypeException("more than " + readers.length + " elements");
             }
-            arguments[index] = readers[index].read(reader);
+            boolean isNull = reader.isNull();
+            try {
+              arguments[index] = readers[index].read(reader);
+            } catch (JsonTypeException unfit) {
+              Class<?> record = layout.constructor().getDeclaringClass();
+              throw isNull
+                  ? JsonTypeException.nullInTuple(record, layout.components().get(index).jsonName())
+                  : unfit;
+            }
           });
     }
 

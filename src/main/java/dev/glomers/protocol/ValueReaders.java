@@ -9,7 +9,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +111,7 @@ final class ValueReaders {
     return reader -> {
       List<Object> list = new ArrayList<>(/* initialCapacity= */ 4);
       reader.requireNotNull().forEachElement(index -> list.add(elementReader.read(reader)));
-      return Collections.unmodifiableList(list);
+      return list;
     };
   }
 
@@ -120,7 +119,7 @@ final class ValueReaders {
     return reader -> {
       Map<String, Object> map = new LinkedHashMap<>();
       reader.requireNotNull().forEachField(key -> map.put(key, valueReader.read(reader)));
-      return Collections.unmodifiableMap(map);
+      return map;
     };
   }
 

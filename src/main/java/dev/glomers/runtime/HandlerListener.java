@@ -18,6 +18,14 @@ public interface HandlerListener {
   void onException(Throwable exception);
 
   /**
+   * Reports that the node has refused a message although the challenge did not ask it to.
+   *
+   * @param problem says what went wrong, and what to change
+   * @param site the registration of the message's handler, or null if the message has no handler
+   */
+  void onMishandled(String problem, @Nullable Throwable site);
+
+  /**
    * Reports that a handler has returned a stage, which may be complete already.
    *
    * @param site the registration of the handler

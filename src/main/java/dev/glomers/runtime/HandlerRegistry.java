@@ -3,6 +3,7 @@ package dev.glomers.runtime;
 import dev.glomers.protocol.MapperFallback;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
+import dev.glomers.protocol.RpcException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,9 +46,21 @@ final class HandlerRegistry implements Handlers {
       return new Handler<>(bodyType, function, /* oneWay= */ true, registration);
     }
 
-    /** Calls the function, and returns its result: a reply, a stage of a reply, or null. */
-    @Nullable Object handle(Message message) {
-      return function.apply(Objects.requireNonNull(message.src()), message.body(bodyType));
+    /**
+     * Calls the function, and returns its result: a reply, a stage of a reply, or null.
+     *
+     * @param onUnfitBody sees the exception before it is thrown, if the body does not fit its
+     *     record
+     */
+    @Nullable Object handle(Message message, Consumer<RpcException> onUnfitBody) {
+      Q body;
+      try {
+        body = message.body(bodyType);
+      } catch (RpcException unfit) {
+        onUnfitBody.accept(unfit);
+        throw unfit;
+      }
+      return function.apply(Objects.requireNonNull(message.src()), body);
     }
   }
 

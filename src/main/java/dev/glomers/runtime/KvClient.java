@@ -245,14 +245,28 @@ public final class KvClient {
             (value, failure) -> {
               if (failure == null) {
                 result.complete(value);
-              } else if (isRetryable.test(RpcException.from(failure))) {
-                scheduler.after(
-                    jitter(backoff),
-                    () -> attempt(operation, isRetryable, nextBackoff(backoff), result));
-              } else {
-                result.completeExceptionally(RpcException.from(failure));
+                return;
               }
+              Runnable retry = () -> attempt(operation, isRetryable, nextBackoff(backoff), result);
+              failOnException(
+                  result,
+                  () -> {
+                    RpcException error = RpcException.from(failure);
+                    if (!isRetryable.test(error)) {
+                      throw error;
+                    }
+                    scheduler.after(jitter(backoff), () -> failOnException(result, retry));
+                  });
             });
+  }
+
+  /** Runs a step that has no caller, so that its exception reaches the owner of the result. */
+  private static void failOnException(CompletableFuture<?> result, Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException e) {
+      result.completeExceptionally(e);
+    }
   }
 
   /** Returns a uniformly random delay that is greater than zero and at most {@code backoff}. */

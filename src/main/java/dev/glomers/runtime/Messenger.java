@@ -111,7 +111,14 @@ public final class Messenger implements MessageBus {
               }
             });
     attempts.put(msgId, new Attempt(rpc, sentAt, destTimeout, timer));
-    transmit(requireNodeId(), rpc.dest(), msgId, null, rpc.body());
+    try {
+      transmit(requireNodeId(), rpc.dest(), msgId, null, rpc.body());
+    } catch (RuntimeException unsendable) {
+      // The caller gets this exception, so no timer may send the request again.
+      attempts.remove(msgId);
+      timer.cancel();
+      throw unsendable;
+    }
   }
 
   private long allocateMsgId() {

@@ -195,6 +195,9 @@ public final class Node {
       // Undoes the partial start, so that another init message can try again.
       messenger.setNodeId(null);
       handlers.clear();
+      if (listener != null) {
+        listener.onBug(NodeBug.ofStart(e));
+      }
       throw e;
     }
   }
@@ -204,10 +207,13 @@ public final class Node {
     Handler<?> handler = handlers.find(type);
     if (handler == null) {
       reject(request, ErrorCode.NOT_SUPPORTED, "unsupported message type: " + type);
+      if (listener != null) {
+        listener.onMishandled("no handler is registered for the message type " + type, null);
+      }
       return;
     }
     try {
-      Object result = handler.handle(request.message());
+      Object result = handler.handle(request.message(), unfit -> reportUnfitBody(handler, unfit));
       if (result instanceof CompletionStage<?> stage) {
         replyWhenComplete(request, handler, stage);
       } else {
@@ -254,7 +260,9 @@ public final class Node {
       boolean mayBeIntended =
           handler.oneWay()
               || (result == null && !isClient(Objects.requireNonNull(request.message().src())));
-      if (listener != null && !mayBeIntended) {
+      if (listener != null && mayBeIntended) {
+        listener.onMishandled(bug.toString(), null);
+      } else if (listener != null) {
         listener.onBug(bug);
       }
     }
@@ -327,5 +335,14 @@ public final class Node {
   private void log(String text) {
     String self = Objects.requireNonNullElse(messenger.nodeId(), "?");
     logSink.accept(self + ": " + text.replaceAll(LINE_BREAK, " "));
+  }
+
+  private void reportUnfitBody(Handler<?> handler, RpcException unfit) {
+    if (listener != null) {
+      String record = handler.bodyType().getSimpleName();
+      listener.onMishandled(
+          "a message does not fit the record %s: %s".formatted(record, unfit.getMessage()),
+          handler.registration());
+    }
   }
 }

@@ -14,7 +14,10 @@ public final class NodeBug extends IllegalStateException {
     /** A request's handler returned something other than a record or a stage of a record. */
     NOT_A_REPLY,
     /** The challenge did something that ends the process of a real node. */
-    EXITED
+    EXITED,
+
+    /** The challenge threw an exception while it started. */
+    START_FAILED
   }
 
   private final Kind kind;
@@ -42,6 +45,13 @@ public final class NodeBug extends IllegalStateException {
         Kind.EXITED,
         error + NodeStack.of(error).atUserLine() + " ends the node's process",
         "A node answers an exception with an error message, but does not survive an Error.");
+  }
+
+  static NodeBug ofStart(RuntimeException failure) {
+    return new NodeBug(
+        Kind.START_FAILED,
+        "the method start threw " + failure + NodeStack.of(failure).atUserLine(),
+        "A node accepts init only if that method returns normally.");
   }
 
   public Kind kind() {

@@ -5,6 +5,7 @@ import dev.glomers.config.source.ConfigFiles;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;
+import dev.glomers.support.index.ApplicationClasses;
 import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.ShellWords;
 import java.io.IOException;
@@ -32,7 +33,7 @@ public final class NodeLauncher {
    * to ensure that. Otherwise it is a temporary script.
    */
   public static Path findOrCreate(Part part) {
-    Installation installation = Installation.find();
+    Installation installation = ApplicationClasses.installation();
     ConfigFiles files = Parts.find().files();
     List<String> options = new ArrayList<>();
     Path userDirectory = files.userDirectory();

@@ -1,5 +1,6 @@
 package dev.glomers.simulation;
 
+import dev.glomers.runtime.NodeBug;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.workload.SkippedCheck;
@@ -22,7 +23,11 @@ record Caveats(List<Caveat> all) {
     }
     // A node that blocks or returns no reply is at fault wherever it runs.
     boolean isCertain =
-        run.anomalies().stream().anyMatch(anomaly -> anomaly.evidence() instanceof NodeBugEvidence);
+        run.anomalies().stream()
+            .anyMatch(
+                anomaly ->
+                    anomaly.evidence() instanceof NodeBugEvidence evidence
+                        && evidence.bug().kind() != NodeBug.Kind.START_FAILED);
     if (!run.valid() && !isCertain && all.stream().anyMatch(Caveat::withholdsVerdict)) {
       throw explain(
           "the run has no verdict, because the simulator may itself have caused its anomaly ("
@@ -58,8 +63,7 @@ record Caveats(List<Caveat> all) {
     String constructs =
         all.stream().map(Caveat::description).collect(Collectors.joining(". In addition, "));
     return new CannotSimulateException(
-        reason
-            + (all.isEmpty() ? "" : ": " + constructs)
-            + ". The command glomers test runs real processes, which have no such limit.");
+        reason + (all.isEmpty() ? "" : ": " + constructs) + ".",
+        "The command glomers test runs real processes, which have no such limit.");
   }
 }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The default platform, which runs nodes as objects in this JVM, on a virtual clock. */
 final class SimulatedPlatform implements Platform {
-  private final NodeFactory nodes;
+  final NodeFactory nodes;
 
   /** The caveats of each class of challenge that the factory has created, by the class's name. */
   private final Map<String, List<Caveat>> caveatsByClass = new ConcurrentHashMap<>();

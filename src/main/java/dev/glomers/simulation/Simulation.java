@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -229,6 +230,23 @@ public final class Simulation {
   /** Returns the command-line options with which {@code glomers simulate} runs this test. */
   public Map<String, String> options() {
     return test.options();
+  }
+
+  /**
+   * Describes each construct in a part's beans that the simulator runs differently than a real
+   * process does, in a way that could change the verdict.
+   */
+  public List<String> limitsOfSimulator() {
+    return platform instanceof SimulatedPlatform simulated
+        ? Wiring.limitsOf(simulated.nodes)
+        : List.of();
+  }
+
+  /** Describes a call in a part's beans that can make two runs of one seed differ. */
+  public Optional<String> unseededCall() {
+    return platform instanceof SimulatedPlatform simulated
+        ? Wiring.unseededCallOf(simulated.nodes)
+        : Optional.empty();
   }
 
   /** Returns the settings of the test, such as its workload, cluster size and faults. */

@@ -10,6 +10,7 @@ import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +72,21 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
     return factory instanceof Wiring<?> wiring
         ? wiring.injector.caveats()
         : Inspection.of(List.of(challenge)).caveats(StaticFields.SHARED_WITH_TEST);
+  }
+
+  /** See {@link Simulation#limitsOfSimulator}. */
+  static List<String> limitsOf(NodeFactory factory) {
+    return factory instanceof Wiring<?> wiring
+        ? wiring.injector.caveats().stream()
+            .filter(Caveat::withholdsVerdict)
+            .map(Caveat::description)
+            .toList()
+        : List.of();
+  }
+
+  /** See {@link Simulation#unseededCall}. */
+  static Optional<String> unseededCallOf(NodeFactory factory) {
+    return factory instanceof Wiring<?> wiring ? wiring.injector.unseededCall() : Optional.empty();
   }
 
   /** Returns the names of the application's challenges, in alphabetical order. */

@@ -45,7 +45,7 @@ class ProcessesIT {
     Process process = start(Behavior.EXITS, "--time-limit", "1", "--seed", "5");
     assertThat(InProcess.unwrapped(output(process)))
         .contains("n0 exited by itself with exit status 3", "out of \\u001b[31mmemory")
-        .contains("to reproduce: glomers test -w echo", "--seed 5 -- ");
+        .contains("to try again: glomers test -w echo", "--seed 5 -- ");
     assertThat(process.waitFor()).isEqualTo(1);
   }
 

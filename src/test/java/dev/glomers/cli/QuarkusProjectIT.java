@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Released;
 import dev.glomers.session.beans.QuarkusStarter;
+import dev.glomers.session.beans.RefusedWiring;
+import dev.glomers.support.files.Directories;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +92,8 @@ class QuarkusProjectIT {
       assertThat(readScreen(screens)).contains("exit()", LINE_OF_STATEMENTS);
 
       saveEcho("");
-      assertThat(readScreen(screens)).contains("1-echo passed", "Part 2: Unique");
+      assertThat(readScreen(screens))
+          .contains("1-echo passed", "Part 2: Unique", "with `generate_ok`");
     } finally {
       watch.destroyForcibly();
     }
@@ -181,6 +185,44 @@ class QuarkusProjectIT {
 
     starter.addProperties("quarkus.jackson.property-naming-strategy=UPPER_CAMEL_CASE");
     assertThat(run(1, "glomers check 1")).contains("full Maven build", "FAILED 1");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.glomers.session.beans.RefusedWiring#all")
+  @Tag("long")
+  void wiringThatCheckRefusesIsRefusedByQuarkusToo(RefusedWiring wiring) throws Exception {
+    wiring.addTo(starter);
+
+    assertThat(run(2, "glomers check 1")).contains(wiring.message());
+    assertThat(run(1, "./mvnw -q package -Dquickly")).contains("quarkus-maven-plugin");
+  }
+
+  @Test
+  @Tag("long")
+  void beanWithAThreadPassesAsRealProcesses() throws Exception {
+    starter.writeEcho("", "CompletableFuture.runAsync(() -> {}).join();");
+
+    assertThat(run(0, "glomers check 1")).contains("using real processes", "ran as real processes");
+  }
+
+  @Test
+  @Tag("long")
+  void fullBuildIsCurrentOnlyForTheInputsFromBeforeThatBuild() throws Exception {
+    starter.writeEcho("", "");
+    run(0, "./mvnw -q package -Dquickly");
+    Path jar = starter.root().resolve("target/quarkus-app/quarkus-run.jar");
+    FileTime builtAt = Files.getLastModifiedTime(jar);
+    run(0, "glomers test 1 --time-limit 1");
+    assertThat(Files.getLastModifiedTime(jar)).isEqualTo(builtAt);
+
+    // A save during the build is older than the build's results.
+    starter.writeEcho("", "request = new EchoBody(Json.NULL);");
+    Files.setLastModifiedTime(starter.sourceOf("EchoNode"), FileTime.fromMillis(0));
+    assertThat(run(1, "glomers test 1 --time-limit 1 --shrink 0s")).contains("wrong-echo");
+
+    // A native build that fails has deleted this directory.
+    Directories.deleteTree(jar.getParent());
+    assertThat(run(1, "glomers test 1 --time-limit 1 --shrink 0s")).contains("wrong-echo");
   }
 
   static List<Path> releasedProjects() {

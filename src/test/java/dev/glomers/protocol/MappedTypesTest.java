@@ -161,7 +161,10 @@ class MappedTypesTest {
         arguments(Untyped.class, "{'any':null}", "any: null"),
         arguments(Nested.class, "{'raw':{}}", "raw.content: missing"),
         arguments(Nested.class, "{'pairs':[[]]}", "pairs[0].first: missing"),
-        arguments(Drawing.class, "{'main':{'kind':'egg'}}", "main: egg is not a subtype of Shape"),
+        arguments(
+            Drawing.class,
+            "{'main':{'kind':'egg'}}",
+            "main: egg is not a known subtype of Shape; list each subtype in @JsonSubTypes"),
         arguments(Drawing.class, "{'main':{}}", "main: does not name its subtype of Shape"),
         arguments(Drawing.class, "{'main':{'kind':'circle'}}", "main.radius_mm: missing"),
         arguments(Double.class, "null", "body: null"));

@@ -4,6 +4,7 @@ import dev.glomers.explanation.Explanation;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.sweep.Sweep;
 
 /**
@@ -13,12 +14,15 @@ import dev.glomers.sweep.Sweep;
  * @param title names the test and the seed, and says how far the run was shrunk
  * @param isOfAnotherRun whether the explained run is not the test's own, but for example a shrunk
  *     one
+ * @param isExactReplay whether the commands repeat the very same run, as no command does for real
+ *     processes
  * @param replayCommand the command that repeats the run; may be empty
  * @param visualizeCommand the command that opens the run in the visualizer; may be empty
  */
 public record FailureReport(
     String title,
     boolean isOfAnotherRun,
+    boolean isExactReplay,
     Explanation explanation,
     String replayCommand,
     String visualizeCommand) {
@@ -29,6 +33,7 @@ public record FailureReport(
     return new FailureReport(
         sweep.describeSeed(),
         /* isOfAnotherRun= */ false,
+        sweep.testCase().spec().runner() == TestSpec.Runner.SIMULATOR,
         explanation,
         sweep.testCase().replayCommand(seed),
         "");
@@ -36,12 +41,13 @@ public record FailureReport(
 
   /** Returns the same report with another explanation. */
   public FailureReport with(Explanation other) {
-    return new FailureReport(title, isOfAnotherRun, other, replayCommand, visualizeCommand);
+    return new FailureReport(
+        title, isOfAnotherRun, isExactReplay, other, replayCommand, visualizeCommand);
   }
 
   /** Returns the same report for a run that no command can repeat. */
   public FailureReport withoutCommands() {
-    return new FailureReport(title, isOfAnotherRun, explanation, "", "");
+    return new FailureReport(title, isOfAnotherRun, isExactReplay, explanation, "", "");
   }
 
   /** Prints an empty line and the report. */
@@ -52,7 +58,9 @@ public record FailureReport(
     out.printBold(printer.headline(explanation.headline()));
     printer.body(explanation).forEach(out::println);
     if (!replayCommand.isEmpty()) {
-      out.printSection(CommandLayout.labeled("to reproduce:", replayCommand, layout));
+      out.printSection(
+          CommandLayout.labeled(
+              isExactReplay ? "to reproduce:" : "to try again:", replayCommand, layout));
     }
     if (!visualizeCommand.isEmpty()) {
       CommandLayout.labeled("to visualize:", visualizeCommand, layout).forEach(out::println);

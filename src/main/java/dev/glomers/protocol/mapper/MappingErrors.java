@@ -53,7 +53,10 @@ final class MappingErrors {
       String base = invalid.getBaseType().getRawClass().getSimpleName();
       return invalid.getTypeId() == null
           ? "does not name its subtype of " + base
-          : invalid.getTypeId() + " is not a subtype of " + base;
+          : invalid.getTypeId()
+              + " is not a known subtype of "
+              + base
+              + "; list each subtype in @JsonSubTypes";
     } else if (failure instanceof MismatchedInputException mismatch
         && mismatch.getTargetType() != null) {
       Class<?> expected = mismatch.getTargetType();

@@ -20,9 +20,11 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
+import com.fasterxml.jackson.databind.jsontype.NamedType;
 import dev.glomers.protocol.text.SnakeCase;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,15 @@ final class RecordRules extends NopAnnotationIntrospector {
             && types.tuple().isAssignableFrom(annotated.getRawType())
         ? JsonFormat.Value.forShape(JsonFormat.Shape.ARRAY)
         : null;
+  }
+
+  /** A sealed type lists its subtypes already, so it needs no {@code @JsonSubTypes}. */
+  @Override
+  public @Nullable List<NamedType> findSubtypes(Annotated annotated) {
+    if (!(annotated instanceof AnnotatedClass) || !annotated.getRawType().isSealed()) {
+      return null;
+    }
+    return Stream.of(annotated.getRawType().getPermittedSubclasses()).map(NamedType::new).toList();
   }
 
   @Override

@@ -35,6 +35,13 @@ public final class JsonTypeException extends IOException {
     return new JsonTypeException(Problem.MISSING_FIELD, "missing").inField(name);
   }
 
+  /** Returns the exception for a null in an array that stands for a record. */
+  public static JsonTypeException nullInTuple(Class<?> record, String component) {
+    return new JsonTypeException(
+        "null, which %s.%s does not allow; declare that component as Optional or Json"
+            .formatted(record.getSimpleName(), component));
+  }
+
   /** Returns the exception for a value that a constructor or a factory method has rejected. */
   public static JsonTypeException rejected(ReflectiveOperationException failure) {
     Throwable cause = failure.getCause();

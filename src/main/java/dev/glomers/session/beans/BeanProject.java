@@ -2,12 +2,13 @@ package dev.glomers.session.beans;
 
 import dev.glomers.session.project.ProjectFile;
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 
 /**
  * A user's Maven project whose challenges are beans. Its POM has Glomers' parent POM as its parent.
@@ -42,18 +43,21 @@ public record BeanProject(Path root) {
     return root.resolve("src/main/resources");
   }
 
-  /** Returns whether a build or a run of the project's nodes reads a file. */
-  public boolean isInput(Path file) {
-    return Stream.of(Pom.NAME, "src/main", "config").map(root::resolve).anyMatch(file::startsWith);
-  }
-
-  /** Returns the files and directories below a directory in alphabetical order, if it exists. */
-  static List<Path> list(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      return List.of();
+  /**
+   * Returns the files at or below a path in alphabetical order. As Maven does, it leaves out the
+   * files of editors, of version control and of macOS, such as {@code ._Echo.java}.
+   */
+  static List<Path> listFiles(Path top) throws IOException {
+    List<Path> files = new ArrayList<>();
+    if (Files.isRegularFile(top)) {
+      files.add(top);
     }
-    try (Stream<Path> files = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
-      return files.sorted().toList();
+    String[] names = Objects.requireNonNullElse(top.toFile().list(), new String[0]);
+    for (String name : new TreeSet<>(List.of(names))) {
+      if (!name.matches("[.#].*|.*~")) {
+        files.addAll(listFiles(top.resolve(name)));
+      }
     }
+    return files;
   }
 }

@@ -53,8 +53,8 @@ final class BuildTimeFeatures {
     if (Files.isDirectory(project.resources().resolve("META-INF/services"))) {
       return Optional.of("the project has META-INF/services");
     }
-    List<Path> files = new ArrayList<>(BeanProject.list(project.resources()));
-    files.addAll(BeanProject.list(project.root().resolve("config")));
+    List<Path> files = new ArrayList<>(BeanProject.listFiles(project.resources()));
+    files.addAll(BeanProject.listFiles(project.root().resolve("config")));
     files.removeIf(
         file -> !file.toString().matches(".*/(application|microprofile)[^/]*properties"));
     for (Path file : files) {

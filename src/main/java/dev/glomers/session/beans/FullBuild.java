@@ -18,24 +18,28 @@ public record FullBuild(BeanProject project) {
   }
 
   /**
-   * Runs Maven.
+   * Runs Maven, unless the build is up to date.
    *
    * @throws dev.glomers.support.error.BuildFailure if the build fails
    */
-  public FullBuild build() throws IOException {
+  public FullBuild update() throws IOException {
+    if (isUpToDate()) {
+      return this;
+    }
     // Maven would keep the copy of a resource that has been deleted.
     Directories.deleteTree(project.root().resolve("target/classes"));
     new Maven(project).packageApplication();
     return this;
   }
 
-  /** Returns whether a build exists, and no source has been changed or deleted since. */
+  /**
+   * Returns whether the last build has succeeded with today's inputs. The parent POM copies the
+   * inputs before it compiles them, and moves that copy into the application as its last step.
+   */
   boolean isUpToDate() throws IOException {
-    long builtAt = launcher().toFile().lastModified();
-    List<Path> inputs = new ArrayList<>(BeanProject.list(project.root().resolve("src/main")));
-    inputs.add(project.pom());
+    Path inputsOfBuild = project.root().resolve("target/quarkus-app/inputs");
     return Files.isExecutable(launcher())
-        && inputs.stream().allMatch(input -> input.toFile().lastModified() <= builtAt);
+        && Fingerprint.take(inputsOfBuild).equals(Fingerprint.take(project.root()));
   }
 
   /** Runs the built command on this terminal, and returns its exit status. */

@@ -26,19 +26,20 @@ record Maven(BeanProject project) {
   }
 
   /**
-   * Returns the jars against which the main sources compile. Maven runs only if the POM has changed
-   * since the last call, or if a jar has disappeared.
+   * Returns the jars of the scope {@code compile} or {@code runtime}. Maven runs only if the POM
+   * has changed since the last call, or if a jar has disappeared.
    */
-  List<Path> resolveClassPath() throws IOException {
+  List<Path> resolveClassPath(String scope) throws IOException {
     Path cache = CacheDirectory.ofProject(project.root()).create();
-    Path list = cache.resolve("class-path-" + Sha256.of(Files.readAllBytes(project.pom())));
+    Path list =
+        cache.resolve(scope + "-class-path-" + Sha256.of(Files.readAllBytes(project.pom())));
     if (!Files.exists(list) || !readClassPath(list).stream().allMatch(Files::exists)) {
       Path draft = Files.createTempFile(cache, "class-path", ".tmp");
       try {
         run(
             "resolving the dependencies",
             LIST_CLASS_PATH,
-            "-DincludeScope=compile",
+            "-DincludeScope=" + scope,
             "-DoutputEncoding=UTF-8",
             "-Dmdep.outputFile=" + draft);
         Files.move(draft, list, StandardCopyOption.ATOMIC_MOVE);

@@ -41,7 +41,7 @@ public final class PlainJvm {
                         "a Quarkus project needs a JDK: put java on the PATH, or set JAVA_HOME"));
     String classPath =
         new Maven(project)
-            .resolveClassPath().stream()
+            .resolveClassPath("runtime").stream()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
     List<String> words =

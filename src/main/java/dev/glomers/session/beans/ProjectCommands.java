@@ -79,7 +79,6 @@ public record ProjectCommands(BeanProject project, List<String> arguments) {
   }
 
   private int runInFullBuild() throws IOException {
-    FullBuild application = new FullBuild(project);
-    return (application.isUpToDate() ? application : application.build()).run(arguments);
+    return new FullBuild(project).update().run(arguments);
   }
 }

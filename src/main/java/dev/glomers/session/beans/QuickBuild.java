@@ -8,9 +8,7 @@ import dev.glomers.support.index.ProjectClassLoader;
 import io.smallrye.config.SmallRyeConfigProviderResolver;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,14 +69,12 @@ public final class QuickBuild {
     BundledLibrary.warnIfOutdated(pom);
     requireNone(pom.findNeedForFullBuild());
     requireNone(BuildTimeFeatures.findInResources(project));
-    List<Path> jars = new ArrayList<>();
-    if (pom.hasFurtherDependencies()) {
-      jars.addAll(new Maven(project).resolveClassPath());
-      jars.removeIf(jar -> jar.toString().contains("/dev/glomers/glomers/"));
-    }
-    requireNone(BuildTimeFeatures.findInJars(jars));
-
-    Map<String, byte[]> classFiles = compile(project, jars, pom.javaRelease());
+    List<Path> compileJars = furtherJars(project, pom, "compile");
+    List<Path> jars = furtherJars(project, pom, "runtime");
+    requireNone(
+        BuildTimeFeatures.findInJars(
+            Stream.concat(compileJars.stream(), jars.stream()).distinct().toList()));
+    Map<String, byte[]> classFiles = compile(project, compileJars, pom.javaRelease());
     requireNone(BuildTimeFeatures.findInClassFiles(classFiles));
     try {
       classFiles.replaceAll((name, classFile) -> ClassRewriter.rewrite(classFile));
@@ -89,12 +85,23 @@ public final class QuickBuild {
     return new ProjectClassLoader(project.root(), classFiles, classPath);
   }
 
+  /** Returns the jars of a Maven scope, if the project needs more than this process has. */
+  private static List<Path> furtherJars(BeanProject project, Pom pom, String scope)
+      throws IOException {
+    if (!pom.hasFurtherDependencies()) {
+      return List.of();
+    }
+    return new Maven(project)
+        .resolveClassPath(scope).stream()
+            .filter(jar -> !jar.toString().contains("/dev/glomers/glomers/"))
+            .toList();
+  }
+
   private static Map<String, byte[]> compile(BeanProject project, List<Path> jars, String release)
       throws IOException {
-    // An editor's lock file, such as .#Echo.java, is a link that leads nowhere.
     List<Path> sources =
-        BeanProject.list(project.javaSources()).stream()
-            .filter(file -> file.toString().endsWith(".java") && Files.isRegularFile(file))
+        BeanProject.listFiles(project.javaSources()).stream()
+            .filter(file -> file.toString().endsWith(".java"))
             .toList();
     Stream<Path> ofThisProcess =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of);

@@ -2,24 +2,39 @@ package dev.glomers.session.check;
 
 import dev.glomers.part.Part;
 import dev.glomers.part.Solution;
+import dev.glomers.runtime.Challenge;
 import dev.glomers.session.beans.BeanProject;
+import dev.glomers.session.beans.Fingerprint;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectSources;
+import dev.glomers.simulation.injection.Injector;
+import dev.glomers.simulation.injection.resolution.InjectionException;
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.ClassIndex;
-import dev.glomers.support.text.Sha256;
+import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.inject.Named;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The beans that the configuration of a Quarkus project selects for its parts. */
 final class BeanAssignment extends RememberingAssignment {
   private final BeanProject project;
-  private final ProjectSources sources;
+  private final Fingerprint sources;
+
+  /** The source file of each challenge, relative to the project's root. */
   private final Map<String, Path> filesByBeanName = new HashMap<>();
+
+  /** A part that runs each of the programs that have been looked up. */
+  private final Map<ProgramSettings, Part> partsByProgram = new HashMap<>();
+
   private final Map<ProgramSettings, String> hashes = new HashMap<>();
 
   /**
@@ -28,17 +43,21 @@ final class BeanAssignment extends RememberingAssignment {
    * @param sources the project's files as they were before these classes were compiled
    */
   BeanAssignment(
-      BeanProject project, ProjectSources sources, RememberedPasses passes, List<Part> course) {
+      BeanProject project, Fingerprint sources, RememberedPasses passes, List<Part> course) {
     super(passes, course);
     this.project = project;
     this.sources = sources;
     for (Class<?> type : ClassIndex.annotatedBy(Named.class)) {
-      Path file =
-          project.javaSources().resolve(type.getNestHost().getName().replace('.', '/') + ".java");
-      if (sources.files().contains(file)) {
+      Path file = sourceOf(type);
+      if (Challenge.class.isAssignableFrom(type) && sources.hashes().containsKey(file)) {
         filesByBeanName.put(type.getAnnotation(Named.class).value(), file);
       }
     }
+  }
+
+  private Path sourceOf(Class<?> type) {
+    String name = type.getNestHost().getName().replace('.', '/') + ".java";
+    return project.root().relativize(project.javaSources().resolve(name));
   }
 
   /** A part whose challenge does not exist has settings too, so that its test reports the name. */
@@ -48,10 +67,12 @@ final class BeanAssignment extends RememberingAssignment {
       return Optional.empty();
     }
     Path file = filesByBeanName.get(part.challenge());
-    return Optional.of(
-        file == null
-            ? ProgramSettings.ofJavaSolution(project.root())
-            : ProgramSettings.ofBean(project.root(), file));
+    if (file == null) {
+      return Optional.of(ProgramSettings.ofJavaSolution(project.root()));
+    }
+    ProgramSettings program = ProgramSettings.ofBean(project.root(), project.root().resolve(file));
+    partsByProgram.put(program, part);
+    return Optional.of(program);
   }
 
   @Override
@@ -65,29 +86,37 @@ final class BeanAssignment extends RememberingAssignment {
     return hashes.computeIfAbsent(program, this::computeHash);
   }
 
-  /** Covers all inputs, except the files of other challenges that no covered file mentions. */
+  /**
+   * Covers all inputs, except the files of challenges that the program neither injects nor names.
+   */
   private String computeHash(ProgramSettings program) {
-    Optional<Path> own = program.source().map(file -> file.toAbsolutePath().normalize());
-    List<Path> inputs = sources.files().stream().filter(project::isInput).toList();
-    StringBuilder coveredText = new StringBuilder();
-    for (Path file : inputs) {
-      if (!filesByBeanName.containsValue(file) || own.equals(Optional.of(file))) {
-        coveredText.append(ProjectSources.readStart(file));
+    Set<Path> unused = new HashSet<>(filesByBeanName.values());
+    Part part = partsByProgram.get(program);
+    try {
+      if (part == null) {
+        unused.clear();
+      } else {
+        Injector.beanClassesOf(part).forEach(type -> unused.remove(sourceOf(type)));
+      }
+    } catch (UserError | InjectionException | ConfigurationException unknownBeans) {
+      unused.clear();
+    }
+    Deque<Path> unread = new ArrayDeque<>(sources.hashes().keySet());
+    unread.removeIf(file -> unused.contains(file) || !file.toString().endsWith(".java"));
+    while (!unread.isEmpty()) {
+      String text = ProjectSources.readStart(project.root().resolve(unread.remove()));
+      for (Path file : List.copyOf(unused)) {
+        if (text.contains(String.valueOf(file.getFileName()).replace(".java", ""))) {
+          unused.remove(file);
+          unread.add(file);
+        }
       }
     }
-    StringBuilder summary = new StringBuilder(coveredText);
-    for (Path file : inputs) {
-      String className = String.valueOf(file.getFileName()).replace(".java", "");
-      if (filesByBeanName.containsValue(file) && coveredText.indexOf(className) >= 0) {
-        summary.append(ProjectSources.readStart(file));
-      }
-    }
-    return Sha256.of(summary.toString());
+    return sources.hashWithout(unused);
   }
 
   @Override
   boolean hasChanged(ProgramSettings program) throws IOException {
-    return ProjectSources.scan(project.root(), List.of()).touchedSince(sources).stream()
-        .anyMatch(project::isInput);
+    return !Fingerprint.take(project.root()).equals(sources);
   }
 }

@@ -1,10 +1,10 @@
 package dev.glomers.session.check;
 
 import dev.glomers.session.beans.BeanProject;
+import dev.glomers.session.beans.Fingerprint;
 import dev.glomers.session.beans.FullBuild;
 import dev.glomers.session.beans.ProjectCommands;
 import dev.glomers.session.beans.QuickBuild;
-import dev.glomers.session.project.ProjectSources;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.text.Notice;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 record BeanCheck(BeanProject project, TestSpec spec, boolean namesParts, List<String> arguments) {
   CheckOutcome run(boolean rerun, Runner runner, Check.Listener listener) throws IOException {
-    ProjectSources sources = ProjectSources.scan(project.root(), List.of());
+    Fingerprint sources = Fingerprint.take(project.root());
     QuickBuild.Work<CheckResult> check =
         () ->
             Check.runOnBeans(
@@ -43,7 +43,7 @@ record BeanCheck(BeanProject project, TestSpec spec, boolean namesParts, List<St
     if (rerun) {
       once.add("--rerun");
     }
-    int code = new FullBuild(project).build().run(once);
+    int code = new FullBuild(project).update().run(once);
     return new CheckOutcome.AlreadyPrinted(
         Stream.of(ExitStatus.values())
             .filter(status -> status.code() == code)

@@ -2,11 +2,15 @@ package dev.glomers.session.check;
 
 import dev.glomers.guest.source.BuildTool;
 import dev.glomers.output.terminal.Progress;
+import dev.glomers.part.Part;
+import dev.glomers.session.beans.BeanProject;
+import dev.glomers.session.beans.FullBuild;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.nodes.SimulatedModule;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.BuildFailure;
+import dev.glomers.support.index.ApplicationClasses;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -42,6 +46,14 @@ interface Builder {
         public NodesUnderTest buildForProcesses(UserProgram program) throws IOException {
           return RealProcesses.build(program);
         }
+
+        @Override
+        public NodesUnderTest buildBeansForProcesses(Part part) throws IOException {
+          if (ApplicationClasses.isQuickBuild()) {
+            new FullBuild(new BeanProject(ApplicationClasses.installation().project())).update();
+          }
+          return RealProcesses.ofSolution(part);
+        }
       };
 
   /** Runs the shell command of a {@code build} setting. */
@@ -50,4 +62,7 @@ interface Builder {
   NodesUnderTest buildForSimulator(UserProgram program) throws IOException;
 
   NodesUnderTest buildForProcesses(UserProgram program) throws IOException;
+
+  /** Returns the launcher of the Java challenge that a part selects. */
+  NodesUnderTest buildBeansForProcesses(Part part) throws IOException;
 }

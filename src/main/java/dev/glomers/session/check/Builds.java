@@ -1,5 +1,6 @@
 package dev.glomers.session.check;
 
+import dev.glomers.part.Part;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.concurrent.Tasks;
@@ -61,6 +62,10 @@ final class Builds implements AutoCloseable {
 
   NodesUnderTest forProcesses(UserProgram program) throws IOException {
     return buildOnce(new Target(program, false), () -> builder.buildForProcesses(program));
+  }
+
+  NodesUnderTest beansForProcesses(Part part) throws IOException {
+    return builder.buildBeansForProcesses(part);
   }
 
   private NodesUnderTest buildOnce(Target target, Callable<NodesUnderTest> build)

@@ -2,6 +2,7 @@ package dev.glomers.session.check;
 
 import dev.glomers.part.Part;
 import dev.glomers.session.beans.BeanProject;
+import dev.glomers.session.beans.Fingerprint;
 import dev.glomers.session.check.PartResult.NoProgram;
 import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.course.Course;
@@ -9,7 +10,6 @@ import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.Project;
 import dev.glomers.session.project.ProjectFile;
-import dev.glomers.session.project.ProjectSources;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.concurrent.Tasks;
@@ -84,7 +84,7 @@ final class Check {
   static CheckResult runOnBeans(
       CheckRequest request,
       BeanProject project,
-      ProjectSources sources,
+      Fingerprint sources,
       Runner runner,
       Listener listener)
       throws IOException {
@@ -204,7 +204,11 @@ final class Check {
     if (!hasProgram(part)) {
       return Optional.of(
           new PartStatus(
-              part, "", new NoProgram(assignment.adviceOnMissingProgram(part)), Origin.THIS_CHECK));
+              part,
+              "",
+              /* isBean= */ false,
+              new NoProgram(assignment.adviceOnMissingProgram(part)),
+              Origin.THIS_CHECK));
     }
     return Optional.ofNullable(built.get(part.name()))
         .or(() -> assignment.findLastPass(part).map(pass -> toStatus(part, pass)));
@@ -217,7 +221,8 @@ final class Check {
             .source()
             .map(Path::toString)
             .orElseGet(() -> WhoseNodes.nameOf(part, settings.program()));
-    return new PartStatus(part, name, tested.result(), tested.origin());
+    return new PartStatus(
+        part, name, settings.program().isEmpty(), tested.result(), tested.origin());
   }
 
   private boolean hasProgram(Part part) {

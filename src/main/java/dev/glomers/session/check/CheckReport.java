@@ -19,7 +19,7 @@ record CheckReport(Console out, CheckResult result) {
    * are often taller than the screen.
    */
   void print(int hintCount) {
-    printTable();
+    new ProgressTable(out).print(result.ofAskedParts());
     List<List<PartStatus>> problems = groupByCause(result.unsolved());
     List<PartStatus> shown =
         problems.isEmpty()
@@ -46,7 +46,7 @@ record CheckReport(Console out, CheckResult result) {
   void printTask(PartStatus status) {
     out.println("");
     out.printBold(List.of(StatusText.titleOf(status.part())));
-    StatusText.taskOf(status.part(), Layout.current()).forEach(out::println);
+    StatusText.taskOf(status, Layout.current()).forEach(out::println);
   }
 
   /**
@@ -63,6 +63,11 @@ record CheckReport(Console out, CheckResult result) {
         .ifPresent(
             finding -> {
               finding.reportWithoutSpoiler().print(out);
+              if (status.result() instanceof PartResult.Failed failed) {
+                failed
+                    .handlerFailures()
+                    .forEach(text -> out.printParagraph("In these tests, " + text));
+              }
               finding.describeRunFiles(Layout.current()).forEach(out::println);
               out.printSection(finding.describeUnitTest(status.part()));
             });

@@ -20,6 +20,11 @@ record CheckResult(List<Part> shownParts, List<Part> askedParts, List<PartStatus
     return statuses.stream().filter(status -> status.part().name().equals(part.name())).findFirst();
   }
 
+  /** Returns this result without the parts that the user has not asked about. */
+  CheckResult ofAskedParts() {
+    return new CheckResult(askedParts, askedParts, answers());
+  }
+
   /** Returns the statuses of the parts that the user has asked about. */
   List<PartStatus> answers() {
     return askedParts.stream().flatMap(part -> statusOf(part).stream()).toList();

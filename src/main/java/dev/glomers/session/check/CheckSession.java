@@ -4,17 +4,16 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Keyboard;
 import dev.glomers.session.StuckNodeGuard;
 import dev.glomers.session.beans.BeanProject;
+import dev.glomers.session.beans.QuickBuild;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
-import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** One execution of {@code glomers check}. It connects the {@link Check} to this machine. */
 public final class CheckSession {
@@ -22,20 +21,14 @@ public final class CheckSession {
   private final WatchLoop.Checker checker;
   private final FindingFiles files;
 
-  /** Finds the directory whose saves start a new check. */
-  private final Supplier<Path> root;
-
-  private final Optional<UserProgram> namedProgram;
+  /** Takes the first look at the files whose saves start a new check. */
+  private final QuickBuild.Work<SaveWatcher.Changes> watcher;
 
   private CheckSession(
-      WatchLoop.Checker checker,
-      FindingFiles files,
-      Supplier<Path> root,
-      Optional<UserProgram> namedProgram) {
+      WatchLoop.Checker checker, FindingFiles files, QuickBuild.Work<SaveWatcher.Changes> watcher) {
     this.checker = checker;
     this.files = files;
-    this.root = root;
-    this.namedProgram = namedProgram;
+    this.watcher = watcher;
   }
 
   /** Creates a session for the programs in the working directory, or for the named nodes. */
@@ -54,8 +47,9 @@ public final class CheckSession {
                 new LadderRunner(files, searchTime),
                 new LiveReport(Console.stdout())),
         files,
-        () -> ProjectFile.findRoot(directory),
-        request.namedProgram());
+        () ->
+            new SaveWatcher(() -> ProjectFile.findRoot(directory), request.namedProgram())
+                ::findChange);
   }
 
   /**
@@ -75,8 +69,7 @@ public final class CheckSession {
         rerun ->
             check.run(rerun, new LadderRunner(files, searchTime), new LiveReport(Console.stdout())),
         files,
-        project::root,
-        Optional.empty());
+        () -> SaveWatcher.ofBeans(project.root()));
   }
 
   /**
@@ -99,7 +92,7 @@ public final class CheckSession {
   public ExitStatus watch(boolean rerunAtFirst) throws IOException {
     WatchLoop loop = new WatchLoop(checker, out, files);
     // The watcher takes its first look before the check does, so that it misses no save.
-    SaveWatcher.start(root, namedProgram, loop::onSave);
+    SaveWatcher.start(watcher.run(), loop::onSave);
     Keyboard.listen(loop::onKey);
     return StuckNodeGuard.run(() -> loop.run(rerunAtFirst));
   }

@@ -92,9 +92,14 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
 
   private FailureReport shrinkAndExplain(Outcome outcome) throws IOException {
     Simulation simulation = runner.simulationOf(outcome.trial().test());
-    Shrinker.Failure shrunk = shrink(simulation, outcome);
-    return new SimulatedTest(outcome.sweep(), seed -> simulation)
-        .saveAndExplain(shrunk, files.savedFailureOf(part), runner.savedModule());
+    SimulatedTest test = new SimulatedTest(outcome.sweep(), seed -> simulation);
+    Optional<FailureReport> unrepeatable =
+        test.explainIfUnrepeatable(() -> explainAsItRan(outcome).explanation());
+    if (unrepeatable.isPresent()) {
+      return unrepeatable.get();
+    }
+    return test.saveAndExplain(
+        shrink(simulation, outcome), files.savedFailureOf(part), runner.savedModule());
   }
 
   private Shrinker.Failure shrink(Simulation simulation, Outcome failure) {

@@ -22,7 +22,9 @@ final class HintGiver {
     this.out = out;
     part = status.part();
     status.result().finding().flatMap(Finding::spoiler).ifPresent(hints::add);
-    Course.lessonOf(part).ifPresent(lesson -> hints.addAll(lesson.hints()));
+    Course.lessonOf(part)
+        .ifPresent(
+            lesson -> hints.addAll(status.isBean() ? lesson.hintsForBeans() : lesson.hints()));
   }
 
   boolean hasSameHintsAs(HintGiver other) {

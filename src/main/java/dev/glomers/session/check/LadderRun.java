@@ -44,6 +44,7 @@ final class LadderRun {
   private final Duration searchTime;
 
   private final Search search = new Search();
+  private final HandlerFailures handlerFailures = new HandlerFailures();
 
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
   private final Map<String, Outcome> weakOutcomes = new LinkedHashMap<>();
@@ -181,7 +182,10 @@ final class LadderRun {
     // The measurements of a wrong solution mean nothing.
     Figures figures = failure.isIncorrect() ? Figures.NONE : failure.run().measured();
     return new Failed(
-        explainer.explain(failure, summary), figures, mayComeFromWebAssembly(failure));
+        explainer.explain(failure, summary),
+        handlerFailures.describe(),
+        figures,
+        mayComeFromWebAssembly(failure));
   }
 
   /** A difference of the platform, such as a narrower {@code usize}, shows in every calm run. */
@@ -224,12 +228,14 @@ final class LadderRun {
         }
       }
     }
+    List<String> failures = handlerFailures.describe();
+    caveats.addAll(failures);
     return new Passed(
         Verdict.worstOf(official.stream().map(Outcome::verdict)),
         runner.isSimulated(),
         search.describe(),
         official.get(0).run().measured(),
-        /* isWeak= */ finding.isPresent(),
+        /* isWeak= */ finding.isPresent() || !failures.isEmpty(),
         List.copyOf(caveats),
         finding);
   }
@@ -297,6 +303,9 @@ final class LadderRun {
       Outcome outcome = schedule.await(trial, progress);
       latestTranscript = outcome.transcript();
       search.count(outcome);
+      if (runner.runsBeans()) {
+        handlerFailures.count(outcome.transcript());
+      }
       return outcome;
     }
   }

@@ -40,10 +40,13 @@ sealed interface PartResult {
   /**
    * The nodes have broken a rule of the challenge, or have exceeded one of its limits.
    *
+   * @param handlerFailures a sentence for each distinct failure of a bean's handler
    * @param needsConfirmation whether WebAssembly itself may be the cause, so that the failure
    *     counts only if a native build fails too
    */
-  record Failed(Finding failure, Figures figures, boolean needsConfirmation) implements PartResult {
+  record Failed(
+      Finding failure, List<String> handlerFailures, Figures figures, boolean needsConfirmation)
+      implements PartResult {
     @Override
     public Verdict verdict() {
       return Verdict.FAILED;

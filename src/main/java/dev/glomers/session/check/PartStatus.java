@@ -6,8 +6,9 @@ import dev.glomers.part.Part;
  * A part's result, and how much that result says about the project as it is now.
  *
  * @param programName the name by which the user knows the part's program
+ * @param isBean whether the program is a Java challenge, for which the runtime speaks the protocol
  */
-record PartStatus(Part part, String programName, PartResult result, Origin origin) {
+record PartStatus(Part part, String programName, boolean isBean, PartResult result, Origin origin) {
   /** Where a result comes from. Only a pass is ever taken from an earlier check. */
   enum Origin {
     THIS_CHECK,

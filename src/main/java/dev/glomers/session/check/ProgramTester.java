@@ -100,7 +100,7 @@ final class ProgramTester implements AutoCloseable {
     Attempt<ResultOfBuild> simulated =
         () -> lookahead.await(part, () -> simulate(part, program, passes));
     if (program.isEmpty()) {
-      return simulated.run();
+      return testBeans(part, simulated, passes);
     }
     Attempt<ResultOfBuild> real =
         () -> runTests(part, program, builds.forProcesses(program.get()), passes);
@@ -109,6 +109,27 @@ final class ProgramTester implements AutoCloseable {
       return confirmNatively(part, failed, real).orElse(tested);
     }
     return tested;
+  }
+
+  /** Tests a Java challenge, as real processes if it does something that the simulator cannot. */
+  private ResultOfBuild testBeans(Part part, Attempt<ResultOfBuild> simulated, PassFinder passes)
+      throws IOException {
+    String limit;
+    try {
+      return simulated.run();
+    } catch (CannotSimulateException e) {
+      limit = e.reason();
+    } catch (InjectionException e) {
+      if (!e.isLimitOfSimulator()) {
+        throw e;
+      }
+      limit = e.problem();
+    }
+    reportOnce(
+        "using real processes, which are slower and allow no search, replay or source lines, because "
+            + limit);
+    lookahead.cancel();
+    return runTests(part, Optional.empty(), builds.beansForProcesses(part), passes);
   }
 
   /** Returns the result of real processes, unless they fail too. The simulator explains better. */
@@ -137,9 +158,16 @@ final class ProgramTester implements AutoCloseable {
 
   private ResultOfBuild simulate(Part part, Optional<UserProgram> program, PassFinder passes)
       throws IOException {
-    NodesUnderTest nodes =
-        program.isPresent() ? builds.forSimulator(program.get()) : new SimulatedBeans();
-    return runTests(part, program, nodes, passes);
+    if (program.isPresent()) {
+      return runTests(part, program, builds.forSimulator(program.get()), passes);
+    }
+    SimulatedBeans beans = new SimulatedBeans();
+    // Even a pass would say little about beans that the simulator runs differently.
+    List<String> limits = beans.simulation(part, part.tests().get(0)).limitsOfSimulator();
+    if (!limits.isEmpty()) {
+      throw new CannotSimulateException(limits.get(0));
+    }
+    return runTests(part, program, beans, passes);
   }
 
   private ResultOfBuild runTests(
@@ -206,8 +234,12 @@ final class ProgramTester implements AutoCloseable {
     } else if (obstacle instanceof CannotSimulateException noVerdict) {
       reason = "the simulator has no verdict: " + noVerdict.reason();
     }
-    if (reportedObstacles.add(reason)) {
-      listener.notice("using real processes, which is slower, because " + reason);
+    reportOnce("using real processes, which is slower, because " + reason);
+  }
+
+  private void reportOnce(String obstacle) {
+    if (reportedObstacles.add(obstacle)) {
+      listener.notice(obstacle);
     }
   }
 

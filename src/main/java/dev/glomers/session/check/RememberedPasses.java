@@ -33,7 +33,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * equal build, simulated                  yes       yes     no
  * </pre>
  *
- * <p>Both hashes also cover the part's tests and the version of Glomers.
+ * <p>Both hashes also cover the part's tests, the properties from outside the project, and the
+ * version of Glomers.
  */
 final class RememberedPasses implements ProgramTester.PassFinder {
   private final ProgressStore store;
@@ -118,7 +119,12 @@ final class RememberedPasses implements ProgramTester.PassFinder {
   private String withTests(Part part, String hash) {
     String tests =
         testsByPart.computeIfAbsent(
-            part, unused -> BuildVersion.text() + new Ladder(part).describeSettings());
+            part,
+            unused ->
+                BuildVersion.text()
+                    + new Ladder(part).describeSettings()
+                    + part.givenProperties()
+                    + part.overridden());
     return Sha256.of(hash + tests);
   }
 }

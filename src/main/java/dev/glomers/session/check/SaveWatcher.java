@@ -1,5 +1,6 @@
 package dev.glomers.session.check;
 
+import dev.glomers.session.beans.Fingerprint;
 import dev.glomers.session.project.ProgramSettings;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.session.project.ProjectSources;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -27,6 +29,12 @@ import java.util.function.Supplier;
  * changes in a Docker mount.
  */
 final class SaveWatcher {
+  /** The files of one kind of project. */
+  interface Changes {
+    /** Returns a file that has changed since the last look, relative to the working directory. */
+    Optional<Path> findChange() throws IOException;
+  }
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
   /** The pause between scans is at least this multiple of a scan's duration. */
@@ -55,17 +63,25 @@ final class SaveWatcher {
    * Starts a thread that passes one changed file of each save to a consumer, until the process
    * ends.
    */
-  static void start(Supplier<Path> root, Optional<UserProgram> namedProgram, Consumer<Path> onSave)
-      throws IOException {
-    SaveWatcher watcher = new SaveWatcher(root, namedProgram);
-    Tasks.newDaemon("files", () -> watcher.poll(onSave)).start();
+  static void start(Changes changes, Consumer<Path> onSave) {
+    Tasks.newDaemon("files", () -> poll(changes, onSave)).start();
   }
 
-  private void poll(Consumer<Path> onSave) {
+  /** Takes the first look at the inputs of a Quarkus project. */
+  static Changes ofBeans(Path root) throws IOException {
+    AtomicReference<Fingerprint> latest = new AtomicReference<>(Fingerprint.take(root));
+    return () -> {
+      Fingerprint now = Fingerprint.take(root);
+      return now.findDifference(latest.getAndSet(now))
+          .map(file -> ProgramSettings.fromWorkingDirectory(root.resolve(file)).normalize());
+    };
+  }
+
+  private static void poll(Changes changes, Consumer<Path> onSave) {
     while (true) {
       long startNanos = System.nanoTime();
       try {
-        findChange().ifPresent(onSave);
+        changes.findChange().ifPresent(onSave);
       } catch (IOException | UserError e) {
         Notice.printOnce("cannot watch the files: " + e.getMessage());
       }

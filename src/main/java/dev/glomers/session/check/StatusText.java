@@ -12,6 +12,7 @@ import dev.glomers.session.course.Course;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.sweep.Verdict;
 import dev.glomers.workload.AnomalyCatalog;
+import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.catalog.Workloads;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,10 @@ import java.util.Optional;
 
 /** Puts the results of a check into sentences, which the report and the watch screen share. */
 final class StatusText {
+  /** The kinds whose rules the runtime keeps for a bean. */
+  private static final List<AnomalyKind> KEPT_BY_RUNTIME =
+      List.of(CommonAnomalies.NO_INIT, CommonAnomalies.NOT_A_MESSAGE, CommonAnomalies.LATE_ANSWER);
+
   private StatusText() {}
 
   /** Says how a part has fared, and whose program was tested. */
@@ -95,7 +100,8 @@ final class StatusText {
   }
 
   /** Returns the task of a part, followed by every rule that can fail the part. */
-  static List<String> taskOf(Part part, Layout layout) {
+  static List<String> taskOf(PartStatus status, Layout layout) {
+    Part part = status.part();
     List<String> lines = new ArrayList<>();
     Course.lessonOf(part).ifPresent(lesson -> lines.addAll(layout.paragraph("", lesson.task())));
     AnomalyCatalog ofWorkload = Workloads.named(part.tests().get(0).workload()).anomalies();
@@ -103,8 +109,12 @@ final class StatusText {
       lines.addAll(layout.paragraph("- ", rule));
     }
     // These rules are nearly the same in every part, so they share one item.
-    String commonRules = String.join(" ", CommonAnomalies.ANOMALIES.requirementsOf(part.tests()));
-    lines.addAll(layout.paragraph("- ", commonRules));
+    List<String> commonRules =
+        new ArrayList<>(CommonAnomalies.ANOMALIES.requirementsOf(part.tests()));
+    if (status.isBean()) {
+      KEPT_BY_RUNTIME.forEach(kind -> commonRules.remove(kind.basis().rule()));
+    }
+    lines.addAll(layout.paragraph("- ", String.join(" ", commonRules)));
     return lines;
   }
 }

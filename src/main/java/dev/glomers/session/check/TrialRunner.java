@@ -98,6 +98,10 @@ final class TrialRunner implements AutoCloseable {
     return isSimulated() && program != null && program.kind() == UserProgram.Kind.CARGO;
   }
 
+  boolean runsBeans() {
+    return spec.program() == null;
+  }
+
   boolean runsBeansOfProject() {
     return nodes instanceof SimulatedBeans && ClassIndex.hasSeparateProject();
   }
@@ -222,8 +226,8 @@ final class TrialRunner implements AutoCloseable {
     }
     boolean isCheap =
         program.isSource()
-            && trial.test().rate() <= ladder.brief().test().rate()
-            && ladder.small().contains(trial);
+            && ladder.small().contains(trial)
+            && !ladder.conditions().firstRound().contains(trial);
     return isCheap ? StormGuard.LIMIT_FOR_SMALL_TESTS : StormGuard.LIMIT_FOR_MODULES;
   }
 

@@ -10,7 +10,10 @@ import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -45,6 +48,9 @@ final class WatchLoop {
 
   private @Nullable HintGiver hints;
   private boolean hasQuit;
+
+  /** The names of the parts whose tasks a screen has shown. */
+  private final Set<String> introducedParts = new HashSet<>();
 
   WatchLoop(Checker checker, Console out, FindingFiles files) {
     this.checker = checker;
@@ -121,7 +127,13 @@ final class WatchLoop {
       ErrorReport.print(e);
     }
     if (outcome instanceof CheckResult result) {
-      screen().print(result);
+      // A build error has nothing to do with the task.
+      Optional<String> part =
+          result
+              .focus()
+              .filter(status -> !(status.result() instanceof PartResult.Untested))
+              .map(status -> status.part().name());
+      screen().print(result, part.isPresent() && introducedParts.add(part.get()));
     } else {
       screen().printKeysWithoutResult();
     }

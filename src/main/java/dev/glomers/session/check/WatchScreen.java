@@ -6,6 +6,8 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.PartResult.Untested;
+import dev.glomers.session.course.Course;
+import dev.glomers.session.course.Lesson;
 import dev.glomers.sweep.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +23,25 @@ record WatchScreen(Console out, Layout layout, int rows) {
   /** Even a tiny terminal gets this many lines of an explanation. */
   private static final int MIN_BODY_LINES = 3;
 
+  /** The title, the verdict, the headline and the shortest explanation need this many lines. */
+  private static final int MIN_LINES_BESIDE_TASK = 12;
+
   /** The lines of the screen, of which the title and the headline are bold. */
   private record Line(String text, boolean isBold) {}
 
-  void print(CheckResult result) {
+  /**
+   * Prints the screen.
+   *
+   * @param showsTask whether the part is new to the user, who then needs its task most
+   */
+  void print(CheckResult result, boolean showsTask) {
     List<Line> lines = plain(layout.paragraph("", describeProgress(result)));
     List<String> keys = describeKeys(result.focus());
     StatusText.describeSuccess(result)
         .ifPresent(text -> lines.addAll(plain(layout.paragraph("", text))));
     // The screen begins with an empty line, and the cursor needs the last row.
     int room = rows - lines.size() - keys.size() - 2;
-    result.focus().ifPresent(status -> lines.addAll(describePart(status, room)));
+    result.focus().ifPresent(status -> lines.addAll(describePart(status, showsTask, room)));
     lines.addAll(plain(keys));
     out.println("");
     for (Line line : lines) {
@@ -87,9 +97,18 @@ record WatchScreen(Console out, Layout layout, int rows) {
         + ".";
   }
 
-  private List<Line> describePart(PartStatus status, int room) {
+  private List<Line> describePart(PartStatus status, boolean showsTask, int room) {
     List<Line> lines = bold(layout.item(StatusText.titleOf(status.part())));
-    lines.addAll(plain(omitMiddle(layout.paragraph("", StatusText.describe(status)), room / 2)));
+    List<String> task =
+        layout.paragraph("", Course.lessonOf(status.part()).map(Lesson::task).orElse(""));
+    if (showsTask && !task.isEmpty() && room - task.size() >= MIN_LINES_BESIDE_TASK) {
+      lines.addAll(plain(task));
+      lines.addAll(plain(List.of("")));
+    }
+    lines.addAll(
+        plain(
+            omitMiddle(
+                layout.paragraph("", StatusText.describe(status)), (room - lines.size()) / 2)));
     if (status.result() instanceof Untested untested) {
       lines.addAll(plain(fitBuildOutput(untested.buildOutput(), room - lines.size())));
     }

@@ -28,8 +28,9 @@ public final class Course {
   private static final Pattern STEP =
       Pattern.compile("(?ms)^## Step [^\n]*?(?:\\((\\d[a-e])\\))?$(.*?)(?=^## |\\z)");
 
+  /** Matches a hint. The first group is present if the runtime does that work for a bean. */
   private static final Pattern HINT =
-      Pattern.compile("(?s)<summary>Hint \\d+</summary>(.*?)</details>");
+      Pattern.compile("(?s)<summary>Hint \\d+(, unless you write beans)?</summary>(.*?)</details>");
 
   private static final List<Lesson> LESSONS = readLessons();
 
@@ -74,7 +75,8 @@ public final class Course {
                 number,
                 task.group(2),
                 toPlainText(task.group(3)),
-                hintsOf(number, page),
+                hintsOf(number, page, /* isForBeans= */ false),
+                hintsOf(number, page, /* isForBeans= */ true),
                 "src/docs/" + link.group(1),
                 textbookFiguresOf(number, overview)));
       }
@@ -82,12 +84,13 @@ public final class Course {
     return List.copyOf(lessons);
   }
 
-  private static List<String> hintsOf(String number, String page) {
+  private static List<String> hintsOf(String number, String page, boolean isForBeans) {
     return STEP.matcher(page)
         .results()
         .filter(step -> step.group(1) == null || step.group(1).equals(number))
         .flatMap(step -> HINT.matcher(step.group(2)).results())
-        .map(hint -> toPlainText(hint.group(1)))
+        .filter(hint -> !isForBeans || hint.group(1) == null)
+        .map(hint -> toPlainText(hint.group(2)))
         .toList();
   }
 

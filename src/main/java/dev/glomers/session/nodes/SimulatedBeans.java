@@ -5,12 +5,21 @@ import dev.glomers.part.Part;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.limits.MemoryEstimate;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The Java challenge that each part's configuration selects, with its helper beans. */
 public final class SimulatedBeans implements NodesUnderTest.Simulated {
+  /**
+   * Resolving and inspecting the beans takes longer than a small run, so each part does it once.
+   */
+  private final Map<Part, Simulation> simulations = new ConcurrentHashMap<>();
+
   @Override
   public Simulation simulation(Part part, OfficialTest test) {
-    return Simulation.of(part, test);
+    // The options of this test are all defaults, so another test inherits none of them.
+    OfficialTest plain = OfficialTest.of(test.workload()).build();
+    return simulations.computeIfAbsent(part, unused -> Simulation.of(part, plain)).testing(test);
   }
 
   @Override

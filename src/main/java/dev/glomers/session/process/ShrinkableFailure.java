@@ -81,6 +81,12 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
             .build();
     String command = ReplayCommand.format(spec, "--shrink", "0s");
     return Optional.of(
-        new FailureReport(title, /* isOfAnotherRun= */ true, shrunk.explanation(), command, ""));
+        new FailureReport(
+            title,
+            /* isOfAnotherRun= */ true,
+            /* isExactReplay= */ false,
+            shrunk.explanation(),
+            command,
+            ""));
   }
 }

@@ -163,6 +163,7 @@ final class SimulatorSearch {
     return new FailureReport(
         "Reproduced in the simulator" + how + ": " + report.title(),
         /* isOfAnotherRun= */ true,
+        /* isExactReplay= */ true,
         report.explanation(),
         report.replayCommand(),
         report.visualizeCommand());

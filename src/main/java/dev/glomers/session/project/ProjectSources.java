@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -134,7 +133,7 @@ public final class ProjectSources {
     boolean isGenerated = GENERATED_DIRECTORIES.contains(name) && !hasSourceFile(directory);
     boolean isMaelstrom =
         Files.isDirectory(directory.resolve("demo")) && Files.isDirectory(directory.resolve("doc"));
-    boolean isStore = Files.exists(directory.resolve("latest"), LinkOption.NOFOLLOW_LINKS);
+    boolean isStore = Files.isSymbolicLink(directory.resolve("latest"));
     return name.startsWith(".") || isGenerated || isMaelstrom || isStore;
   }
 

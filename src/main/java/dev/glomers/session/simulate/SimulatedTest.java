@@ -40,6 +40,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,9 @@ import org.jspecify.annotations.Nullable;
 public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSeed) {
   /** The last seed that is tried in search of a run whose faults have an effect. */
   private static final int MAX_SEED_TO_TRY = 20;
+
+  /** A seed that does not repeat its run gets this many runs to fail again with source lines. */
+  private static final int MAX_RUNS_TO_FAIL_AGAIN = 10;
 
   /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
   public Run run(long seed) {
@@ -173,6 +177,10 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
       Optional<SavedModule> module,
       Consumer<Supplier<FailureReport>> preview) {
     Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
+    Optional<FailureReport> unrepeatable = explainIfUnrepeatable(sweep::explainWithoutMessages);
+    if (unrepeatable.isPresent()) {
+      return unrepeatable.get();
+    }
     // The preview's run may turn out to be the smallest, and then its report is the result.
     Map<OfficialTest, FailureReport> reports = new HashMap<>();
     Function<Shrinker.Failure, FailureReport> toReport =
@@ -186,15 +194,57 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
     return result.map(toReport).orElseGet(() -> FailureReport.of(sweep, explain(simulation)));
   }
 
+  /**
+   * Explains the failure of nodes whose runs differ although the seed is the same. Such a run can
+   * be neither shrunk nor replayed. Returns empty if the nodes repeat their run.
+   *
+   * @param ofFailedRun explains the run that has failed, in case the nodes do not fail again
+   */
+  public Optional<FailureReport> explainIfUnrepeatable(Supplier<Explanation> ofFailedRun) {
+    long seed = sweep.representativeSeed();
+    Simulation simulation = simulationOfSeed.apply(seed);
+    if (simulation.unseededCall().isEmpty()
+        || DeterminismCheck.findDivergence(simulation, seed).isEmpty()) {
+      return Optional.empty();
+    }
+    String kind = sweep.explainWithoutMessages().headline().kind();
+    Explanation explanation =
+        Stream.generate(() -> Explainer.explain(simulation, seed, sweep.limits()))
+            .limit(MAX_RUNS_TO_FAIL_AGAIN)
+            .flatMap(Optional::stream)
+            .filter(again -> again.headline().kind().equals(kind))
+            .findFirst()
+            .orElseGet(ofFailedRun);
+    return Optional.of(toUnrepeatableReport(explanation, simulation));
+  }
+
+  private FailureReport toUnrepeatableReport(Explanation explanation, Simulation simulation) {
+    String reason =
+        simulation
+            .unseededCall()
+            .orElse(
+                "the nodes depend on something that no seed controls, such as the order of an identity hash");
+    Explanation withReason =
+        explanation.withDetail("No command repeats this run, because " + reason + ".");
+    return FailureReport.of(sweep, withReason.withSourceText(SourceFiles::read)).withoutCommands();
+  }
+
   /** Saves a shrunk run of the representative seed, and explains that run with source lines. */
   public FailureReport saveAndExplain(
       Shrinker.Failure shrunk, @Nullable Path saveFile, Optional<SavedModule> module) {
     Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
+    Explanation repeated = explain(simulation.testing(shrunk.test()));
+    if (!repeated.headline().sentence().equals(shrunk.explanation().headline().sentence())
+        && DeterminismCheck.findDivergence(simulation.testing(shrunk.test()), shrunk.run().seed())
+            .isPresent()) {
+      return toUnrepeatableReport(shrunk.explanation(), simulation);
+    }
     Path file = save(SavedFailure.of(sweep.testCase(), shrunk, module), saveFile);
     return new FailureReport(
         sweep.describeSeed() + ", " + TestText.describeShrunk(shrunk.test(), shrunk.run()),
         /* isOfAnotherRun= */ true,
-        explain(simulation.testing(shrunk.test())),
+        /* isExactReplay= */ true,
+        repeated,
         ReplayCommand.formatSavedFailure("simulate", file),
         ReplayCommand.formatSavedFailure("watch", file));
   }

@@ -7,6 +7,7 @@ import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.Watchdog;
 import dev.glomers.simulation.injection.container.Container;
 import dev.glomers.simulation.injection.discovery.BeanCatalog;
 import dev.glomers.simulation.injection.resolution.BeanGraph;
@@ -17,11 +18,13 @@ import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import dev.glomers.simulation.inspection.UnsimulatedApi;
 import dev.glomers.simulation.inspection.UserClasses;
+import dev.glomers.support.index.ApplicationClasses;
 import io.quarkus.runtime.ImageMode;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -40,9 +43,14 @@ public final class Injector {
 
   private final List<Caveat> caveats;
 
-  private Injector(Supplier<BeanGraph> graphs, List<Caveat> ofCode, List<Caveat> ofCdiFeatures) {
+  private final Optional<String> unseededCall;
+
+  private Injector(
+      Supplier<BeanGraph> graphs, BeanGraph graph, Inspection code, StaticFields staticFields) {
     this.graphs = graphs;
-    caveats = Stream.concat(ofCode.stream(), ofCdiFeatures.stream()).toList();
+    caveats =
+        Stream.concat(code.caveats(staticFields).stream(), graph.caveats(code).stream()).toList();
+    unseededCall = code.unseededCall();
   }
 
   /**
@@ -65,8 +73,7 @@ public final class Injector {
         throw omission.reason();
       }
     }
-    return new Injector(
-        () -> graph, inspection.caveats(StaticFields.SHARED_WITH_TEST), graph.caveats(inspection));
+    return new Injector(() -> graph, graph, inspection, StaticFields.SHARED_WITH_TEST);
   }
 
   /**
@@ -77,6 +84,9 @@ public final class Injector {
    */
   public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses) {
     BeanCatalog catalog = BeanCatalog.discover(beanClasses);
+    if (ApplicationClasses.isQuickBuild()) {
+      GraphBuilder.refuseWhatQuarkusRefuses(catalog, part);
+    }
     BeanGraph graph = resolve(catalog, part);
     Inspection inspection = inspect(graph, part);
     if (inspection.hasStaticState()) {
@@ -84,12 +94,10 @@ public final class Injector {
           IncarnationClassLoader.factory(UserClasses.loaderOf(graph.beanClasses()));
       Supplier<BeanGraph> copies = () -> resolve(catalog.loadedBy(loaders.get()), part);
       if (canUseCopies(inspection, copies)) {
-        return new Injector(
-            copies, inspection.caveats(StaticFields.SEPARATE), graph.caveats(inspection));
+        return new Injector(copies, graph, inspection, StaticFields.SEPARATE);
       }
     }
-    return new Injector(
-        () -> graph, inspection.caveats(StaticFields.SHARED), graph.caveats(inspection));
+    return new Injector(() -> graph, graph, inspection, StaticFields.SHARED);
   }
 
   private static BeanGraph resolve(BeanCatalog catalog, Part part) {
@@ -100,7 +108,14 @@ public final class Injector {
 
   private static Inspection inspect(BeanGraph graph, Part part) {
     // An inspection runs static initializers, which must see the part's configuration.
-    return CurrentPart.callWith(part, () -> Inspection.ofBeans(graph.beanClasses()));
+    // As an event, an initializer that never ends is stopped, and the run then reports it.
+    Watchdog watchdog = Watchdog.attach();
+    watchdog.beginEvent();
+    try {
+      return CurrentPart.callWith(part, () -> Inspection.ofBeans(graph.beanClasses()));
+    } finally {
+      watchdog.detach();
+    }
   }
 
   /**
@@ -141,5 +156,16 @@ public final class Injector {
    */
   public Container start(MessageBus bus, Scheduler scheduler, Provider<Storage> storage) {
     return new Container(graphs.get(), bus, scheduler, storage);
+  }
+
+  /** See {@link Inspection#unseededCall}. */
+  public Optional<String> unseededCall() {
+    return unseededCall;
+  }
+
+  /** Returns the classes of the beans that the nodes of a part can reach. */
+  public static List<Class<?>> beanClassesOf(Part part) {
+    return GraphBuilder.ofNamedChallenge(BeanCatalog.discover(List.of()), part, part.challenge())
+        .beanClasses();
   }
 }

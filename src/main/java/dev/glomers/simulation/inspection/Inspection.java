@@ -8,6 +8,7 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,6 +43,8 @@ public final class Inspection {
 
   /** The qualified names of the instance fields that the code is known never to read. */
   private Set<String> unreadFields = Set.of();
+
+  private Optional<String> unseededCall = Optional.empty();
 
   private Inspection() {}
 
@@ -80,7 +83,12 @@ public final class Inspection {
     for (ReachableCode.Call call : code.calls()) {
       for (UnsimulatedApi api : UnsimulatedApi.values()) {
         // One example of each kind is enough.
-        if (api.includes(call) && usedApis.add(api)) {
+        if (!api.includes(call) || !usedApis.add(api)) {
+          continue;
+        }
+        if (api == UnsimulatedApi.UNSEEDED_RANDOMNESS) {
+          unseededCall = Optional.of(api.caveatFor(call).description());
+        } else {
           codeCaveats.add(api.caveatFor(call));
         }
       }
@@ -108,6 +116,11 @@ public final class Inspection {
   /** Returns the kinds of methods that the code calls and the simulator does not control. */
   public Set<UnsimulatedApi> usedApis() {
     return usedApis;
+  }
+
+  /** Describes a call for random numbers that no seed controls, with its line and the remedy. */
+  public Optional<String> unseededCall() {
+    return unseededCall;
   }
 
   /** Returns whether the code uses a static field that can hold a node's state. */

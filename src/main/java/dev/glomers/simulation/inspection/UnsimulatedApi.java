@@ -18,6 +18,8 @@ public enum UnsimulatedApi {
       "java.util.concurrent.CompletableFuture.(orTimeout|completeOnTimeout|delayedExecutor)",
       "java.util.concurrent.Scheduled\\w+.schedule",
       "java.util.Timer.schedule",
+      "java.lang.Thread.sleep",
+      "java.util.concurrent.(TimeUnit.sleep|locks.LockSupport.park)",
       // Mutiny's delays, timeouts, ticks and backoffs all take a Duration.
       "io.smallrye.mutiny.[\\w.]+\\([^)]*Ljava/time/Duration;"),
 
@@ -28,6 +30,24 @@ public enum UnsimulatedApi {
       "java.util.concurrent.(Executors.new|ForkJoinPool.|ThreadPoolExecutor.)",
       "java.lang.Thread(\\$Builder[\\w$]*)?.(<init>|start)",
       "io.smallrye.mutiny.infrastructure.Infrastructure.getDefault(Executor|WorkerPool)"),
+
+  PROCESS_VALUE(
+      "returns a value that belongs to the process, of which the simulator has only one; use Cluster.self",
+      "java.lang.ProcessHandle.current",
+      "java.lang.System.identityHashCode",
+      "java.lang.Object.hashCode",
+      "java.lang.management.ManagementFactory.getRuntimeMXBean"),
+
+  /** Such a node gets a verdict as usual, but a seed does not repeat its runs. */
+  UNSEEDED_RANDOMNESS(
+      "no seed controls; take random numbers from Scheduler.random",
+      "java.util.(Random|SplittableRandom).<init>\\(\\)",
+      "java.util.Collections.shuffle\\(Ljava/util/List;\\)",
+      "java.lang.(Strict)?Math.random",
+      "java.util.UUID.randomUUID",
+      "java.util.concurrent.ThreadLocalRandom.current",
+      "java.util.random.RandomGenerator.(getDefault|of)",
+      "java.security.SecureRandom."),
 
   GLOBAL_CONTAINER(
       "returns the container that all simulated nodes share; inject the bean, or an Instance of it",

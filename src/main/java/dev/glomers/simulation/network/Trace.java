@@ -160,7 +160,8 @@ public interface Trace {
   default void phase(long timeNanos, String name) {}
 
   /**
-   * Reports that a node's process wrote an exception or a panic to its stderr.
+   * Reports that a node's process wrote an exception or a panic to its stderr, or that a simulated
+   * handler failed.
    *
    * @param error the line that names the error
    * @param frames the innermost frames of the stack trace, as the process wrote them

@@ -8,7 +8,8 @@ import dev.glomers.simulation.workload.Operation;
 import java.util.List;
 
 /**
- * The evidence that a simulated node blocked its event loop, exited, or returned no reply.
+ * The evidence that a simulated node could not start, blocked its event loop, exited, or returned
+ * no reply.
  *
  * @param timeNanos the time of the event in which the bug showed, since the start of the run
  */
@@ -17,6 +18,7 @@ public record NodeBugEvidence(String node, long timeNanos, NodeBug bug) implemen
     return switch (bug.kind()) {
       case BLOCKED -> CommonAnomalies.BLOCKED.toAnomaly(this);
       case EXITED -> CommonAnomalies.ENDED.toAnomaly(this);
+      case START_FAILED -> CommonAnomalies.NO_INIT.toAnomaly(this);
       case NOT_A_REPLY -> CommonAnomalies.NOT_A_REPLY.toAnomaly(this);
     };
   }

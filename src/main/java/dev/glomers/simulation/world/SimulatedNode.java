@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.Timer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -304,19 +305,32 @@ public final class SimulatedNode extends ServerNode {
 
     @Override
     public void onBug(NodeBug bug) {
-      world.eventRunner().report(id(), bug);
+      // A fault may keep a node from restarting, and a test may send init again.
+      boolean mayStartLater = !challengeFactory.endsOnError() || !killTimesNanos().isEmpty();
+      if (bug.kind() != NodeBug.Kind.START_FAILED || !mayStartLater) {
+        world.eventRunner().report(id(), bug);
+      }
+    }
+
+    @Override
+    public void onMishandled(String problem, @Nullable Throwable site) {
+      if (isOnEventLoop()) {
+        world.trace().raised(nowNanos(), id(), problem, site == null ? List.of() : framesOf(site));
+      }
     }
 
     @Override
     public void onException(Throwable exception) {
       if (isOnEventLoop()) {
-        List<String> frames =
-            NodeStack.of(exception).userFrames().stream()
-                .limit(MAX_REPORTED_FRAMES)
-                .map(frame -> "at " + NodeStack.format(frame))
-                .toList();
-        world.trace().raised(nowNanos(), id(), exception.toString(), frames);
+        world.trace().raised(nowNanos(), id(), exception.toString(), framesOf(exception));
       }
+    }
+
+    private List<String> framesOf(Throwable site) {
+      return NodeStack.of(site).userFrames().stream()
+          .limit(MAX_REPORTED_FRAMES)
+          .map(frame -> "at " + NodeStack.format(frame))
+          .toList();
     }
 
     @Override

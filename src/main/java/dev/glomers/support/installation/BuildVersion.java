@@ -7,8 +7,8 @@ public final class BuildVersion {
   private BuildVersion() {}
 
   /**
-   * Returns the version number and the Git commit, such as {@code 1.0 (5f86509-changed)}. The
-   * suffix {@code -changed} means that the sources had uncommitted changes.
+   * Returns the version number and the Git commit, such as {@code 1.0 (5f86509)}. If the sources
+   * had uncommitted changes, {@code -changed} and their digest follow the commit.
    */
   public static String text() {
     return TextResources.read("/dev/glomers/support/installation/version.txt").strip();

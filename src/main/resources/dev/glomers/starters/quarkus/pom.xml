@@ -16,6 +16,11 @@
   <artifactId>my-nodes</artifactId>
   <version>1.0.0-SNAPSHOT</version>
 
+  <properties>
+    <!-- The version of Java's language and API. Virtual threads, for example, need 21. -->
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.glomers</groupId>
@@ -33,7 +38,7 @@
   <repositories>
     <repository>
       <id>bundled-glomers</id>
-      <url>${project.baseUri}.mvn/repository</url>
+      <url>file://${project.basedir}/.mvn/repository</url>
     </repository>
   </repositories>
 </project>

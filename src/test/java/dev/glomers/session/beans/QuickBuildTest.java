@@ -13,6 +13,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.support.error.BuildFailure;
+import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class QuickBuildTest {
   private QuarkusStarter starter;
@@ -106,12 +108,44 @@ class QuickBuildTest {
     assertThat(simulateEcho().log().get(0)).contains("field is null");
   }
 
-  @Test
-  void helperWithoutAScopeIsRefusedAsQuarkusRefusesIt() throws Exception {
-    starter.write("Helper", "class Helper {}");
-    starter.writeEcho("@Inject Helper helper;", "helper.toString();");
+  /** {@code QuarkusProjectIT} shows that Quarkus refuses each of these. */
+  @ParameterizedTest
+  @MethodSource("dev.glomers.session.beans.RefusedWiring#all")
+  void wiringThatQuarkusRefusesIsRefusedBeforeTheRun(RefusedWiring wiring) throws Exception {
+    wiring.addTo(starter);
 
-    assertThatThrownBy(this::simulateEcho).hasMessageContaining("give the class a scope");
+    assertThatThrownBy(() -> QuickBuild.runWith(starter.project(), QuickBuildTest::shortEchoTest))
+        .isInstanceOf(UserError.class)
+        .hasMessageContaining(wiring.message());
+  }
+
+  @Test
+  void fileThatMacOsKeepsBesideASourceIsIgnored() throws Exception {
+    starter.writeEcho("", "");
+    Files.write(starter.sourceOf("._EchoNode"), new byte[] {0, 5, 22, 7});
+
+    assertThat(simulateEcho().anomalies()).isEmpty();
+  }
+
+  @Test
+  void exceptionInStartIsTheCause() throws Exception {
+    starter.writeEcho("", "");
+    starter.replaceIn(
+        "src/main/java/org/acme/EchoNode.java",
+        "on.request(",
+        "cluster.peers().get(0); on.request(");
+
+    assertThat(simulateEcho().gravestAnomaly().toString())
+        .contains("no-init", "start threw", "EchoNode.java:9");
+  }
+
+  @Test
+  void endlessStaticInitializerIsReportedAtItsLine() throws Exception {
+    starter.writeEcho(
+        "static List<Long> all = new ArrayList<>(); static { while (all.isEmpty()) {} }",
+        "all.clear();");
+
+    assertThat(simulateEcho().gravestAnomaly().toString()).contains("blocked", "EchoNode.java:8");
   }
 
   @Test

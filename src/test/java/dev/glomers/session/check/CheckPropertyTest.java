@@ -6,6 +6,7 @@ import dev.glomers.Suite;
 import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
+import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
 import dev.glomers.sweep.Verdict;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +72,16 @@ class CheckPropertyTest {
       assertThat(machine.openBuilds).as("open builds after %s", log).hasValue(0);
     }
     compareWithFreshClone();
+
+    // Two checks that both fail would agree too, so the last project is one that must pass.
+    Files.writeString(root.resolve("glomers.properties"), "go=solved\n");
+    machine.write(FakeMachine.GO_LIBRARY, "");
+    machine.writeGoNode(
+        "solved",
+        Course.lessons().stream()
+            .map(lesson -> "solves:" + lesson.number())
+            .collect(Collectors.joining(" ")));
+    assertThat(machine.check("all").exitStatus()).as("%s", log).isEqualTo(ExitStatus.OK);
   }
 
   private void edit() throws IOException {

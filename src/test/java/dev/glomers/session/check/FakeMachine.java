@@ -151,6 +151,11 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
     return new Nodes(Files.readString(program.path()), false, false);
   }
 
+  @Override
+  public NodesUnderTest buildBeansForProcesses(Part part) {
+    throw new AssertionError("this machine has no beans");
+  }
+
   private String compile(UserProgram program) throws IOException {
     step();
     builds.add(program.shortName());
@@ -184,9 +189,11 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
     }
     Anomaly lost = new Anomaly("lost", new Evidence.Text("a value is lost"), false);
     FailureReport report =
-        new FailureReport(part.name(), false, Explainer.withoutMessages(lost), "glomers test", "");
+        new FailureReport(
+            part.name(), false, true, Explainer.withoutMessages(lost), "glomers test", "");
     return new PartResult.Failed(
         new Finding("a test fails", nodes.isSimulated, report, Optional.empty(), Optional.empty()),
+        List.of(),
         Figures.NONE,
         needsConfirmation);
   }

@@ -41,7 +41,7 @@ class WatchTest {
   @TempDir Path root;
 
   private CheckResult resultOf(PartResult result) {
-    PartStatus status = new PartStatus(part, "./cmd/broadcast", result, Origin.THIS_CHECK);
+    PartStatus status = new PartStatus(part, "./cmd/broadcast", false, result, Origin.THIS_CHECK);
     return new CheckResult(List.of(part), List.of(part), List.of(status));
   }
 
@@ -50,7 +50,7 @@ class WatchTest {
   }
 
   private List<String> screenOf(CheckResult result, int rows) {
-    new WatchScreen(out, new Layout(80), rows).print(result);
+    new WatchScreen(out, new Layout(80), rows).print(result, /* showsTask= */ true);
     return printed.toString(UTF_8).lines().toList();
   }
 

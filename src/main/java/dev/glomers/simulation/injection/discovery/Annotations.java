@@ -62,7 +62,7 @@ public final class Annotations {
     return annotations.stream().filter(type::isInstance).map(type::cast).findFirst();
   }
 
-  static boolean isScope(Annotation annotation) {
+  public static boolean isScope(Annotation annotation) {
     return annotation.annotationType().isAnnotationPresent(Scope.class)
         || annotation.annotationType().isAnnotationPresent(NormalScope.class);
   }

@@ -24,6 +24,7 @@ public abstract class Bean {
   private final List<Annotation> annotations;
 
   private final List<Type> types;
+  private final Class<?> implementationType;
   private final Set<Qualifier> qualifiers;
   private final Class<? extends Annotation> scope;
 
@@ -47,6 +48,7 @@ public abstract class Bean {
       Class<? extends Annotation> scope) {
     this.annotations = annotations;
     this.types = beanTypes(type, annotations);
+    this.implementationType = Types.raw(type);
     this.qualifiers = withImplicitQualifiers(declaredQualifiers);
     this.scope = scope;
   }
@@ -144,6 +146,11 @@ public abstract class Bean {
 
   public List<Annotation> annotations() {
     return annotations;
+  }
+
+  /** Returns the class of the bean, or the type that its producer declares. */
+  public Class<?> implementationType() {
+    return implementationType;
   }
 
   List<Type> types() {

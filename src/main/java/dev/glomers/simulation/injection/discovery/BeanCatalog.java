@@ -58,6 +58,12 @@ public final class BeanCatalog {
     }
   }
 
+  /** Returns whether Quarkus itself may supply a bean of a type, which no catalog would list. */
+  public static boolean mayBeOfQuarkus(Class<?> type) {
+    return Stream.of("jakarta.", "io.quarkus.", "io.smallrye.", "org.eclipse.", "picocli.")
+        .anyMatch(type.getName()::startsWith);
+  }
+
   private static boolean canBeBean(Class<?> type) {
     // Interfaces and array classes are abstract too.
     return !Modifier.isAbstract(type.getModifiers())

@@ -29,14 +29,21 @@ record CircularDependencies(Map<Bean, Recipe> recipes) {
     Predicate<Bean> hasNoProxy = each -> each.scope() != ApplicationScoped.class;
     for (Bean next : prerequisites(bean, recipe, recipe.dependencies())) {
       if (hasNoProxy.test(bean) && reaches(next, bean, hasNoProxy, new HashSet<>())) {
-        throw new InjectionException(
-            "%s and %s depend on each other; inject a Provider, or make one of them @ApplicationScoped"
-                .formatted(bean, next));
+        String place =
+            recipe
+                .dependencies()
+                .filter(each -> each.beans().contains(next))
+                .findFirst()
+                .map(each -> " at " + each.point())
+                .orElse("");
+        throw InjectionException.rejection(
+            "%s and %s depend on each other; inject a Provider%s, or make one of them @ApplicationScoped"
+                .formatted(bean, next, place));
       }
     }
     for (Bean next : prerequisites(bean, recipe, recipe.creation().arguments().stream())) {
       if (reaches(next, bean, each -> true, new HashSet<>())) {
-        throw new InjectionException(
+        throw InjectionException.limit(
             ("%s and %s depend on each other through a constructor or producer, which the"
                     + " simulator does not support; inject a field or a Provider")
                 .formatted(bean, next));

@@ -73,6 +73,28 @@ public final class GraphBuilder {
     return new GraphBuilder(catalog, part).build(challenge);
   }
 
+  /**
+   * Examines every bean of the user's, as Quarkus's build does, whether or not a part uses it.
+   *
+   * @throws dev.glomers.support.error.UserError if that build would fail
+   */
+  public static void refuseWhatQuarkusRefuses(BeanCatalog catalog, Part part) {
+    List<Bean> beans =
+        catalog.matching(Object.class, Set.of()).stream().filter(Bean::isEnabled).toList();
+    InvalidDefinitions.checkNames(beans);
+    for (Bean bean : beans) {
+      if (bean instanceof BuiltInBean || bean.toString().startsWith("dev.glomers.")) {
+        continue;
+      }
+      InvalidDefinitions.check(bean);
+      try {
+        new GraphBuilder(catalog, part).addWithDependencies(bean);
+      } catch (InjectionException onlyInTheSimulator) {
+        // A part that uses this bean reports the limit.
+      }
+    }
+  }
+
   private BeanGraph build(Bean challenge) {
     addWithDependencies(challenge);
     // An observer's bean may fire further events, which reach further observers.

@@ -1,7 +1,9 @@
 package dev.glomers.simulation.injection.resolution;
 
 import dev.glomers.runtime.NodeStack;
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.error.UserFacing;
+import dev.glomers.support.index.ApplicationClasses;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
@@ -12,8 +14,32 @@ public final class InjectionException extends NoSuchElementException implements 
 
   private static final String PREFIX = "glomers.challenge: ";
 
+  private boolean isLimitOfSimulator;
+
   InjectionException(String problem) {
     super(PREFIX + problem);
+  }
+
+  /** Reports that the simulator cannot create beans that may well work in a real node. */
+  static InjectionException limit(String problem) {
+    InjectionException limit = new InjectionException(problem);
+    limit.isLimitOfSimulator = true;
+    return limit;
+  }
+
+  /**
+   * Reports a problem for which Quarkus's build would fail. A quick build takes the place of that
+   * build, so the simulator must not go on without the injection point, as it otherwise may.
+   */
+  static RuntimeException rejection(String problem) {
+    return ApplicationClasses.isQuickBuild()
+        ? new UserError(problem)
+        : new InjectionException(problem);
+  }
+
+  /** Returns whether the beans may work in a real node. */
+  public boolean isLimitOfSimulator() {
+    return isLimitOfSimulator;
   }
 
   private InjectionException(String message, Throwable cause) {
@@ -21,13 +47,13 @@ public final class InjectionException extends NoSuchElementException implements 
   }
 
   /** Returns the message without the name of the property. */
-  String problem() {
+  public String problem() {
     return String.valueOf(getMessage()).replace(PREFIX, "");
   }
 
   /** Reports a feature of CDI that works only in a real node. */
   static InjectionException unsupported(Object user, String feature, String advice) {
-    return new InjectionException(
+    return limit(
         "%s uses %s, which the simulator does not support; %s".formatted(user, feature, advice));
   }
 

@@ -48,9 +48,10 @@ record RecipeBuilder(Resolver resolver) {
   private static Constructor<?> constructorOf(Class<?> type) {
     List<Constructor<?>> constructors = Constructors.candidates(type);
     if (constructors.isEmpty()) {
-      throw new InjectionException("no constructor of " + type.getName() + " has @Inject");
+      throw InjectionException.rejection(
+          "no constructor of " + type.getName() + " has @Inject; put it on one");
     } else if (constructors.size() > 1) {
-      throw new InjectionException(
+      throw InjectionException.rejection(
           "several constructors of " + type.getName() + " have @Inject; keep it on only one");
     }
     return constructors.get(0);

@@ -1,13 +1,16 @@
 package dev.glomers.simulation.injection.resolution;
 
+import static dev.glomers.simulation.injection.resolution.InjectionException.rejection;
+
 import dev.glomers.runtime.Challenge;
+import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.simulation.injection.discovery.Bean;
 import dev.glomers.simulation.injection.discovery.BeanCatalog;
 import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.InjectionPoint;
 import dev.glomers.simulation.injection.discovery.Qualifier;
-import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.ApplicationClasses;
 import io.quarkus.arc.All;
 import jakarta.enterprise.event.Event;
@@ -108,22 +111,27 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
       throw rejection(
           requirement + ", but a KvClient needs @Store(\"seq-kv\"), \"lin-kv\" or \"lww-kv\"");
     }
-    if (ApplicationClasses.isQuickBuild()) {
-      // No build of Quarkus has rejected this injection point, as one would.
-      throw new InjectionException(
-          requirement
-              + ", but the project has no such bean; give the class a scope such as @Singleton,"
-              + " or check the qualifiers");
+    if (ApplicationClasses.isQuickBuild() && !BeanCatalog.mayBeOfQuarkus(point.rawType())) {
+      throw rejection(requirement + ", which is no bean; " + remedyForMissing(point.rawType()));
     }
     return catalog
         .findOrDefine(point.rawType())
         .filter(bean -> bean.isEnabled() && bean.matches(point.type(), point.qualifiers()))
         .orElseThrow(
             () ->
-                new InjectionException(
+                InjectionException.limit(
                     requirement
                         + ", but the simulator has no such bean; check the qualifiers, or define"
                         + " the bean in your project"));
+  }
+
+  private static String remedyForMissing(Class<?> type) {
+    if (type == Cluster.class || type == Handlers.class) {
+      return "use the parameter of Challenge.start instead";
+    }
+    return type.isInterface() || type.isPrimitive() || type.getName().startsWith("java.")
+        ? "write a bean or a producer of that type, or check the qualifiers"
+        : "give the class a scope such as @Singleton, or check the qualifiers";
   }
 
   /** Returns the preferred bean among one or more candidates. */
@@ -135,15 +143,5 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
           "%s, which is ambiguous between %s; %s".formatted(requirement, names, remedy));
     }
     return preferred.get(0);
-  }
-
-  /**
-   * Reports a problem for which Quarkus's build would fail. A quick build takes the place of that
-   * build, so the simulator must not go on without the injection point, as it otherwise may.
-   */
-  private static RuntimeException rejection(String problem) {
-    return ApplicationClasses.isQuickBuild()
-        ? new UserError(problem)
-        : new InjectionException(problem);
   }
 }

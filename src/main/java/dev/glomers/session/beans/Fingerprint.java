@@ -1,0 +1,54 @@
+package dev.glomers.session.beans;
+
+import dev.glomers.support.text.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The content of all files that a build or a run of a project's nodes reads, at one point in time.
+ * A build or a pass is current only if the fingerprint from before that build equals today's.
+ *
+ * @param hashes the hash of each file, by its path relative to the project's root
+ */
+public record Fingerprint(SortedMap<Path, String> hashes) {
+  /** The parent POM copies the same paths into each full build. */
+  private static final List<String> INPUTS = List.of(Pom.NAME, "src/main", "config");
+
+  /** Reads the inputs below a project's root, or below a copy of that root. */
+  public static Fingerprint take(Path root) throws IOException {
+    SortedMap<Path, String> hashes = new TreeMap<>();
+    for (String input : INPUTS) {
+      for (Path file : BeanProject.listFiles(root.resolve(input))) {
+        try {
+          hashes.put(root.relativize(file), Sha256.of(Files.readAllBytes(file)));
+        } catch (NoSuchFileException replacedByEditor) {
+          // The next fingerprint has the new file.
+        }
+      }
+    }
+    return new Fingerprint(hashes);
+  }
+
+  /** Returns a file that differs from another fingerprint, or that only one of the two has. */
+  public Optional<Path> findDifference(Fingerprint other) {
+    return Stream.concat(hashes.keySet().stream(), other.hashes.keySet().stream())
+        .filter(file -> !Objects.equals(hashes.get(file), other.hashes.get(file)))
+        .findFirst();
+  }
+
+  /** Returns one hash of all files but some. */
+  public String hashWithout(Set<Path> excluded) {
+    SortedMap<Path, String> covered = new TreeMap<>(hashes);
+    covered.keySet().removeAll(excluded);
+    return Sha256.of(covered.toString());
+  }
+}
