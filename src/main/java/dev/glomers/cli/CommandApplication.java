@@ -6,6 +6,7 @@ import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Terminal;
 import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.startup.ProcessConfig;
+import dev.glomers.support.error.BrokenPipe;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.support.error.UserError;
@@ -130,7 +131,7 @@ public class CommandApplication implements QuarkusApplication {
       out.write('\n');
     } catch (IOException e) {
       // A reader such as head or grep -q may close the pipe early, which is not an error.
-      if ("Broken pipe".equals(e.getMessage())) {
+      if (BrokenPipe.hasCaused(e)) {
         return status;
       }
       Notice.print("cannot write to stdout: " + e.getMessage());

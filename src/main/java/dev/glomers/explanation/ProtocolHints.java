@@ -71,7 +71,7 @@ final class ProtocolHints {
               "The node's types must fit every message that it receives, including replies and"
                   + " errors."),
           new StderrHint(
-              "No such file|Cannot find module '/",
+              "No such file|Cannot find module '/|Unable to access jarfile|find or load main class",
               "A node starts in the directory for temporary files: name files by absolute paths."),
           new StderrHint(
               "on a `None` value",
@@ -121,6 +121,9 @@ final class ProtocolHints {
           : "Reply to each request once.";
 
     } else if (violation instanceof ProtocolViolation.InitTimedOut timeout) {
+      if (timeout.isComputing()) {
+        return "All nodes start at the same time, and share this machine's cores. Make the start cheaper, or look for an endless loop.";
+      }
       return timeout.unterminatedLine().isEmpty()
           ? "Does the node flush stdout after each line? Does it read stdin line by line, rather"
               + " than to its end, and reply to init with init_ok?"

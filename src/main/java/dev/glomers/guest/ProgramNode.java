@@ -60,6 +60,11 @@ public abstract class ProgramNode extends ServerNode {
   /** Returns the lines of the program's stderr that best explain a failure. */
   protected abstract List<String> lastStderrLines();
 
+  /** Returns whether the program has used a processor just before its deadline for {@code init}. */
+  protected boolean isComputing() {
+    return false;
+  }
+
   /** Returns the number of incarnations so far, which identifies the latest one. */
   protected final int startCount() {
     return startCount;
@@ -103,7 +108,11 @@ public abstract class ProgramNode extends ServerNode {
             } else {
               abortRun(
                   new ProtocolViolation.InitTimedOut(
-                      id(), initTimeout.toSeconds(), unterminatedLine(), lastStderrLines()));
+                      id(),
+                      initTimeout.toSeconds(),
+                      unterminatedLine(),
+                      isComputing(),
+                      lastStderrLines()));
             }
           }
         });

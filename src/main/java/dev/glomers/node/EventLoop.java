@@ -9,6 +9,7 @@ import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.Watchdog;
 import dev.glomers.runtime.Watchdog.Stall;
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.error.BrokenPipe;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
@@ -114,7 +115,7 @@ final class EventLoop {
 
   private void onOutputClosed(IOException cause) {
     // A broken pipe is not worth logging: Maelstrom simply closes the pipe when a test ends.
-    if (!"Broken pipe".equals(cause.getMessage())) {
+    if (!BrokenPipe.hasCaused(cause)) {
       log.accept("cannot write: " + cause.getMessage());
     }
     inbox.wakeEventLoop();

@@ -20,11 +20,14 @@ public final class ChallengeGuide {
    * Prints the status of each part, followed by a hint if a part failed.
    *
    * @param sweeps the results in the order of the parts; only the last sweep may have failed
+   * @param isLastComplete whether the last sweep has run all its seeds
    */
-  public static void printProgress(List<Part> parts, List<Sweep> sweeps, Console out) {
+  public static void printProgress(
+      List<Part> parts, List<Sweep> sweeps, boolean isLastComplete, Console out) {
     Sweep lastSweep = sweeps.get(sweeps.size() - 1);
     Part lastPart = lastSweep.testCase().part();
-    int passedCount = lastSweep.verdict().allowsProgress() ? parts.size() : parts.indexOf(lastPart);
+    boolean hasLastPassed = isLastComplete && lastSweep.verdict().allowsProgress();
+    int passedCount = parts.indexOf(lastPart) + (hasLastPassed ? 1 : 0);
     List<String> lines = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
       String name = parts.get(i).name();

@@ -4,6 +4,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,9 +17,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Runs tests of real processes concurrently, and starts them in the order of their submission. It
  * limits their load on the processors, and the number of their processes. Node processes are idle
  * most of the time, so many of them fit on one core.
+ *
+ * <p>The exception is their start, which may take seconds of processor time. A test that the pool
+ * can observe therefore starts only when the nodes of the previous one have replied to {@code
+ * init}, so a program that starts quickly soon runs many tests, and a heavy program runs few.
  */
 public final class TestPool implements AutoCloseable {
-  /** A test that lets the pool see its events, and so learn when its clients have stopped. */
+  /** A test that lets the pool see its events, and so learn which phase it is in. */
   public interface ObservableTask<T> {
     T run(Trace listener) throws IOException;
   }
@@ -37,6 +42,9 @@ public final class TestPool implements AutoCloseable {
   private final Semaphore freeLoad = new Semaphore(maxLoad);
   private final Semaphore freeProcesses = new Semaphore(MAX_PROCESSES);
 
+  /** An observable test holds this permit while its nodes are starting. */
+  private final Semaphore startPermit = new Semaphore(1);
+
   /** Waits for the capacity that the next test needs. */
   private final ExecutorService starter =
       Executors.newSingleThreadExecutor(task -> Tasks.newDaemon("test queue", task));
@@ -47,45 +55,49 @@ public final class TestPool implements AutoCloseable {
   /** Queues a task that runs the test. The task starts once the pool has capacity for the test. */
   public <T> Future<T> submit(OfficialTest test, Callable<T> task) {
     FutureTask<T> result = new FutureTask<>(task);
-    enqueue(test, new AtomicInteger(), result);
+    enqueue(test, new Lease(freeLoad), new Lease(new Semaphore(1)), result);
     return result;
   }
 
-  /** Does the same as {@link #submit}, but frees the test's load once its recovery begins. */
+  /**
+   * Does the same as {@link #submit}, but also waits until no other test's nodes are starting, and
+   * frees the test's load once its recovery begins.
+   */
   public <T> Future<T> submitObservable(OfficialTest test, ObservableTask<T> task) {
-    AtomicInteger heldLoad = new AtomicInteger();
+    Lease load = new Lease(freeLoad);
+    Lease start = new Lease(startPermit);
     Trace listener =
         new Trace() {
           @Override
           public void phase(long timeNanos, String name) {
-            if (name.equals("recovery")) {
-              freeLoad.release(heldLoad.getAndSet(0));
+            start.release(); // The first phase begins when all nodes have started.
+            if (name.equals(Trace.RECOVERY_PHASE)) {
+              load.release();
             }
           }
         };
     FutureTask<T> result = new FutureTask<>(() -> task.run(listener));
-    enqueue(test, heldLoad, result);
+    enqueue(test, load, start, result);
     return result;
   }
 
-  private void enqueue(OfficialTest test, AtomicInteger heldLoad, Runnable task) {
-    int load = Math.min(maxLoad, test.nodeCount() + (int) (test.rate() / RATE_PER_PROCESS));
-    int processes = Math.min(MAX_PROCESSES, test.nodeCount());
+  private void enqueue(OfficialTest test, Lease load, Lease start, Runnable task) {
+    Lease processes = new Lease(freeProcesses);
     Runnable runAndRelease =
         () -> {
           try {
             task.run();
           } finally {
-            freeLoad.release(heldLoad.getAndSet(0));
-            freeProcesses.release(processes);
+            List.of(load, processes, start).forEach(Lease::release);
           }
         };
     starter.execute(
         () -> {
           try {
-            freeLoad.acquire(load);
-            heldLoad.set(load);
-            freeProcesses.acquire(processes);
+            load.acquire(
+                Math.min(maxLoad, test.nodeCount() + (int) (test.rate() / RATE_PER_PROCESS)));
+            processes.acquire(Math.min(MAX_PROCESSES, test.nodeCount()));
+            start.acquire(1);
             threads.execute(runAndRelease);
           } catch (InterruptedException poolIsClosing) {
             // The task never starts.
@@ -99,5 +111,24 @@ public final class TestPool implements AutoCloseable {
     // The starter must have ended first, or it could start a test that nothing interrupts.
     Tasks.stopAndAwait(starter);
     Tasks.stopAndAwait(threads);
+  }
+
+  /** The permits that one test holds of a semaphore. Releasing them a second time does nothing. */
+  private static final class Lease {
+    private final Semaphore semaphore;
+    private final AtomicInteger held = new AtomicInteger();
+
+    Lease(Semaphore semaphore) {
+      this.semaphore = semaphore;
+    }
+
+    void acquire(int permits) throws InterruptedException {
+      semaphore.acquire(permits);
+      held.set(permits);
+    }
+
+    void release() {
+      semaphore.release(held.getAndSet(0));
+    }
   }
 }

@@ -6,8 +6,6 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
-import dev.glomers.simulation.Run;
-import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
@@ -61,9 +59,8 @@ public final class WorkloadDetector {
    * The outcome of probing the program with one workload.
    *
    * @param implemented whether the replies matched all patterns of the workload
-   * @param nodesStarted whether all nodes acknowledged {@code init} in time
    */
-  private record Probe(OfficialTest test, boolean implemented, boolean nodesStarted) {}
+  private record Probe(OfficialTest test, boolean implemented) {}
 
   private WorkloadDetector() {}
 
@@ -75,7 +72,7 @@ public final class WorkloadDetector {
   public static List<Part> implementedParts(TestRunner program, List<Part> parts)
       throws IOException {
     List<Probe> probes = probeConcurrently(program, parts);
-    probes.addAll(retryUnstarted(program, probes));
+
     Set<String> implemented = new HashSet<>();
     for (Probe probe : probes) {
       if (probe.implemented) {
@@ -120,7 +117,7 @@ public final class WorkloadDetector {
     try (TestPool pool = new TestPool()) {
       List<Future<Probe>> futures = new ArrayList<>();
       for (OfficialTest test : testsByWorkload.values()) {
-        futures.add(pool.submit(test, () -> probe(program, test)));
+        futures.add(pool.submitObservable(test, listener -> probe(program, test, listener)));
       }
       List<Probe> probes = new ArrayList<>();
       for (Future<Probe> future : futures) {
@@ -128,26 +125,6 @@ public final class WorkloadDetector {
       }
       return probes;
     }
-  }
-
-  /**
-   * Repeats the probes whose nodes did not start, one at a time. A heavy program may miss the
-   * deadline for {@code init} only because many copies of it were starting at once. Gives up as
-   * soon as the nodes fail to start even without that competition.
-   */
-  private static List<Probe> retryUnstarted(TestRunner program, List<Probe> probes)
-      throws IOException {
-    List<Probe> retries = new ArrayList<>();
-    for (Probe probe : probes) {
-      if (!probe.nodesStarted) {
-        Probe retry = probe(program, probe.test);
-        retries.add(retry);
-        if (!retry.nodesStarted) {
-          break;
-        }
-      }
-    }
-    return retries;
   }
 
   private static OfficialTest shortened(OfficialTest test) {
@@ -160,7 +137,8 @@ public final class WorkloadDetector {
         .build();
   }
 
-  private static Probe probe(TestRunner program, OfficialTest test) throws IOException {
+  private static Probe probe(TestRunner program, OfficialTest test, Trace listener)
+      throws IOException {
     List<Pattern> unmatched =
         new ArrayList<>(REPLY_PATTERNS.getOrDefault(test.workload(), List.of()));
     Trace replyMatcher =
@@ -173,8 +151,7 @@ public final class WorkloadDetector {
             }
           }
         };
-    Run run = program.run(test, PROBE_SEED, replyMatcher);
-    boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
-    return new Probe(test, unmatched.isEmpty(), nodesStarted);
+    program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
+    return new Probe(test, unmatched.isEmpty());
   }
 }

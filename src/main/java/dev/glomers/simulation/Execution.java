@@ -267,7 +267,7 @@ final class Execution {
   }
 
   private void healAndRecover() {
-    world.trace().phase(clock.nowNanos(), "recovery");
+    world.trace().phase(clock.nowNanos(), Trace.RECOVERY_PHASE);
     interventions.undoAll();
     nemesis.heal(healedNodes);
     if (isNetworkSlow()) {

@@ -1,10 +1,14 @@
 package dev.glomers.spec;
 
 import dev.glomers.support.error.UserError;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +18,12 @@ import org.jspecify.annotations.Nullable;
  * @param arguments the node's command-line arguments
  */
 public record UserProgram(Path path, Kind kind, @Nullable String binary, List<String> arguments) {
+  private static final Set<String> CLASS_PATH_OPTIONS =
+      Set.of("-cp", "-classpath", "--class-path", "--module-path");
+
   /** What the path of a program names. */
   public enum Kind {
-    /** An executable or a WebAssembly module. */
+    /** An executable, a WebAssembly module, a jar, or the main file of a Java or Kotlin program. */
     FILE("--bin"),
     GO("--go"),
     CARGO("--cargo");
@@ -82,13 +89,25 @@ public record UserProgram(Path path, Kind kind, @Nullable String binary, List<St
   /**
    * Returns a copy in which each argument that names a file in a directory is an absolute path. A
    * node starts in a temporary directory, where {@code python3 node.py} would not find its script.
-   * The arguments of a Go or Rust program stay, because they may be named like its binaries.
+   * The same holds for the entries of a JVM's class path. The arguments of a Go or Rust program
+   * stay, because they may be named like its binaries.
    */
   public UserProgram withFileArgumentsIn(Path directory) {
     List<String> resolved = new ArrayList<>();
+    String previous = "";
     for (String argument : arguments) {
       Path file = directory.resolve(argument).toAbsolutePath().normalize();
-      resolved.add(!isSource() && Files.isRegularFile(file) ? file.toString() : argument);
+      if (isSource()) {
+        resolved.add(argument);
+      } else if (CLASS_PATH_OPTIONS.contains(previous)) {
+        resolved.add(
+            Stream.of(argument.split(File.pathSeparator))
+                .map(entry -> directory.resolve(entry).toAbsolutePath().normalize().toString())
+                .collect(Collectors.joining(File.pathSeparator)));
+      } else {
+        resolved.add(Files.isRegularFile(file) ? file.toString() : argument);
+      }
+      previous = argument;
     }
     return withArguments(resolved);
   }

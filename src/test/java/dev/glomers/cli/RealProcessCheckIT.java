@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Requires(Tool.PYTHON)
 class RealProcessCheckIT {
-  /** A broadcast node that sends each new value once. Its one placeholder adds a behavior. */
+  /** A broadcast node that sends each new value once. Its placeholders add behaviors. */
   private static final String NODE =
       """
       #!/usr/bin/env python3
@@ -58,15 +58,19 @@ class RealProcessCheckIT {
           %s
           await node.run()
 
+      %s
       asyncio.run(main())
       """;
 
   @TempDir Path directory;
 
+  /** The code that the node runs before it reads its first message. */
+  private String startUp = "";
+
   private String check3c(String behavior, int expectedStatus) throws Exception {
     Path project = directory.resolve("project");
     Starter.PYTHON.writeTo(project);
-    Files.writeString(project.resolve("broadcast.py"), NODE.formatted(behavior));
+    Files.writeString(project.resolve("broadcast.py"), NODE.formatted(behavior, startUp));
     Shell.Result result =
         new Shell(directory, Map.of())
             .run("", "sh", "-c", "cd project && exec \"$0\" check 3c 2>&1", Shell.GLOMERS);
@@ -84,6 +88,14 @@ class RealProcessCheckIT {
   void nodeThatRepairsOnlyEveryEightSecondsPasses() throws Exception {
     assertThat(check3c("node.every(8, repair)", 0))
         .containsSubsequence("Provisional, for 3c", "anomaly is gone", "3c-broadcast passed");
+  }
+
+  @Test
+  void nodeThatComputesForASecondAtItsStartPasses() throws Exception {
+
+    startUp = "import time\nwhile time.process_time() < 1.2: pass";
+
+    assertThat(check3c("node.every(0.5, repair)", 0)).contains("3c-broadcast passed");
   }
 
   @Test

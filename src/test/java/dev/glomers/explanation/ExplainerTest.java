@@ -120,7 +120,8 @@ class ExplainerTest {
     Run run = bug.simulation(bug.test().but().timeLimit(1).build()).run(1, transcript);
     Run timedOut =
         run.with(
-            new Violation(new ProtocolViolation.InitTimedOut("n0", 10, "", List.of())).anomaly());
+            new Violation(new ProtocolViolation.InitTimedOut("n0", 10, "", false, List.of()))
+                .anomaly());
 
     assertThat(Explainer.explain(timedOut, transcript, Figures.NONE).orElseThrow().hint())
         .doesNotContain("flush");

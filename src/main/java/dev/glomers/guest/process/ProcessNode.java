@@ -29,6 +29,12 @@ final class ProcessNode extends ProgramNode {
   /** How long a process may take to exit once it has closed its stdout. */
   private static final Duration GRACE_AFTER_STDOUT_CLOSED = Duration.ofSeconds(1);
 
+  /** How long before the deadline for {@code init} we begin to count a node's processor time. */
+  private static final Duration CPU_SAMPLE_TIME = Duration.ofSeconds(2);
+
+  /** An idle runtime uses less processor time than this during the sample. */
+  private static final Duration MIN_BUSY_CPU_TIME = Duration.ofMillis(40);
+
   private record Incarnation(
       ProcessTree process, StdinWriter stdin, StdoutReader stdout, StderrReader stderr) {}
 
@@ -40,6 +46,8 @@ final class ProcessNode extends ProgramNode {
 
   /** Null before the first start. */
   private @Nullable Incarnation latest;
+
+  private Duration cpuTimeBeforeSample = Duration.ZERO;
 
   /** The answer to {@link #requestThreadDump}, which a background thread stores. */
   private volatile Optional<ThreadDump> threadDump = Optional.empty();
@@ -65,6 +73,19 @@ final class ProcessNode extends ProgramNode {
             new StderrReader(program.language()));
     latest = next;
     startThread("start", () -> startAfter(previous, next));
+    world.clock.after(
+        Math.max(0, program.initTimeout().minus(CPU_SAMPLE_TIME).toNanos()),
+        () -> {
+          if (!isReady()) {
+            cpuTimeBeforeSample = next.process().cpuTime();
+          }
+        });
+  }
+
+  @Override
+  protected boolean isComputing() {
+    return latest().process().cpuTime().minus(cpuTimeBeforeSample).compareTo(MIN_BUSY_CPU_TIME)
+        >= 0;
   }
 
   private void startThread(String job, Runnable body) {

@@ -70,13 +70,31 @@ public final class ProcessPlatform implements Platform, AutoCloseable {
 
   @Override
   public ServerNode node(String id, World world) {
+    return new ProcessNode(
+        id, world, new NodeProgram(newBuilder(), language, echoStderr, stderrFilter, initTimeout));
+  }
+
+  /** Starts the program as for a node, sends it nothing, and returns whether it soon exits. */
+  public boolean exitsWithoutInput() throws IOException {
+    ProcessBuilder builder =
+        newBuilder().redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    ProcessTree tree = new ProcessTree(Runnable::run);
+    try {
+      tree.start(builder, process -> {});
+      tree.awaitExit();
+      return tree.exitStatus().isPresent();
+    } finally {
+      tree.kill();
+    }
+  }
+
+  private ProcessBuilder newBuilder() {
     ProcessBuilder builder =
         new ProcessBuilder(command).directory(new File(System.getProperty("java.io.tmpdir")));
     UserEnvironment.restore(builder);
     // If the program is one of our own nodes, it keeps its journal in this run's directory.
     builder.environment().putIfAbsent("GLOMERS_DATA_DIR", dataDirectory.toString());
-    return new ProcessNode(
-        id, world, new NodeProgram(builder, language, echoStderr, stderrFilter, initTimeout));
+    return builder;
   }
 
   @Override

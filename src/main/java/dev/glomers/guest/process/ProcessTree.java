@@ -1,6 +1,7 @@
 package dev.glomers.guest.process;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -86,9 +87,7 @@ final class ProcessTree {
     lastSignal =
         lastSignal.handleAsync(
             (previous, failure) -> {
-              Process process = root.join();
-              action.accept(
-                  Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList());
+              action.accept(withDescendants(root.join()));
               return null;
             },
             background);
@@ -112,6 +111,20 @@ final class ProcessTree {
         .orTimeout(EXIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)
         .handle((exited, failure) -> exited)
         .join();
+  }
+
+  /** Returns the processor time that the living processes of the tree have used. */
+  Duration cpuTime() {
+    if (root.isCancelled() || !root.isDone()) {
+      return Duration.ZERO;
+    }
+    return withDescendants(root.join()).stream()
+        .flatMap(process -> process.info().totalCpuDuration().stream())
+        .reduce(Duration.ZERO, Duration::plus);
+  }
+
+  private static List<ProcessHandle> withDescendants(Process process) {
+    return Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList();
   }
 
   /** Returns the exit status, or nothing if the process has not exited. */

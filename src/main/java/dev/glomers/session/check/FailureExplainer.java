@@ -15,6 +15,8 @@ import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.text.Notice;
 import dev.glomers.workload.AnomalyKind;
 import dev.glomers.workload.set.SetChecker;
 import java.io.IOException;
@@ -60,6 +62,11 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
     } catch (IOException | UncheckedIOException | CannotSimulateException e) {
       // The trial has decided the verdict, which a full disk or a smaller run must not take back.
       Tasks.throwIfCanceled();
+      if (!(e instanceof CannotSimulateException)) {
+        Notice.print(
+            "cannot save the failure of %s: %s"
+                .formatted(part, ErrorReport.userMessage(e).orElse(e.toString())));
+      }
       return new Finding(
           summary,
           runner.isSimulated(),

@@ -4,7 +4,7 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.TestPool;
 import dev.glomers.session.check.Trial.Outcome;
-import dev.glomers.session.check.TrialRunner.BusyMachineException;
+import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
@@ -26,18 +26,19 @@ import org.jspecify.annotations.Nullable;
  * and the user meanwhile sees the short run's anomaly as provisional evidence. No run reads from
  * its nodes during its recovery, so a read can never repair what a later read would have missed.
  *
+ * <p>The trials compete for the processors, which a test of Maelstrom has to itself. A trial whose
+ * nodes have missed a deadline therefore runs again alone, and only that run counts.
+ *
  * <p>Only the thread that calls this class's methods changes its state.
  */
 final class OverlappingSchedule implements TrialSchedule {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-  /** A small or harder test of real processes takes a fraction of this time. */
-  private static final Duration MAX_TRIAL_TIME = Duration.ofMinutes(2);
-
   private final TrialRunner runner;
   private final ProvisionalEvidence evidence;
-  private final TestPool pool = new TestPool();
+
   private final Map<Trial, Attempts> attemptsByTrial = new LinkedHashMap<>();
+  private TestPool pool = new TestPool();
 
   OverlappingSchedule(TrialRunner runner, ProvisionalEvidence evidence) {
     this.runner = runner;
@@ -51,9 +52,16 @@ final class OverlappingSchedule implements TrialSchedule {
 
   @Override
   public Outcome await(Trial trial, Progress progress) throws IOException {
-    if (runner.ladder().limitsLatency(trial)) {
-      awaitAllRuns();
-    }
+    Outcome outcome =
+        runner.ladder().limitsLatency(trial)
+            ? runAlone(trial, progress)
+            : runBesideOthers(trial, progress);
+    runner.requireStartedProgram(outcome);
+    evidence.resolve(outcome);
+    return outcome;
+  }
+
+  private Outcome runBesideOthers(Trial trial, Progress progress) throws IOException {
     Attempts attempts = attemptsByTrial.computeIfAbsent(trial, Attempts::new);
     progress.follow(() -> attempts.position.describe().after(trial.description()));
     while (!attempts.awaitDecision()) {
@@ -61,16 +69,42 @@ final class OverlappingSchedule implements TrialSchedule {
       if (attempts.fullRun != null) {
         showFirstEvidence();
       }
+      if (attempts.finishedShortRun().filter(OverlappingSchedule::hasMissedDeadline).isPresent()) {
+        return runAlone(trial, progress); // The full run would probably miss it too.
+      }
     }
-    Outcome outcome;
-    try {
-      outcome = Tasks.await(attempts.latestRun());
-    } catch (BusyMachineException e) {
-      // The other trials may themselves have made the machine too busy.
-      awaitAllRuns();
-      outcome = runner.run(trial, Trace.NONE);
+    Outcome outcome = Tasks.await(attempts.latestRun());
+    if (!hasMissedDeadline(outcome)) {
+      return outcome;
     }
-    evidence.resolve(outcome);
+    showFirstEvidence();
+    return runAlone(trial, progress);
+  }
+
+  private static boolean hasMissedDeadline(Outcome outcome) {
+    return BusyMachine.couldCause(outcome.run());
+  }
+
+  /** Stops all unfinished trials, runs one trial, and then starts the stopped trials again. */
+  private Outcome runAlone(Trial trial, Progress progress) throws IOException {
+    attemptsByTrial.remove(trial);
+    List<Trial> unfinished =
+        attemptsByTrial.values().stream()
+            .filter(each -> !each.isFinished())
+            .map(each -> each.trial)
+            .toList();
+    unfinished.forEach(attemptsByTrial::remove);
+    pool.close();
+    pool = new TestPool();
+
+    RunProgress position = new RunProgress(trial.test(), System::nanoTime);
+    progress.follow(() -> position.describe().after(trial.description() + ", alone"));
+    Outcome outcome = runner.run(trial, position);
+    Optional<String> excuse = BusyMachine.blame(outcome.run(), outcome.sweep().limits());
+    if (excuse.isPresent()) {
+      throw new UserError(excuse.get());
+    }
+    announce(unfinished);
     return outcome;
   }
 
@@ -80,12 +114,6 @@ final class OverlappingSchedule implements TrialSchedule {
         .filter(Outcome::isIncorrect)
         .findFirst()
         .ifPresent(evidence::showOnce);
-  }
-
-  private void awaitAllRuns() {
-    for (Attempts attempts : attemptsByTrial.values()) {
-      Tasks.awaitEnd(attempts.latestRun(), MAX_TRIAL_TIME);
-    }
   }
 
   @Override
@@ -135,7 +163,9 @@ final class OverlappingSchedule implements TrialSchedule {
       }
       // A run without a verdict would have none the second time either.
       isDecided = shortRun.isDone() && finishedShortRun().map(watcher::decides).orElse(true);
-      if (!isDecided && fullRun == null && (shortRun.isDone() || watcher.isOverdue())) {
+      if (isDecided && fullRun != null) {
+        fullRun.cancel(/* mayInterruptIfRunning= */ true);
+      } else if (!isDecided && fullRun == null && (shortRun.isDone() || watcher.isOverdue())) {
         startFullRun();
       }
     }
@@ -144,6 +174,10 @@ final class OverlappingSchedule implements TrialSchedule {
     boolean awaitDecision() {
       Tasks.awaitEnd(latestRun(), POLL_INTERVAL);
       advance();
+      return isFinished();
+    }
+
+    boolean isFinished() {
       return isDecided || (fullRun != null && fullRun.isDone());
     }
 

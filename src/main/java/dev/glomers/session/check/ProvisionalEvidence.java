@@ -43,8 +43,7 @@ final class ProvisionalEvidence {
     shown = trial;
     String status =
         ShortRun.isCertainFailure(shortRun)
-            ? "%s has this anomaly. The tests before it are still running."
-                .formatted(trial.description())
+            ? "%s has this anomaly. Further runs have to confirm it.".formatted(trial.description())
             : ("%d s after %s, the nodes had this anomaly. That test now runs again, and gives them"
                     + " %.0f s to recover.")
                 .formatted(

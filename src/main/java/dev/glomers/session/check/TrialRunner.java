@@ -1,9 +1,11 @@
 package dev.glomers.session.check;
 
+import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.page.Recording;
 import dev.glomers.output.store.NodeLogs;
+import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -17,6 +19,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.evidence.FailedOperation;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.world.CannotSimulateException;
@@ -25,6 +28,7 @@ import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
 import dev.glomers.support.index.ClassIndex;
@@ -249,16 +253,10 @@ final class TrialRunner implements AutoCloseable {
       run =
           processes
               .runner(adjustment, logs::tee)
-              .run(
-                  trial.test(),
-                  trial.seed(),
-                  Trace.all(trace, recording.trace(), processes.initListener()));
+              .run(trial.test(), trial.seed(), Trace.all(trace, recording.trace()));
     }
     Run judged = ladder.judge(trial, run, transcript);
-    Optional<String> excuse = processes.blameMachine(judged, sweep.limits());
-    if (excuse.isPresent()) {
-      throw new BusyMachineException(excuse.get());
-    }
+
     return Outcome.of(
         trial, sweep, judged, transcript, Optional.of(new RealRun(recording, logDirectory)));
   }
@@ -280,12 +278,25 @@ final class TrialRunner implements AutoCloseable {
     }
   }
 
-  /** Real processes have missed a deadline, which a busy machine may have caused. */
-  static final class BusyMachineException extends UserError {
-    private static final long serialVersionUID = 1L;
-
-    BusyMachineException(String message) {
-      super(message);
+  /**
+   * Checks that a run of real processes says something about the nodes.
+   *
+   * @throws BuildFailure if the program has exited at its start, and does so without any input too
+   */
+  void requireStartedProgram(Outcome outcome) throws IOException {
+    Run run = outcome.run();
+    if (run.operations() == 0
+        && !run.valid()
+        && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
+        && exited.exitStatus() != 0
+        && ((RealProcesses) nodes).exitsWithoutInput()) {
+      String hint = Explainer.explain(run, outcome.transcript(), Figures.NONE).orElseThrow().hint();
+      throw new BuildFailure(
+          "the program cannot start, whatever it receives. %s. %s"
+              .formatted(exited.summary().replaceFirst("[.]$", ""), hint)
+              .strip()
+              .replaceFirst("[.]$", ""),
+          String.join("\n", exited.stderr().context()));
     }
   }
 }

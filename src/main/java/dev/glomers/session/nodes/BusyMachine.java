@@ -3,6 +3,7 @@ package dev.glomers.session.nodes;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.workload.Anomaly;
@@ -15,36 +16,62 @@ import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 
 /**
- * Decides whether the machine, and not the nodes, may have caused the failure of a real run. A
- * process that waits for a processor can only be late, so wrong data is never excused. Each kind of
- * lateness needs further evidence:
+ * Decides whether a lack of processors, and not the nodes, may have caused the failure of a real
+ * run. A process that waits for a processor can only be late, so wrong data is never excused.
+ *
+ * <p>If the run had the tester to itself, only other programs can be to blame:
  *
  * <pre>
  * the run failed because of   and is excused if
- * a missing init_ok           the program has answered init before
+ * a missing init_ok           the node was still computing, and other programs compete with it
  * a latency over its limit    the tester ran late too
  * requests that timed out     other programs starve the machine, and such requests succeeded too
  * </pre>
  *
  * @param load the mean number of processes that are running or waiting for a processor
- * @param isStarved says whether processors are still scarce now that the run's nodes have ended.
+ * @param shareOfCore measures how much of a core a thread gets now that the run's nodes have ended.
  *     The load cannot tell, because nodes that flood each other raise it themselves.
  */
-record BusyMachine(double load, int cores, BooleanSupplier isStarved) {
+public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
   private static final Duration SAMPLE_TIME = Duration.ofMillis(300);
 
   /** On a starved machine, a busy thread gets less than this share of one core. */
   private static final double STARVED_SHARE = 0.2;
 
-  /** Returns the state of this machine, or empty if it has a core for every process. */
-  static Optional<BusyMachine> detect() {
+  /** If other programs compete for every core, a busy thread gets less than this share of one. */
+  private static final double CONTESTED_SHARE = 0.7;
+
+  /** Returns whether a run has an anomaly that late nodes can have, however correct they are. */
+  public static boolean couldCause(Run run) {
+    if (run.valid()) {
+      return false;
+    }
+    Anomaly gravest = run.gravestAnomaly();
+    if (gravest.evidence() instanceof ProtocolViolation.InitTimedOut) {
+      return true;
+    }
+    if (gravest.evidence() instanceof ProtocolViolation.SetUpFailed setUp) {
+      return setUp.failure() instanceof RpcException error && error.is(ErrorCode.TIMEOUT);
+    }
+    // Many correct nodes have the weakness that they let requests time out under faults.
+    return mayFollowFromTimeouts(gravest)
+        && (ranLate(run) || (!gravest.isWeakness() && hasTimeouts(run)));
+  }
+
+  /**
+   * Returns why a run that has just ended allows no verdict, if other programs may have made its
+   * nodes miss a deadline.
+   *
+   * @param limits the performance limits that apply to the run
+   */
+  public static Optional<String> blame(Run run, Figures limits) {
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     int cores = Runtime.getRuntime().availableProcessors();
     return load > cores
-        ? Optional.of(new BusyMachine(load, cores, () -> measureShareOfCore() < STARVED_SHARE))
+        ? new BusyMachine(load, cores, BusyMachine::measureShareOfCore).excuse(run, limits)
         : Optional.empty();
   }
 
@@ -68,10 +95,9 @@ record BusyMachine(double load, int cores, BooleanSupplier isStarved) {
    *
    * @param run a run that still has its history
    * @param limits the performance limits that apply to the run
-   * @param hasAnsweredInit whether the same program has replied to {@code init} before
    */
-  Optional<String> excuse(Run run, Figures limits, boolean hasAnsweredInit) {
-    return findMissedDeadline(run, limits, hasAnsweredInit)
+  Optional<String> excuse(Run run, Figures limits) {
+    return findMissedDeadline(run, limits)
         .map(
             symptom ->
                 ("%s. This machine is busy, with a load of %.0f on %d cores, so try again when it"
@@ -79,24 +105,29 @@ record BusyMachine(double load, int cores, BooleanSupplier isStarved) {
                     .formatted(symptom, load, cores));
   }
 
-  private Optional<String> findMissedDeadline(Run run, Figures limits, boolean hasAnsweredInit) {
+  private Optional<String> findMissedDeadline(Run run, Figures limits) {
     Run failures = run.without(Anomaly::isWeakness);
     if (failures.valid()) {
       return ranLate(run) ? findExcessLatency(run, limits) : Optional.empty();
     }
     Anomaly gravest = failures.gravestAnomaly();
     boolean mayBeLate =
-        gravest.evidence() instanceof ProtocolViolation.InitTimedOut
-            ? hasAnsweredInit
+        gravest.evidence() instanceof ProtocolViolation.InitTimedOut timeout
+            ? timeout.isComputing() && shareOfCore.getAsDouble() < CONTESTED_SHARE
             : mayFollowFromTimeouts(gravest)
                 && hasOccasionalTimeouts(run)
-                && isStarved.getAsBoolean();
+                && shareOfCore.getAsDouble() < STARVED_SHARE;
     return mayBeLate ? Optional.of(gravest.evidence().summary()) : Optional.empty();
   }
 
   private static boolean mayFollowFromTimeouts(Anomaly anomaly) {
     Gravity gravity = AnomalyKinds.gravityOf(anomaly);
     return gravity == Gravity.FAILED_OPERATION || gravity == Gravity.MISSING_DATA;
+  }
+
+  private static boolean hasTimeouts(Run run) {
+    return run.history().orElseThrow().operations().stream()
+        .anyMatch(each -> each.failedWith(ErrorCode.TIMEOUT));
   }
 
   /** Returns whether a request timed out although another request of its type succeeded. */

@@ -1,6 +1,7 @@
 package dev.glomers.session.nodes;
 
 import dev.glomers.guest.go.GoPackage;
+import dev.glomers.guest.jvm.JvmProgram;
 import dev.glomers.guest.rust.CargoProject;
 import dev.glomers.guest.source.CompilableSource;
 import dev.glomers.guest.wasm.WasmModule;
@@ -28,6 +29,14 @@ final class ProgramBuilder {
     try (Progress progress = Progress.start(program.shortName())) {
       progress.show(source.buildCommand());
       return source.buildExecutable();
+    }
+  }
+
+  /** Builds a Java or Kotlin program, and returns the script that starts it. */
+  static Path buildLauncher(UserProgram program, JvmProgram source) throws IOException {
+    try (Progress progress = Progress.start(program.shortName())) {
+      progress.show(source.buildCommand());
+      return source.buildLauncher(program.arguments());
     }
   }
 

@@ -1,16 +1,16 @@
 package dev.glomers.session.nodes;
 
 import dev.glomers.guest.go.GoExecutable;
+import dev.glomers.guest.jvm.JvmProgram;
+import dev.glomers.guest.jvm.JvmTool;
 import dev.glomers.guest.process.ProcessPlatform;
 import dev.glomers.guest.process.StderrFilter;
-import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.session.NodeLauncher;
 import dev.glomers.session.TestRunner;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
-import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -40,9 +41,6 @@ public final class RealProcesses implements NodesUnderTest {
   /** Whether the file is a temporary build, which closing these nodes deletes. */
   private final boolean isTemporary;
 
-  /** Whether any process of this program has replied to {@code init}. */
-  private volatile boolean hasAnsweredInit;
-
   private RealProcesses(
       Path file, List<String> arguments, Optional<String> buildHash, boolean isTemporary) {
     this.isTemporary = isTemporary;
@@ -58,8 +56,7 @@ public final class RealProcesses implements NodesUnderTest {
    */
   public static RealProcesses build(UserProgram program) throws IOException {
     if (!program.isSource()) {
-      return new RealProcesses(
-          find(program.path()), program.arguments(), Optional.empty(), /* isTemporary= */ false);
+      return ofFile(program);
     }
     Path built = ProgramBuilder.buildExecutable(program);
     return new RealProcesses(
@@ -67,6 +64,22 @@ public final class RealProcesses implements NodesUnderTest {
         program.arguments(),
         Optional.of(Sha256.of(Files.readAllBytes(built))),
         /* isTemporary= */ program.kind() == UserProgram.Kind.GO);
+  }
+
+  /** The file is a jar, a Java or Kotlin program of a project, or else an executable. */
+  private static RealProcesses ofFile(UserProgram program) throws IOException {
+    Path file = program.path();
+    List<String> arguments = new ArrayList<>(program.arguments());
+    Optional<JvmProgram> source = JvmProgram.at(file);
+    if (source.isPresent()) {
+      file = ProgramBuilder.buildLauncher(program, source.get());
+    } else if (file.toString().endsWith(".jar")
+        && Files.isRegularFile(file)
+        && !firstLine(file).startsWith("#!")) {
+      arguments.addAll(0, List.of("-jar", file.toAbsolutePath().toString()));
+      file = Path.of(JvmTool.javaCommand());
+    }
+    return new RealProcesses(find(file), arguments, Optional.empty(), /* isTemporary= */ false);
   }
 
   /** Returns the launcher of the Java challenge that a part's configuration selects. */
@@ -85,6 +98,12 @@ public final class RealProcesses implements NodesUnderTest {
    */
   static Path find(Path name) throws IOException {
     Path file = Files.isRegularFile(name) ? name : CommandPath.find(name).orElse(name);
+    String[] words = name.toString().replaceFirst("^[.]/", "").split(" ", 2);
+    if (!Files.exists(file) && words.length == 2 && isCommand(Path.of(words[0]))) {
+      throw new UserError(
+          "--bin takes only the program, and its arguments follow --: write --bin %s -- %s"
+              .formatted(words[0], words[1]));
+    }
     UserError.throwUnless(
         Files.exists(file),
         name
@@ -111,6 +130,10 @@ public final class RealProcesses implements NodesUnderTest {
     }
     requireInterpreter(file);
     return file;
+  }
+
+  private static boolean isCommand(Path name) {
+    return Files.isRegularFile(name) || CommandPath.find(name).isPresent();
   }
 
   /**
@@ -186,30 +209,11 @@ public final class RealProcesses implements NodesUnderTest {
     };
   }
 
-  /**
-   * Returns a listener that every run needs whose failure may be {@linkplain #blameMachine
-   * excused}.
-   */
-  public Trace initListener() {
-    return new Trace() {
-      @Override
-      public void sent(long timeNanos, Packet packet) {
-        // A node's first message to a client is its reply to init.
-        if (!hasAnsweredInit && Packet.isClient(packet.dest())) {
-          hasAnsweredInit = true;
-        }
-      }
-    };
-  }
-
-  /**
-   * Returns why a run that has just ended allows no verdict, if the nodes may have missed a
-   * deadline only because the machine is busy.
-   *
-   * @param limits the performance limits that apply to the run
-   */
-  public Optional<String> blameMachine(Run run, Figures limits) {
-    return BusyMachine.detect().flatMap(machine -> machine.excuse(run, limits, hasAnsweredInit));
+  /** Starts the program once, sends it nothing, and returns whether it soon exits by itself. */
+  public boolean exitsWithoutInput() throws IOException {
+    try (ProcessPlatform platform = newPlatform(false)) {
+      return platform.exitsWithoutInput();
+    }
   }
 
   /** Returns the executable file. */

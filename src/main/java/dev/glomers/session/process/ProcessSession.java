@@ -20,6 +20,7 @@ import dev.glomers.part.Part;
 import dev.glomers.session.ChallengeGuide;
 import dev.glomers.session.RunProgress;
 import dev.glomers.session.WorkloadDetector;
+import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.session.nodes.RealProcesses;
 import dev.glomers.session.project.OwnProgramHint;
 import dev.glomers.simulation.Run;
@@ -115,7 +116,8 @@ public final class ProcessSession {
     report.printSummary(/* soughtCoverage= */ false);
     explainFailures();
     if (isChallenge && !settings.json()) {
-      ChallengeGuide.printProgress(parts, report.sweeps(), report.console());
+      ChallengeGuide.printProgress(
+          parts, report.sweeps(), /* isLastComplete= */ true, report.console());
     }
     suggestGoOption();
     archive.printLocation();
@@ -153,7 +155,7 @@ public final class ProcessSession {
     while (sweep.runCount() < settings.runsPerTest() && sweep.verdict().allowsProgress()) {
       Transcript transcript = new Transcript();
       Run run = runSeed(sweep, processes, firstSeed + sweep.runCount(), transcript, fileSuffix);
-      Optional<String> excuse = processes.blameMachine(run, sweep.limits());
+      Optional<String> excuse = BusyMachine.blame(run, sweep.limits());
       if (excuse.isPresent()) {
         sweep.endWithoutVerdict();
         Notice.print("%s has no verdict: %s".formatted(testCase.name(), excuse.get()));
@@ -179,8 +181,7 @@ public final class ProcessSession {
         Progress display = Progress.start(testCase.name())) {
       display.follow(progress::describe);
       Simulation simulation = Simulation.of(testCase.test(), platform);
-      Trace listeners =
-          Trace.all(processes.initListener(), progress, observers.messageLog(), transcript);
+      Trace listeners = Trace.all(progress, observers.messageLog(), transcript);
       return writer.runAndStore(
           sweep,
           seed,

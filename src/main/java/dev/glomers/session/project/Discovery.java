@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -130,8 +131,13 @@ public final class Discovery {
   /** Returns whether the file names a program for any part. */
   boolean isInUse(UserProgram node) {
     return file.programs().stream()
-        .flatMap(settings -> settings.program().stream())
-        .anyMatch(used -> used.withArguments(List.of()).equals(node));
+        .anyMatch(
+            settings ->
+                settings.source().equals(Optional.of(node.path()))
+                    || settings
+                        .program()
+                        .map(used -> used.withArguments(List.of()))
+                        .equals(Optional.of(node)));
   }
 
   private void record(Map<String, UserProgram> programs) throws IOException {

@@ -32,21 +32,22 @@ public record ProgramNames(Path root) {
           "6", Pattern.compile("txn?s?|transactions?"));
 
   /** Splits a path into words and numbers, also where lowercase changes to uppercase. */
-  private static final Pattern WORD = Pattern.compile("[1-9]\\d*|[A-Z]?[a-z]+|[A-Z]+");
+  private static final Pattern WORD = Pattern.compile("[1-9]\\d*|[A-Z]?[a-z]+|[A-Z]+(?![a-z])");
 
   /** Matches the letters of one part or of several, as in {@code 6bc}. */
   private static final Pattern PART_LETTERS = Pattern.compile("a?b?c?d?e?");
 
   /** Matches a word of a name that says nothing about the program's purpose. */
   private static final Pattern NEUTRAL_WORD =
-      Pattern.compile("\\d+|[a-g]|bc|de|maelstrom|challenge|ch|part|main|go");
+      Pattern.compile(
+          "\\d+|[a-g]|bc|de|maelstrom|challenge|ch|part|task|main|go|java|kt|app|application|server|node");
 
   /** A part's letter outweighs all words of a title. */
   private static final int SCORE_OF_LETTER = 100;
 
   /**
    * Returns whether a program's path names a challenge: by a word, by a part such as 3b, or by a
-   * directory whose whole name is the challenge's number.
+   * directory that has the challenge's number as its name, or after a word such as "task".
    */
   public boolean namesChallenge(UserProgram program, String challenge) {
     List<String> words = wordsOf(nameOf(program));
@@ -58,7 +59,10 @@ public record ProgramNames(Path root) {
             && PART_LETTERS.matcher(words.get(number + 1)).matches();
     return words.stream().anyMatch(challengeWords.asMatchPredicate())
         || hasPartNumber
-        || ("/" + nameOf(program) + "/").matches(".*/0*" + challenge + "/.*");
+        || ("/" + nameOf(program) + "/")
+            .matches(
+                "(?i).*/(0*%s/|(task|challenge|ch|exercise|problem)[-_ ]?0*%1$s\\D).*"
+                    .formatted(challenge));
   }
 
   public boolean namesAnyChallenge(UserProgram program) {
@@ -140,7 +144,10 @@ public record ProgramNames(Path root) {
 
   private String nameOf(UserProgram program) {
     Path path = root.relativize(program.path().toAbsolutePath().normalize());
-    return path + "/" + Objects.requireNonNullElse(program.binary(), "");
+    // A Java package may begin with a country's code, such as de, which names no parts.
+    return path.toString().replaceFirst("src/main/\\w+/[a-z]{2}/", "")
+        + "/"
+        + Objects.requireNonNullElse(program.binary(), "");
   }
 
   private static List<String> wordsOf(String text) {

@@ -12,20 +12,23 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the Go main packages, the Cargo binaries and the executable scripts of a project, and tells
- * its nodes from its tools. Running a tool, such as a database migration, could do harm. A program
- * therefore counts as a node only if its source shows Maelstrom's protocol.
+ * Finds the Go main packages, the Cargo binaries, the Java and Kotlin programs and the executable
+ * scripts of a project, and tells its nodes from its tools. Running a tool, such as a database
+ * migration, could do harm. A program therefore counts as a node only if its source shows
+ * Maelstrom's protocol.
  */
 public final class ProgramSearch {
-  /** Matches a reply's type or field, in JSON or as a Rust name, and Maelstrom's libraries. */
+  /** Matches a reply's type or field, in JSON or as a name in code, and Maelstrom's libraries. */
   private static final Pattern PROTOCOL =
       Pattern.compile(
-          "\\b(init|echo|generate|broadcast|topology|add|send|poll|txn)_ok[\"']|in_reply_to"
+          "\\b(init|echo|generate|broadcast|topology|add|send|poll|txn)_ok[\"']|in_reply_to|inReplyTo"
+              + "|\\b(INIT|ECHO|GENERATE|BROADCAST|TOPOLOGY|TXN)_OK\\b"
               + "|\\b(Init|Echo|Generate|Broadcast|Topology|Add|Send|Poll|Txn)Ok\\b"
               + "|maelstrom/demo/go\"|use maelstrom");
 
@@ -48,6 +51,7 @@ public final class ProgramSearch {
     ProgramSearch search = new ProgramSearch(root, sources.files());
     search.findGoPrograms();
     search.findCargoBinaries();
+    search.findJvmPrograms(root);
     search.findScripts();
     return search;
   }
@@ -65,6 +69,15 @@ public final class ProgramSearch {
   /** Returns the reasons why programs may be missing from both lists. */
   public List<String> problems() {
     return List.copyOf(problems);
+  }
+
+  /** Returns a file that shows the protocol. If no node was found, we cannot build its language. */
+  public Optional<Path> findFileWithProtocol() {
+    return files.stream().filter(ProgramSearch::showsProtocol).findFirst();
+  }
+
+  private static boolean showsProtocol(Path file) {
+    return PROTOCOL.matcher(ProjectSources.readStart(file)).find();
   }
 
   private void findGoPrograms() {
@@ -118,6 +131,17 @@ public final class ProgramSearch {
         .toList();
   }
 
+  private void findJvmPrograms(Path root) throws IOException {
+    JvmSources sources = new JvmSources(root, files);
+    List<Path> programs = sources.programs();
+    for (Path path : programs) {
+      UserProgram program = programAt(path, Kind.FILE, null);
+      add(
+          program,
+          mayBeOnlyAWrapper(program, programs.size()) ? sources.filesUsedBy(path) : List.of(path));
+    }
+  }
+
   private void findScripts() {
     for (Path file : files) {
       if (Files.isExecutable(file)
@@ -128,9 +152,7 @@ public final class ProgramSearch {
   }
 
   private void add(UserProgram program, Collection<Path> sourceFiles) {
-    boolean isNode =
-        sourceFiles.stream()
-            .anyMatch(file -> PROTOCOL.matcher(ProjectSources.readStart(file)).find());
+    boolean isNode = sourceFiles.stream().anyMatch(ProgramSearch::showsProtocol);
     (isNode ? nodes : tools).add(program);
   }
 

@@ -30,6 +30,10 @@ public final class Project {
       "Start a project with glomers init quarkus (or go, rust, java, python), or name your program with"
           + " --go, --cargo or --bin.";
 
+  private static final String HOW_TO_NAME =
+      "%s looks like part of a node, but Glomers cannot tell how to build and start it. Create the file %s with the two lines"
+          + " \"build=<your build command>\" and \"bin=<the executable that you pass to Maelstrom>\".";
+
   private final ProjectSources sources;
   private final ProgramSearch search;
   private final List<UserProgram> nodes;
@@ -60,7 +64,11 @@ public final class Project {
     if (project.hasNoAssignment() && project.nodes.isEmpty()) {
       List<String> sentences = new ArrayList<>(List.of("found no node in " + root + "."));
       sentences.addAll(project.describeSkippedPrograms());
-      sentences.add(HOW_TO_BEGIN);
+      Optional<Path> evidence = project.search.findFileWithProtocol();
+      sentences.add(
+          evidence
+              .map(file -> HOW_TO_NAME.formatted(root.relativize(file), ProjectFile.NAME))
+              .orElse(HOW_TO_BEGIN));
       throw new UserError(String.join(" ", sentences));
     }
     return project;

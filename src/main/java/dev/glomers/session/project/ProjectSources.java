@@ -139,7 +139,8 @@ public final class ProjectSources {
 
   /** A package may well have a name such as {@code build}. */
   private static boolean hasSourceFile(Path directory) {
-    String[] names = directory.toFile().list((parent, name) -> name.matches(".*[.](go|rs|java)"));
+    String[] names =
+        directory.toFile().list((parent, name) -> name.matches(".*[.](go|rs|java|kt)"));
     return names != null && names.length > 0;
   }
 

@@ -151,7 +151,11 @@ public final class SimulateSession {
     explainFailures();
     if (parts.size() > 1 && !settings.json()) {
       if (isChallenge && !report.sweeps().isEmpty()) {
-        ChallengeGuide.printProgress(parts, report.sweeps(), console());
+        List<Sweep> sweeps = report.sweeps();
+        boolean isLastComplete =
+            !stopCondition.wasInterrupted()
+                || sweeps.get(sweeps.size() - 1).runCount() >= seeds.count();
+        ChallengeGuide.printProgress(parts, sweeps, isLastComplete, console());
       } else {
         printTotal(testCount, Duration.ofNanos(System.nanoTime() - startNanos));
       }

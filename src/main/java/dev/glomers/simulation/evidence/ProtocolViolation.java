@@ -103,9 +103,14 @@ public sealed interface ProtocolViolation extends Evidence {
    * The node did not reply to {@code init} in time.
    *
    * @param unterminatedLine the text on stdout that no newline has ended yet; usually empty
+   * @param isComputing whether the node was still using a processor just before the deadline
    */
   record InitTimedOut(
-      String node, long timeoutSeconds, String unterminatedLine, List<String> stderr)
+      String node,
+      long timeoutSeconds,
+      String unterminatedLine,
+      boolean isComputing,
+      List<String> stderr)
       implements ProtocolViolation {
     @Override
     public AnomalyKind kind() {
@@ -114,7 +119,12 @@ public sealed interface ProtocolViolation extends Evidence {
 
     @Override
     public String summary() {
-      String timedOut = node + " did not reply to init within " + timeoutSeconds + " s";
+      String timedOut =
+          node
+              + " did not reply to init within "
+              + timeoutSeconds
+              + " s"
+              + (isComputing ? ", and was still computing" : "");
       return unterminatedLine.isEmpty()
           ? timedOut
           : timedOut + "; it wrote this without a newline: " + unterminatedLine;

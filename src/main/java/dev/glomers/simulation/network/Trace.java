@@ -32,6 +32,11 @@ import org.jspecify.annotations.Nullable;
  * the run.
  */
 public interface Trace {
+  /**
+   * The {@linkplain #phase phase} in which the faults have healed, and no client sends requests.
+   */
+  String RECOVERY_PHASE = "recovery";
+
   /** A trace that ignores all events. */
   Trace NONE = new Trace() {};
 

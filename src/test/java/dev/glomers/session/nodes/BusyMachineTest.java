@@ -29,7 +29,7 @@ class BusyMachineTest {
       List.of(new SkippedCheck.MachineOverloaded(400));
   private static final long SECOND = 1_000_000_000;
 
-  private final BusyMachine machine = new BusyMachine(25, 2, () -> true);
+  private final BusyMachine machine = new BusyMachine(25, 2, () -> 0.1);
   private final Figures limits = Parts.find().get("3d").limit();
 
   /** Returns a run of 100 operations that each took a second, which is over the limit of 3d. */
@@ -54,20 +54,35 @@ class BusyMachineTest {
 
   private static final Latency LATENCY = new Latency(100, SECOND, SECOND, SECOND, SECOND);
 
-  @Test
-  void missedInitIsExcusedOnlyIfTheProgramHasAnsweredBefore() {
-    Anomaly noInit =
-        new Violation(new ProtocolViolation.InitTimedOut("n0", 10, "", List.of())).anomaly();
-    Run run = run(List.of(noInit), List.of(), 0);
+  private static Run runWithoutInit(boolean isComputing) {
+    ProtocolViolation timeout =
+        new ProtocolViolation.InitTimedOut("n0", 10, "", isComputing, List.of());
+    return run(List.of(new Violation(timeout).anomaly()), List.of(), 0);
+  }
 
-    assertThat(machine.excuse(run, limits, true)).get().asString().contains("load of 25");
-    assertThat(machine.excuse(run, limits, false)).isEmpty();
+  @Test
+  void missedInitIsExcusedOnlyIfOtherProgramsCompeteWithAComputingNode() {
+    assertThat(machine.excuse(runWithoutInit(true), limits))
+        .get()
+        .asString()
+        .contains("load of 25");
+    assertThat(machine.excuse(runWithoutInit(false), limits)).isEmpty();
+    assertThat(new BusyMachine(25, 2, () -> 1).excuse(runWithoutInit(true), limits)).isEmpty();
+  }
+
+  @Test
+  void everyMissedDeadlineButNoWrongDataCouldComeFromLoad() {
+    Anomaly duplicate = new Anomaly("duplicate", new Evidence.Text("7 was returned twice"), false);
+
+    assertThat(BusyMachine.couldCause(runWithoutInit(false))).isTrue();
+    assertThat(BusyMachine.couldCause(runIgnoringClients(When.ALWAYS))).isTrue();
+    assertThat(BusyMachine.couldCause(run(List.of(duplicate), RAN_LATE, 0))).isFalse();
   }
 
   @Test
   void latencyIsExcusedOnlyIfTheTesterRanLateToo() {
-    assertThat(machine.excuse(run(List.of(), RAN_LATE, 0), limits, true)).isPresent();
-    assertThat(machine.excuse(run(List.of(), List.of(), 0), limits, true)).isEmpty();
+    assertThat(machine.excuse(run(List.of(), RAN_LATE, 0), limits)).isPresent();
+    assertThat(machine.excuse(run(List.of(), List.of(), 0), limits)).isEmpty();
   }
 
   private static Run runIgnoringClients(When when) {
@@ -80,17 +95,16 @@ class BusyMachineTest {
   void timeoutsAreExcusedOnlyIfOtherProgramsStarveANodeThatCanAnswer() {
     Run fallsSilent = runIgnoringClients(When.fromSecond(5));
 
-    assertThat(machine.excuse(fallsSilent, Figures.NONE, true)).isPresent();
-    assertThat(new BusyMachine(25, 2, () -> false).excuse(fallsSilent, Figures.NONE, true))
-        .isEmpty();
-    assertThat(machine.excuse(runIgnoringClients(When.ALWAYS), Figures.NONE, true)).isEmpty();
+    assertThat(machine.excuse(fallsSilent, Figures.NONE)).isPresent();
+    assertThat(new BusyMachine(25, 2, () -> 0.5).excuse(fallsSilent, Figures.NONE)).isEmpty();
+    assertThat(machine.excuse(runIgnoringClients(When.ALWAYS), Figures.NONE)).isEmpty();
   }
 
   @Test
   void tooManyMessagesAndWrongDataAreNeverExcused() {
     Anomaly duplicate = new Anomaly("duplicate", new Evidence.Text("7 was returned twice"), false);
 
-    assertThat(machine.excuse(run(List.of(), RAN_LATE, 9_000), limits, true)).isEmpty();
-    assertThat(machine.excuse(run(List.of(duplicate), RAN_LATE, 0), limits, true)).isEmpty();
+    assertThat(machine.excuse(run(List.of(), RAN_LATE, 9_000), limits)).isEmpty();
+    assertThat(machine.excuse(run(List.of(duplicate), RAN_LATE, 0), limits)).isEmpty();
   }
 }

@@ -38,6 +38,12 @@ class RealProcessesTest {
   }
 
   @Test
+  void commandWithArgumentsGetsTheRightSpelling() {
+    assertThatThrownBy(() -> RealProcesses.find(Path.of("sh -e target/node.sh")))
+        .hasMessageContaining("--bin sh -- -e target/node.sh");
+  }
+
+  @Test
   void bareCommandNameIsFoundOnThePath() throws IOException {
     assertThat(RealProcesses.find(Path.of("sh"))).isExecutable().hasFileName("sh");
   }

@@ -27,6 +27,8 @@ class ProgramNamesTest {
     "src/g_counter.py, 4",
     "ch6bc, 6",
     "solutions/05, 5",
+    "task-2-go, 2",
+    "src/main/java/GCounterServer.java, 4",
     "step1, ''",
     "3rd-party/v2, ''"
   })
@@ -39,6 +41,7 @@ class ProgramNamesTest {
   @ParameterizedTest
   @CsvSource({
     "3, broadcast, 3a=broadcast",
+    "3, src/main/java/de/me/Broadcast.java, 3a=src/main/java/de/me/Broadcast.java",
     "3, 3a 3b 3d, 3a=3a 3b=3b 3d=3d",
     "5, kafka_c.go kafka.go, 5a=kafka.go 5c=kafka_c.go",
     "5, efficient multi-node single-node, 5a=single-node 5b=multi-node 5c=efficient",

@@ -138,6 +138,45 @@ class ProjectTest {
   }
 
   @Test
+  void entriesOfAClassPathBecomeAbsolute() throws IOException {
+    assertThat(
+            projectWith("bin=java\nargs=-cp classes:lib/* Echo")
+                .programs()
+                .get(0)
+                .program()
+                .orElseThrow()
+                .arguments())
+        .containsExactly("-cp", root + "/classes:" + root + "/lib/*", "Echo");
+  }
+
+  @Test
+  void finderListsJvmNodesButNoToolsOrTests() throws IOException {
+    String main = "public static void main(String[] args) { new Server(); }";
+    write("pom.xml", "");
+    write("library/src/main/java/Server.java", "class Server { Reply reply; }");
+    write("library/src/main/java/Reply.java", "record Reply(int inReplyTo) {}");
+    write("echo/src/main/java/EchoNode.java", main);
+    write("kafka/src/main/kotlin/App.kt", "suspend fun main() = Server()");
+    write("tools/src/main/java/PurgeLogs.java", main);
+    write("echo/src/test/java/EchoNodeTest.java", main + "echo_ok\"");
+
+    ProgramSearch search = ProgramSearch.run(root, ProjectSources.scan(root, List.of()));
+
+    assertThat(search.nodes())
+        .extracting(UserProgram::shortName)
+        .containsExactly("EchoNode.java", "App.kt");
+    assertThat(search.tools()).extracting(UserProgram::shortName).containsExactly("PurgeLogs.java");
+  }
+
+  @Test
+  void nodeInAnotherLanguageGetsTheLinesToWrite() throws IOException {
+    write("src/node.cpp", "reply[\"in_reply_to\"] = id;");
+
+    assertThatThrownBy(() -> Project.open(root, Optional.empty(), notice -> {}))
+        .hasMessageContainingAll("src/node.cpp", "build=", "bin=");
+  }
+
+  @Test
   void addedProgramKeepsTheUsersLines() throws IOException {
     UserProgram counter =
         new UserProgram(write("a\\b.go", ""), UserProgram.Kind.GO, null, List.of());

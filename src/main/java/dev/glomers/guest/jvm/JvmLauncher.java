@@ -1,0 +1,130 @@
+package dev.glomers.guest.jvm;
+
+import dev.glomers.guest.UserEnvironment;
+import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.files.Directories;
+import dev.glomers.support.text.ShellWords;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Writes a script that starts a JVM program as quickly as it can, because 25 nodes must reply to
+ * {@code init} within 10 s. The script uses only the quick compiler, and an archive of the classes
+ * that the program has loaded in a training run.
+ *
+ * @param java the command that starts a JVM
+ * @param directory receives the script and its files, and belongs to this program alone
+ */
+record JvmLauncher(String java, Path directory) {
+  /** An old JVM ignores what it does not know, and no JVM may log to stdout. */
+  private static final List<String> QUICK_START_OPTIONS =
+      List.of(
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+DisplayVMOutputToStderr",
+          "-Xlog:disable",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UseSerialGC",
+          "-XX:-UsePerfData");
+
+  private static final String INIT =
+      """
+      {"id":0,"src":"c0","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}
+      """;
+
+  private static final Duration MAX_TRAINING_TIME = Duration.ofSeconds(5);
+  private static final Duration MAX_ARCHIVING_TIME = Duration.ofSeconds(30);
+
+  /** Writes the script and its files, and returns the script. */
+  Path write(List<Path> classPath, String mainClass, boolean usesPreview, List<String> arguments)
+      throws IOException {
+    Directories.deleteTree(directory);
+    Files.createDirectories(directory);
+    List<String> program = new ArrayList<>(QUICK_START_OPTIONS);
+    if (usesPreview) {
+      program.add("--enable-preview");
+    }
+    program.addAll(List.of("-cp", packDirectories(classPath), mainClass));
+
+    Path archive = directory.resolve("classes.jsa");
+    List<String> training = command("-XX:ArchiveClassesAtExit=" + archive, program);
+    training.addAll(arguments);
+    boolean hasArchive = train(training) && Files.exists(archive);
+
+    List<String> start =
+        command(hasArchive ? "-XX:SharedArchiveFile=" + archive : "-Xshare:auto", program);
+    Path script = directory.resolve("node");
+    Files.writeString(script, "#!/bin/sh\nexec " + ShellWords.join(start) + " \"$@\"\n");
+    return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+  }
+
+  private List<String> command(String archiveOption, List<String> program) {
+    List<String> words = new ArrayList<>(List.of(java, archiveOption));
+    words.addAll(program);
+    return words;
+  }
+
+  /** Returns a class path in which each directory is a jar, because only jars can be archived. */
+  private String packDirectories(List<Path> classPath) throws IOException {
+    List<String> jars = new ArrayList<>();
+    for (Path entry : classPath) {
+      Path jar = entry;
+      if (Files.isDirectory(entry)) {
+        jar = directory.resolve(jars.size() + ".jar");
+        pack(entry, jar);
+      }
+      jars.add(jar.toString());
+    }
+    return String.join(File.pathSeparator, jars);
+  }
+
+  private static void pack(Path classes, Path jar) throws IOException {
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar));
+        Stream<Path> files = Files.walk(classes)) {
+      for (Path file : files.filter(each -> !each.equals(classes)).toList()) {
+        boolean isDirectory = Files.isDirectory(file);
+        zip.putNextEntry(new ZipEntry(classes.relativize(file) + (isDirectory ? "/" : "")));
+        if (!isDirectory) {
+          Files.copy(file, zip);
+        }
+      }
+    }
+  }
+
+  /**
+   * Sends {@code init} to one node, and ends the node after its reply. Returns whether the JVM has
+   * exited in order, and so has had the time to write its archive.
+   */
+  private boolean train(List<String> command) throws IOException {
+    ProcessBuilder builder =
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    Process node = UserEnvironment.restore(builder).start();
+    try {
+      FutureTask<Integer> firstByte =
+          new FutureTask<>(
+              () -> {
+                node.getOutputStream().write(INIT.getBytes(StandardCharsets.UTF_8));
+                node.getOutputStream().flush();
+                return node.getInputStream().read();
+              });
+      Tasks.newDaemon("training", firstByte).start();
+      Tasks.awaitEnd(firstByte, MAX_TRAINING_TIME);
+      node.toHandle().destroy();
+      return Tasks.awaitEnd(node.onExit(), MAX_ARCHIVING_TIME);
+    } finally {
+      node.destroyForcibly();
+    }
+  }
+}

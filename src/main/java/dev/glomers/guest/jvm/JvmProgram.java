@@ -1,0 +1,108 @@
+package dev.glomers.guest.jvm;
+
+import dev.glomers.support.error.UserError;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.ClassNode;
+
+/** A Java or Kotlin file with a {@code main} method, in a Maven or Gradle project. */
+public final class JvmProgram {
+  private static final Pattern SOURCE_NAME = Pattern.compile(".*[.](java|kt)");
+  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\W*?package\\s+([\\p{L}\\w.`]+)");
+
+  /** Matches the first line of a source file that starts itself, for example through JBang. */
+  private static final Pattern SHEBANG = Pattern.compile("#!|//+usr/bin/env");
+
+  private static final int OFFSET_OF_MINOR_VERSION = 4;
+  private static final int OFFSET_OF_MAJOR_VERSION = 6;
+
+  private final Path source;
+  private final String text;
+  private final JvmModule module;
+
+  private JvmProgram(Path source, String text, JvmModule module) {
+    this.source = source;
+    this.text = text;
+    this.module = module;
+  }
+
+  /** Returns the program whose source is a file, or empty if the file is anything else. */
+  public static Optional<JvmProgram> at(Path file) throws IOException {
+    if (!SOURCE_NAME.matcher(file.toString()).matches() || !Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    Path source = file.toRealPath();
+    String text = new String(Files.readAllBytes(source), StandardCharsets.UTF_8);
+    return SHEBANG.matcher(text).lookingAt()
+        ? Optional.empty()
+        : JvmModule.containing(source).map(module -> new JvmProgram(source, text, module));
+  }
+
+  /** Returns the name of the project's build tool, for the display of the progress. */
+  public String buildCommand() {
+    return module.tool().name().toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * Builds the program, and returns a script that starts it. Maelstrom can run that script too.
+   *
+   * @param arguments the arguments with which the script will be started
+   */
+  public Path buildLauncher(List<String> arguments) throws IOException {
+    JvmModule.Compiled compiled = module.compile(source);
+    for (Path classFile : listClassFilesOfPackage(compiled.classPath())) {
+      ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(classFile));
+      boolean usesPreview = bytes.getShort(OFFSET_OF_MINOR_VERSION) == -1;
+      // ASM refuses a version that it does not know, although the outline of a class never changes.
+      bytes.putShort(OFFSET_OF_MAJOR_VERSION, (short) Opcodes.V17);
+      ClassNode type = new ClassNode();
+      new ClassReader(bytes.array()).accept(type, ClassReader.SKIP_CODE);
+      if (String.valueOf(source.getFileName()).equals(type.sourceFile) && hasMainMethod(type)) {
+        String name = type.name.replace('/', '.');
+        return new JvmLauncher(compiled.java(), module.outputDirectory().resolve(name))
+            .write(compiled.classPath(), name, usesPreview, arguments);
+      }
+    }
+    throw new UserError("the build has compiled no main method from " + source.getFileName());
+  }
+
+  /** A class with a shorter name comes first, so a companion object comes after its class. */
+  private List<Path> listClassFilesOfPackage(List<Path> classPath) throws IOException {
+    Matcher declaration = PACKAGE.matcher(text);
+    String packagePath =
+        declaration.find() ? declaration.group(1).replace("`", "").replace('.', '/') : "";
+    List<Path> classFiles = new ArrayList<>();
+    for (Path entry : classPath) {
+      if (Files.isDirectory(entry.resolve(packagePath))) {
+        try (Stream<Path> files = Files.list(entry.resolve(packagePath))) {
+          files
+              .filter(file -> file.toString().endsWith(".class"))
+              .sorted(Comparator.comparing(file -> file.toString().length()))
+              .forEach(classFiles::add);
+        }
+      }
+    }
+    return classFiles;
+  }
+
+  /** Kotlin adds a {@code main} method with arguments to one without, and Java 25 needs none. */
+  private static boolean hasMainMethod(ClassNode type) {
+    return type.methods.stream()
+        .filter(method -> method.name.equals("main"))
+        .anyMatch(
+            method -> method.desc.equals("([Ljava/lang/String;)V") || method.desc.equals("()V"));
+  }
+}

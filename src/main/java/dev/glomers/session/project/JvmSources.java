@@ -1,0 +1,81 @@
+package dev.glomers.session.project;
+
+import dev.glomers.guest.jvm.JvmProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** Finds the programs among a project's Java and Kotlin files, and the files that each may use. */
+final class JvmSources {
+  private static final Pattern SOURCE_FILE = Pattern.compile(".*[.](java|kt)");
+
+  /** Matches the files that are no part of an application. */
+  private static final Pattern EXCLUDED_FILE =
+      Pattern.compile("(.*/)?(buildSrc|src/\\w*[tT]est\\w*|src/\\w+/resources)/.*");
+
+  private static final Pattern MAIN_METHOD =
+      Pattern.compile("(?m)^[^/*\\n]*\\b(void|fun)\\s+main\\s*\\(");
+
+  /** Matches the declaration of a type, or of a top-level function of Kotlin. */
+  private static final Pattern DECLARATION =
+      Pattern.compile(
+          "(?m)(?:\\b(?:class|interface|object|record|enum) |^(?:\\w+ )*fun (?:<.*?> )?(?:\\w+[.])?)(\\w+)");
+
+  private static final Pattern WORD = Pattern.compile("\\w+");
+
+  private final Map<Path, String> texts = new LinkedHashMap<>();
+
+  JvmSources(Path root, List<Path> files) {
+    for (Path file : files) {
+      String path = root.relativize(file).toString();
+      if (SOURCE_FILE.matcher(path).matches() && !EXCLUDED_FILE.matcher(path).matches()) {
+        texts.put(file, ProjectSources.readStart(file));
+      }
+    }
+  }
+
+  /** Returns the files that have a {@code main} method, and that Maven or Gradle can build. */
+  List<Path> programs() throws IOException {
+    List<Path> programs = new ArrayList<>();
+    for (Map.Entry<Path, String> file : texts.entrySet()) {
+      if (MAIN_METHOD.matcher(file.getValue()).find() && JvmProgram.at(file.getKey()).isPresent()) {
+        programs.add(file.getKey());
+      }
+    }
+    return programs;
+  }
+
+  /** Returns a program's file, and the files whose declarations it mentions, also indirectly. */
+  List<Path> filesUsedBy(Path program) {
+    Map<String, List<Path>> filesByName = new HashMap<>();
+    texts.forEach(
+        (file, text) ->
+            DECLARATION
+                .matcher(text)
+                .results()
+                .forEach(
+                    name ->
+                        filesByName
+                            .computeIfAbsent(name.group(1), unused -> new ArrayList<>())
+                            .add(file)));
+    filesByName.remove("main");
+    List<Path> used = new ArrayList<>(List.of(program));
+    for (int i = 0; i < used.size(); i++) {
+      for (MatchResult word :
+          WORD.matcher(texts.getOrDefault(used.get(i), "")).results().toList()) {
+        for (Path file : filesByName.getOrDefault(word.group(), List.of())) {
+          if (!used.contains(file)) {
+            used.add(file);
+          }
+        }
+      }
+    }
+    return used;
+  }
+}
