@@ -116,6 +116,7 @@ public final class Explainer {
     List<RecordedMessage> leads = new ArrayList<>(waits.messagesBeforeLockWait());
     anomaly.evidence().messageIds().forEach(id -> run.message(id).ifPresent(leads::add));
     findTrigger(focus).ifPresent(leads::add);
+    path.findErasure().ifPresent(erasure -> leads.addAll(erasure.exchange()));
     findLostRequest(focus).ifPresent(request -> leads.addAll(request.exchange()));
     List<RecordedMessage> slice = Slice.select(focus, path, facts, leads);
     List<Row> rows = Timeline.rows(focus, slice, facts);

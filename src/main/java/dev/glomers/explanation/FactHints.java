@@ -137,10 +137,7 @@ final class FactHints {
               isCasConflict(cited(fact)),
               "A retry needs a fresh read, and can still starve if many handlers compete for one"
                   + " key.");
-      case VALUE_CHOSEN_LOCALLY ->
-          Optional.of(
-              "A unique value needs one authority. Let one node choose it, or derive it from the"
-                  + " stored value and use it only once a cas of that value succeeds.");
+
       case OVERWRITE ->
           Optional.of(
               "A plain write replaces whatever was stored in the meantime. Use cas, and start again"

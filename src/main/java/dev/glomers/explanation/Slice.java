@@ -9,6 +9,7 @@ import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.simulation.evidence.SourceLine;
+import dev.glomers.simulation.network.Packet;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,12 +54,11 @@ final class Slice {
   private static final Set<Fact.Kind> SILENCE =
       Set.of(Fact.Kind.NO_COMMUNICATION, Fact.Kind.VALUE_NOT_SENT);
 
-  /** The messages of one shape differ only in their payloads. */
-  private record Shape(String src, String dest, String type, List<SourceLine> stack) {
-    static Shape of(RecordedMessage message) {
-      return new Shape(message.src(), message.dest(), message.type(), message.origin().stack());
-    }
-  }
+  /**
+   * The messages of one shape differ only in their payloads, or in a receiver that no client has
+   * called.
+   */
+  private record Shape(String src, String dest, String type, List<SourceLine> stack) {}
 
   private final Focus focus;
   private final RecordedRun run;
@@ -112,9 +112,17 @@ final class Slice {
     return List.copyOf(slice.selected);
   }
 
+  private Shape shapeOf(RecordedMessage message) {
+    boolean isBystander =
+        Packet.isNode(message.dest())
+            && focus.calls().stream().noneMatch(call -> call.node().equals(message.dest()));
+    return new Shape(
+        message.src(), isBystander ? "" : message.dest(), message.type(), message.origin().stack());
+  }
+
   private void add(RecordedMessage message) {
     if (selected.add(message)) {
-      countsByShape.merge(Shape.of(message), 1, Integer::sum);
+      countsByShape.merge(shapeOf(message), 1, Integer::sum);
     }
   }
 
@@ -125,7 +133,7 @@ final class Slice {
     boolean isRepetition =
         !added.isEmpty()
             && added.get(0).isBetweenServers()
-            && countsByShape.getOrDefault(Shape.of(added.get(0)), 0) >= MAX_REPETITIONS;
+            && countsByShape.getOrDefault(shapeOf(added.get(0)), 0) >= MAX_REPETITIONS;
     if (!isRepetition && selected.size() + added.size() <= MAX_MESSAGES) {
       added.forEach(this::add);
     }

@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.recording.FieldChange;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.evidence.ProtocolViolation;
@@ -52,6 +53,11 @@ final class Timeline {
     List<Row> rows = new ArrayList<>(latest(timeline.faultRows()));
     rows.addAll(latest(timeline.nodeRows()));
     messages.forEach(message -> rows.add(timeline.toRow(message)));
+    focus
+        .violator()
+        .flatMap(focus.run().transcript()::rejectedMessageOf)
+        .filter(rejected -> rejected.sentNanos() <= focus.endNanos())
+        .ifPresent(rejected -> rows.add(timeline.toRow(rejected)));
     rows.sort(Comparator.comparingLong(Row::timeNanos));
     return rows;
   }
@@ -88,7 +94,7 @@ final class Timeline {
         isCaused,
         message.origin().stack(),
         factNumbers,
-        firstChanges(message.changedFields()));
+        firstChanges(message.changedFields().stream().map(FieldChange::describe).toList()));
   }
 
   private static List<String> firstChanges(List<String> changes) {
@@ -101,6 +107,9 @@ final class Timeline {
   }
 
   private String mishapOf(RecordedMessage message) {
+    if (message.id() < 0) {
+      return "REJECTED";
+    }
     if (message.wasDropped()) {
       return "DROPPED";
     }

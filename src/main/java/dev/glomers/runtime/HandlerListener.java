@@ -30,7 +30,7 @@ public interface HandlerListener {
    *
    * @param site the registration of the handler
    */
-  void onStageReturned(Message request, Throwable site);
+  void onStageReturned(Message request, Object stage, Throwable site);
 
   /** Reports that the stage for a request has completed, normally or with an exception. */
   void onStageCompleted(Message request);
@@ -39,7 +39,8 @@ public interface HandlerListener {
    * Reports that the node's next message is a reply.
    *
    * @param site the registration of the request's handler, or null if the request has no handler
-   * @param exception the unexpected exception that the reply reports, if any
+   * @param result the record that the reply consists of, or the {@link RpcException} that it
+   *     reports
    */
-  void beforeReply(@Nullable Throwable site, @Nullable Throwable exception);
+  void beforeReply(Message request, Object result, @Nullable Throwable site);
 }

@@ -232,18 +232,18 @@ public final class Node {
     }
     pendingRequestCount++;
     if (listener != null) {
-      listener.onStageReturned(request.message(), handler.registration());
+      listener.onStageReturned(request.message(), stage, handler.registration());
     }
     stage
         .thenAccept(result -> replyWithResult(request, handler, result, /* fromStage= */ true))
         .whenComplete(
             (unused, failure) -> {
               pendingRequestCount--;
-              if (listener != null) {
-                listener.onStageCompleted(request.message());
-              }
               if (failure != null) {
                 replyWithFailure(request, failure);
+              }
+              if (listener != null) {
+                listener.onStageCompleted(request.message());
               }
             });
   }
@@ -276,7 +276,7 @@ public final class Node {
     RpcException error = RpcException.from(failure);
     String text = String.valueOf(error.getMessage());
     Throwable bug = error.getCause();
-    sendReply(request, new ErrorBody(error.code(), text), bug);
+    sendReply(request, new ErrorBody(error.code(), text), error);
     if (bug != null) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
       String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLine();
@@ -299,7 +299,7 @@ public final class Node {
    * Sends a reply, unless the message was not a request, its sender is unknown, or its sender is a
    * client that may have timed out.
    *
-   * @param exception the unexpected exception that the reply reports, if any
+   * @param exception the exception that the reply reports, if any
    */
   private void sendReply(Request request, Object body, @Nullable Throwable exception) {
     Message message = request.message();
@@ -315,7 +315,10 @@ public final class Node {
         || challenge.mayReplyLate()) {
       if (listener != null) {
         Handler<?> handler = message.type() == null ? null : handlers.find(message.type());
-        listener.beforeReply(handler == null ? null : handler.registration(), exception);
+        listener.beforeReply(
+            message,
+            exception == null ? body : exception,
+            handler == null ? null : handler.registration());
       }
       messenger.transmit(self, sender, null, message.msgId(), body);
     } else {

@@ -6,6 +6,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Figures.Figure;
 import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.ProtocolViolation;
 import dev.glomers.simulation.fault.FaultEffects;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.SkippedCheck;
@@ -106,7 +107,13 @@ public final class Sweep {
       inconclusiveCount++;
     }
     passesMaelstrom &= run.passesMaelstrom();
-    maelstromFindsAnomaly |= !run.anomalies().stream().allMatch(Anomaly::beyondMaelstrom);
+    // No checker of Maelstrom looks for a silenced node, but that node fails all further requests.
+    maelstromFindsAnomaly |=
+        run.anomalies().stream()
+            .anyMatch(
+                each ->
+                    !each.beyondMaelstrom()
+                        || each.evidence() instanceof ProtocolViolation.Silenced);
     maelstromObjections.addAll(run.maelstrom().sentences());
     worstFigures = worstFigures.mergeWorst(run.measured());
     faultEffects.add(run.effects());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.glomers.refutation.Refuter;
 import dev.glomers.session.beans.QuarkusStarter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,5 +68,21 @@ class MutantsIT {
     }
     assertThat(check.status()).as("%s:%n%s%s", name, check.out(), check.err()).isLessThan(2);
     assertThat(result).as("%s:%n%s", name, check.out()).isEqualTo(mutant.path("right").asText());
+    assertThat(refuteSavedFailures(shell)).isEmpty();
+  }
+
+  /** Replays the failure that the check has saved, if any, and returns its false statements. */
+  private List<String> refuteSavedFailures(Shell shell) throws Exception {
+    Shell.Result replay =
+        shell.run(
+            "",
+            "sh",
+            "-c",
+            "cd nodes; for file in .glomers-cache/[1-6]*.json; do \"$0\" simulate --replay \"$file\" --trace ../trace.jsonl; done",
+            Shell.GLOMERS);
+    Path trace = directory.resolve("trace.jsonl");
+    return Files.exists(trace)
+        ? Refuter.refute(replay.out().lines().toList(), Files.readAllLines(trace))
+        : List.of();
   }
 }

@@ -66,7 +66,7 @@ class QuarkusProjectIT {
 
     assertThat(output)
         .containsPattern("n\\d: logs\\[\"\\d+\"] = \\[\\(offset=0, msg=\\d+\\)]")
-        .contains("KafkaNode.java ran in the simulator", "on.request(Send.class, this::send);");
+        .contains("KafkaNode.java ran in the simulator", "return new SendOk(offset);");
     String replay = lineFrom(output, "glomers simulate --replay");
     assertThat(run(1, replay)).contains("your challenge my-kafka");
     starter.paste("SharedLog", "KafkaNode", "my-kafka");

@@ -43,7 +43,7 @@ class ExplainerTest {
 
     Explanation longer = explain(bug, bug.test().but().timeLimit(6));
 
-    assertThat(longer.facts()).isNotEmpty().isEqualTo(shorter.facts());
+    assertThat(longer.factKinds()).isNotEmpty().isEqualTo(shorter.factKinds());
     assertThat(longer.rows()).hasSameSizeAs(shorter.rows());
   }
 

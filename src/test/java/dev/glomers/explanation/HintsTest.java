@@ -37,10 +37,9 @@ class HintsTest {
           WRONG_IN_REPLY_TO               | in_reply_to
           KEEPS_VALUES_IN_MEMORY          | A kill erases
           NEVER_GOSSIPS                   | share no memory
-          IDS_LACK_SEPARATOR              | cannot overlap
+          LOG_COUNTS_PER_NODE             | cannot overlap
           COUNTER_NEVER_CREATES_KEY       | cannot succeed
           COUNTER_RETRIES_WITHOUT_READING | a fresh read
-          COUNTED_LOG_COUNTS_IN_MEMORY    | one authority
           COUNTER_WITHOUT_CAS             | Use cas
           COUNTER_IGNORES_FAILED_CAS      | Read again
           COUNTER_TRUSTS_STALE_READS      | from the past

@@ -23,7 +23,7 @@ class RefuterTest {
       1 dropped n0 n1 {"type":"gossip","delta":3}
       1 delivered n0 c1 {"type":"add_ok","in_reply_to":1}
       2 killed "node":"n0"
-      2 logged "node":"n1","line":"n1: KeyError: total"
+      3 logged "node":"n1","line":"n1: KeyError: total"
       3 delivered c2 n1 {"type":"read","msg_id":1}
       3 delivered n1 seq-kv {"type":"read","msg_id":1,"key":"log"}
       3 delivered seq-kv n1 {"type":"error","in_reply_to":1,"code":20,"text":"no key"}
@@ -51,13 +51,13 @@ class RefuterTest {
                   n0 → n1 gossip delta=3 DROPPED (4)
                 n0 → c1 add_ok (5)
        2.000 s  -- n0 is killed
-       3.000 s  c2 → n1 read
+       3.000 s  c2 → n1 read (7)
                   seq-kv → n1 error 20 no key (1)
                   n1 → seq-kv write key="log"
                       value=[1,2] (2) (3)
                                                                       main.go:38
        4.000 s  n1 → c2 read_ok value=0
-       5.000 s  c2 → n1 add delta=1 NO REPLY
+       5.000 s  c2 → n1 add delta=1 NO REPLY (6)
                 n1 → n0 gossip delta=1 NOT DELIVERED
 
       (1) seq-kv answered the read of n1 from an outdated copy: key "log" already
@@ -69,7 +69,7 @@ class RefuterTest {
           that contained 3. None was sent after 1.000 s.
       (5) n0 was killed at 2.000 s, after it had sent this add_ok.
       (6) From 5.000 s on, n1 received 1 add request from clients and replied to none.
-      (7) n1 wrote to its stderr at 2.000 s: KeyError: total
+      (7) n1 wrote to its stderr at 3.000 s, after this message: KeyError: total
       At the end, n1 has 1 goroutine waiting for a lock.                  main.go:36
 
       main.go:38  kv.Write(ctx, "log", entries)
@@ -118,6 +118,7 @@ class RefuterTest {
           killed at 2.000              | killed at 3.000              | false fact: (5)
           received 1 add               | received 2 add               | false fact: (6)
           KeyError: total              | TypeError: total             | false fact: (7)
+          NO REPLY (6)                 | NO REPLY                     | unmarked fact: (6)
           after it had sent            | because it had sent          | unknown sentence
           """)
   void doctoredExplanationIsRefuted(String original, String doctored, String complaint) {
@@ -136,7 +137,7 @@ class RefuterTest {
           n1 received no message from a store or a peer between the read and this reply.
           n1 received 1 gossip request from other servers, and replied to none.
           n1 replied with error 20 after it had received an error with that code from seq-kv.
-          n1 had received 3 from n0 before it replied to the read.
+          n1 had received 3 from n0 before it replied to the read without it.
           This read_ok of n1 has no in_reply_to.
           Of 8 messages between servers, 3 had the type gossip.
           While c2 waited for its reply, other servers sent 2 errors to n1.
@@ -170,7 +171,7 @@ class RefuterTest {
         2 delivered n1 c2 {"type":"read_ok","in_reply_to":1,"messages":[]}
         """
             .formatted(fields);
-    String fact = "(1) n1 had received 0 from n0 before it replied to the read.";
+    String fact = "(1) n1 had received 0 from n0 before it replied to the read without it.";
     String output =
         """
         lost: a value is missing
@@ -184,6 +185,54 @@ class RefuterTest {
 
     assertThat(refute(output, events))
         .isEqualTo(isTrue ? List.of() : List.of("false fact: " + fact));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"the only message, true", "both messages, false"})
+  void numberUnderAnotherKeyIsNotTheValue(String amount, boolean isTrue) {
+    String events =
+        """
+        1 delivered c1 n0 {"type":"txn","msg_id":1}
+        1 dropped n0 n1 {"type":"copy","write":{"key":0,"value":1}}
+        1 dropped n0 n1 {"type":"copy","write":{"key":8,"value":10,"node":0,"position":1}}
+        2 delivered c2 n1 {"type":"read","msg_id":1}
+        """;
+    String output =
+        """
+        lost: a value is missing
+
+         1.000 s  c1 → n0 txn
+                  n0 → n1 copy DROPPED (1)
+         2.000 s  c2 → n1 read
+
+        (1) Between the txn and the read, the network dropped %s to n1 that
+            contained 1 with key 0. None was sent after 1.000 s.
+        """;
+
+    assertThat(refute(output.formatted(amount), events).isEmpty()).isEqualTo(isTrue);
+  }
+
+  @Test
+  void offsetIsNoReceivedValue() {
+    String events =
+        """
+        1 delivered n0 n1 {"type":"send","msg_id":1,"key":"1","msg":2}
+        1 delivered n1 n0 {"type":"send_ok","in_reply_to":1,"offset":1}
+        2 delivered c2 n0 {"type":"poll","msg_id":1}
+        2 delivered n0 c2 {"type":"poll_ok","in_reply_to":1,"msgs":{}}
+        """;
+    String fact =
+        "(1) n0 had received 1 with key 1 from n1 before it replied to the poll without it.";
+    String output =
+        """
+        lost: a value is missing
+
+         1.000 s  n1 → n0 send_ok offset=1 (1)
+         2.000 s  n0 → c2 poll_ok msgs={}
+
+        """;
+
+    assertThat(refute(output + fact, events)).containsExactly("false fact: " + fact);
   }
 
   @Test

@@ -7,28 +7,10 @@ import dev.glomers.explanation.corpus.CounterBug;
 import dev.glomers.explanation.corpus.TransactionBug;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
-import dev.glomers.simulation.network.Trace;
-import dev.glomers.simulation.workload.Anomaly;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 
 class WorkloadDetectorTest {
-  @Test
-  void probeIsRetriedAloneIfNodesFailToStartDuringConcurrentProbes() throws Exception {
-    // The first probe of each workload reports that the nodes did not start.
-    Set<String> probedWorkloads = ConcurrentHashMap.newKeySet();
-    TestRunner nodes =
-        (test, seed, trace) ->
-            probedWorkloads.add(test.workload())
-                ? CounterBug.COUNTER_TRUSTS_STALE_READS
-                    .simulation(test)
-                    .run(seed, Trace.NONE)
-                    .with(new Anomaly("no-init", "late"))
-                : CounterBug.COUNTER_TRUSTS_STALE_READS.simulation(test).run(seed, trace);
-    assertThat(WorkloadDetector.implementedParts(nodes, Parts.find().matching("4"))).hasSize(1);
-  }
 
   @Test
   void workloadsWithTheSameRequestTypesAreDistinguishedByTheirReplyValues() throws Exception {

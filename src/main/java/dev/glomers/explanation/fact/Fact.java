@@ -2,6 +2,7 @@ package dev.glomers.explanation.fact;
 
 import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A statement that has been checked on the recorded run.
@@ -28,7 +29,7 @@ public record Fact(
     /** A reply contains an integer that a double cannot hold exactly. */
     HUGE_NUMBER,
 
-    /** The nodes sent hundreds of messages for each operation, most of them of one type. */
+    /** The nodes sent hundreds of messages for each operation, or passed one value in a circle. */
     FLOOD,
 
     /** A node acknowledged a request, and was killed before the failing operation. */
@@ -42,9 +43,6 @@ public record Fact(
 
     /** A node received many errors while a client waited for it in vain. */
     REFUSED_REPEATEDLY,
-
-    /** Two calls got the same value, which one of their nodes had not received from anyone. */
-    VALUE_CHOSEN_LOCALLY,
 
     /** A write without cas replaced a value that its sender had not read. */
     OVERWRITE,
@@ -95,8 +93,14 @@ public record Fact(
     TRAFFIC
   }
 
-  static Fact of(Kind kind, String sentence, RecordedMessage... messages) {
-    return new Fact(kind, sentence, idsOf(List.of(messages)), List.of(), List.of());
+  /** Creates a fact. It must cite a message, whose row then has the fact's number. */
+  static Fact of(Kind kind, String sentence, RecordedMessage first, RecordedMessage... others) {
+    return new Fact(
+        kind,
+        sentence,
+        idsOf(Stream.concat(Stream.of(first), Stream.of(others)).toList()),
+        List.of(),
+        List.of());
   }
 
   Fact withContext(List<RecordedMessage> context) {

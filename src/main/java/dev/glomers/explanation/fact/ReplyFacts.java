@@ -7,6 +7,7 @@ import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
+import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
@@ -52,13 +53,24 @@ final class ReplyFacts {
         .filter(error -> error.timeNanos() <= focus.endNanos())
         .findFirst()
         .filter(error -> !quoted.contains(error.text()))
-        .map(
-            error ->
-                Fact.of(
-                        Kind.LOGGED_ERROR,
-                        "%s wrote to its stderr at %s: %s"
-                            .formatted(error.node(), Phrases.time(error.timeNanos()), error.text()))
-                    .quoting(error.frames()));
+        .flatMap(this::describeLoggedError);
+  }
+
+  /** Marks the last message before the error that the node did not answer with a success. */
+  private Optional<Fact> describeLoggedError(Transcript.LogEntry error) {
+    String sentence =
+        "%s wrote to its stderr at %s, after this message: %s"
+            .formatted(error.node(), Phrases.time(error.timeNanos()), error.text());
+    return focus.run().messages().stream()
+        .filter(
+            message ->
+                message.dest().equals(error.node()) && message.arrivedNanos() <= error.timeNanos())
+        .max(
+            Comparator.comparing(
+                    (RecordedMessage message) -> message.reply().isEmpty() || message.wasRefused())
+                .thenComparingLong(RecordedMessage::arrivedNanos)
+                .thenComparingLong(RecordedMessage::id))
+        .map(last -> Fact.of(Kind.LOGGED_ERROR, sentence, last).quoting(error.frames()));
   }
 
   /** Finds a reply of a node that answers no request, while some request stays unanswered. */

@@ -9,10 +9,12 @@ import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.workload.Gravity;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +26,7 @@ final class TrafficFacts {
   private static final int FLOOD_MESSAGES_PER_CALL = 200;
 
   private static final int FLOOD_MESSAGES_PER_SECOND = 1000;
+  private static final int MIN_ROUNDS_OF_LOOP = 10;
   private static final long NANOS_PER_SECOND = 1_000_000_000;
   private static final int MAX_LISTED_TYPES = 3;
 
@@ -37,7 +40,7 @@ final class TrafficFacts {
   }
 
   Stream<Fact> findAll() {
-    List<Optional<Fact>> facts = new ArrayList<>(List.of(findFlood()));
+    List<Optional<Fact>> facts = new ArrayList<>(List.of(findLoop().or(this::findFlood)));
     if (focus.isFullyRecorded() && focus.failingCall().isPresent()) {
       Call failing = focus.failingCall().get();
       if (focus.gravity().isAboutData()) {
@@ -94,11 +97,47 @@ final class TrafficFacts {
     return Fact.of(
         Kind.TRAFFIC,
         sentence,
-        types.stream().map(TrafficFacts::middleOf).toArray(RecordedMessage[]::new));
+        middleOf(types.get(0)),
+        types.stream().skip(1).map(TrafficFacts::middleOf).toArray(RecordedMessage[]::new));
   }
 
   private static RecordedMessage middleOf(List<RecordedMessage> messages) {
     return messages.get(messages.size() / 2);
+  }
+
+  /**
+   * Finds the data of one request that two nodes keep passing to each other while a client waits.
+   */
+  private Optional<Fact> findLoop() {
+    Set<String> inputs =
+        focus.run().calls().stream()
+            .filter(Call::hasPayload)
+            .map(call -> call.request().payload().toString())
+            .collect(Collectors.toSet());
+    Map<String, List<RecordedMessage>> copiesByLink = new HashMap<>();
+    for (RecordedMessage message :
+        focus.isReplyMissing() ? focus.serverMessages() : List.<RecordedMessage>of()) {
+      String data = message.payload().toString();
+      if (message.request().isEmpty() && message.hasArrived() && inputs.contains(data)) {
+        List<RecordedMessage> there =
+            copiesByLink.computeIfAbsent(
+                message.src() + " " + message.dest() + message.type() + data,
+                unused -> new ArrayList<>());
+        List<RecordedMessage> back =
+            copiesByLink.getOrDefault(
+                message.dest() + " " + message.src() + message.type() + data, List.of());
+        there.add(message);
+        if (Math.min(there.size(), back.size()) >= MIN_ROUNDS_OF_LOOP) {
+          long count = focus.serverMessages().stream().filter(message::hasContentOf).count();
+          String sentence =
+              "%s and %s passed this %s back and forth, and the nodes sent at least %d copies of it."
+                  .formatted(message.src(), message.dest(), message.type(), count);
+          return Optional.of(
+              Fact.of(Kind.FLOOD, sentence, there.get(0), back.get(0), there.get(1)));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Fact> findFlood() {
@@ -143,9 +182,14 @@ final class TrafficFacts {
       // The result of a lone call without data, such as a sum, depends on the writes at all nodes.
       boolean involvesAllNodes =
           focus.calls().size() == 1 && !failing.hasPayload() && focus.run().hasSeveralNodes();
+      // Nodes can answer requests without data, such as those for IDs, each on its own.
+      boolean sharesData =
+          focus.run().calls().stream().anyMatch(call -> call.isOfMainPhase() && call.hasPayload());
       String sentence = "Until then, no node had sent a message to another node or to a store.";
-      return Optional.of(Fact.of(Kind.NO_COMMUNICATION, sentence))
-          .filter(unused -> involvesOtherNode || involvesAllNodes);
+      return sharesData && (involvesOtherNode || involvesAllNodes)
+          ? Optional.of(
+              Fact.of(Kind.NO_COMMUNICATION, sentence, failing.reply().orElse(failing.request())))
+          : Optional.empty();
     }
     // A replica that learns by gossip always answers alone, and the path of its value says more.
     boolean isNotable =

@@ -34,11 +34,7 @@ final class ValueFacts {
     Call failing = focus.failingCall().get();
     Optional<Fact> aboutValue = Optional.empty();
     if (subject.value().isPresent() && focus.isFullyRecorded()) {
-      aboutValue =
-          path.target()
-              .flatMap(this::followValue)
-              .or(() -> findRefusedSource(failing))
-              .or(this::findLocalChoice);
+      aboutValue = path.target().flatMap(this::followValue).or(() -> findRefusedSource(failing));
     }
     Optional<Fact> kill = findKill(failing);
     // That a killed node once had the value says nothing more.
@@ -101,28 +97,6 @@ final class ValueFacts {
                     refusal));
   }
 
-  /** If two calls collide on a value, finds one whose node had that value from nobody else. */
-  private Optional<Fact> findLocalChoice() {
-    if (focus.serverMessages().isEmpty()) {
-      return Optional.empty();
-    }
-    return focus.collidingCalls().stream()
-        .filter(call -> path.arrivalsFor(call).isEmpty() && !subject.isPairedIn(call.request()))
-        .flatMap(call -> call.reply().stream())
-        .findFirst()
-        .map(
-            reply ->
-                Fact.of(
-                    Kind.VALUE_CHOSEN_LOCALLY,
-                    "The %d in this %s never came from a store or a peer: none of their messages to %s had contained %s."
-                        .formatted(
-                            subject.value().orElseThrow(),
-                            reply.type(),
-                            reply.src(),
-                            path.describeValue()),
-                    reply));
-  }
-
   /** Says how far a value came on its way to a node whose reply lacks it. */
   private Optional<Fact> followValue(Call target) {
     // A sum or another result that the checker names no value for need not contain the value.
@@ -135,7 +109,7 @@ final class ValueFacts {
             arrival ->
                 Fact.of(
                     Kind.VALUE_RECEIVED,
-                    "%s had received %s from %s before it replied to the %s."
+                    "%s had received %s from %s before it replied to the %s without it."
                         .formatted(target.node(), subject.describe(), arrival.src(), target.type()),
                     arrival))
         .or(() -> findMissingDelivery(source, target));
@@ -155,7 +129,9 @@ final class ValueFacts {
         && target.endsAfterArrivalOf(source.request())) {
       arrivals.add(0, source.request());
     }
-    boolean asksOthers = focus.receivesReplyDuring(target);
+    boolean asksOthers =
+        focus.messagesDuring(target).stream()
+            .anyMatch(message -> message.src().equals(target.node()) && message.isRequest());
     return arrivals.stream()
         .filter(arrival -> subject.isPairedIn(arrival) && !isBatchWithoutValue(arrival))
         .filter(
@@ -208,7 +184,11 @@ final class ValueFacts {
         || (source.node().equals(node) && !path.carriers().isEmpty())) {
       return Optional.empty();
     }
-    String since = "Between the %s and the %s".formatted(source.type(), target.type());
+    String since =
+        (source.type().equals(target.type())
+                ? "Between the earlier %s and the later %s"
+                : "Between the %s and the %s")
+            .formatted(source.type(), target.type());
     List<RecordedMessage> addressed =
         path.carriers().stream()
             .filter(message -> message.dest().equals(node) && target.endsAfter(message))
@@ -217,7 +197,7 @@ final class ValueFacts {
       String messages = path.carriers().isEmpty() ? "between servers" : "from a server to " + node;
       String sentence =
           "%s, no message %s contained %s.".formatted(since, messages, path.describeValue());
-      return Optional.of(Fact.of(Kind.VALUE_NOT_SENT, sentence));
+      return Optional.of(Fact.of(Kind.VALUE_NOT_SENT, sentence, target.reply().orElseThrow()));
     }
     if (!addressed.stream().allMatch(RecordedMessage::wasDropped)) {
       return findLateArrival(addressed, target);

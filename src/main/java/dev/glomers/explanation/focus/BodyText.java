@@ -3,6 +3,7 @@ package dev.glomers.explanation.focus;
 import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -106,21 +107,42 @@ public final class BodyText {
   }
 
   /**
-   * Returns the index of the last element that ranks highest. Logs grow at their ends, so the last
-   * element matters most if none has the key or the value.
+   * Returns the index of the last element that ranks highest. If none has the key or the value,
+   * returns the place of the missing value, or else the end, at which logs grow.
    */
   private int indexOfMostRelevant(JsonTree container) {
-    return IntStream.range(0, container.elements().size())
-        .boxed()
-        .max(Comparator.comparing((Integer index) -> rank(container, index)).thenComparing(i -> i))
-        .orElseThrow();
+    List<Integer> indexes = IntStream.range(0, container.elements().size()).boxed().toList();
+    int best =
+        Collections.max(
+            indexes, Comparator.comparing((Integer i) -> rank(container, i)).thenComparing(i -> i));
+    int bestRank = rank(container, best);
+    long value = subject.value().orElse(Long.MAX_VALUE);
+    if (container.isObject()) {
+      // A record begins with its key and its value, and goes on with times and versions.
+      return indexes.stream()
+          .filter(i -> bestRank > 0 && rank(container, i) == bestRank)
+          .findFirst()
+          .orElse(best);
+    }
+    return indexes.stream()
+        .filter(
+            i ->
+                bestRank == 0
+                    && container.get(i).integers().stream().anyMatch(number -> number > value))
+        .findFirst()
+        .orElse(best);
   }
 
   private int rank(JsonTree container, int index) {
     List<JsonTree> element = List.of(container.get(index));
     boolean hasValue = subject.value().stream().anyMatch(value -> Subject.contains(element, value));
     boolean hasKey = subject.hasKeyIn(element);
-    return (isNamedByKey(container, index) ? 4 : 0) + (hasKey ? 2 : 0) + (hasValue ? 1 : 0);
+    // In a row such as ["r",key,value], the key comes first.
+    List<Long> numbers = container.get(index).integers();
+    boolean beginsWithKey = numbers.indexOf(subject.key().orElse(Long.MIN_VALUE)) == 0;
+    return (isNamedByKey(container, index) || beginsWithKey ? 4 : 0)
+        + (hasKey ? 2 : 0)
+        + (hasValue ? 1 : 0);
   }
 
   private boolean isNamedByKey(JsonTree container, int index) {

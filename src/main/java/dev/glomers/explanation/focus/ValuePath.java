@@ -1,7 +1,6 @@
 package dev.glomers.explanation.focus;
 
 import dev.glomers.explanation.recording.Call;
-import dev.glomers.explanation.recording.JsonTree;
 import dev.glomers.explanation.recording.RecordedMessage;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,19 +36,14 @@ public final class ValuePath {
             .filter(message -> message.id() > firstId)
             .filter(subject::isCarriedBy)
             .toList();
-    DataFields dataFields = new DataFields(focus);
+    ValuePlaces places = new ValuePlaces(focus, source);
     for (RecordedMessage message : candidates) {
-      JsonTree body = message.body();
-      List<String> fields =
-          RecordedMessage.payloadFields(body).stream()
-              .filter(
-                  name -> Subject.contains(List.of(body.get(name)), subject.value().orElseThrow()))
-              .toList();
-      if (!message.isError()
-          && fields.stream().anyMatch(name -> dataFields.mayHoldData(message, name))) {
-        carriers.add(message);
-      } else {
-        otherFields.addAll(fields);
+      if (!message.isError() && !places.isAboutOtherKeys(message)) {
+        Set<String> lookalikes = places.findLookalikes(message);
+        otherFields.addAll(lookalikes);
+        if (lookalikes.isEmpty()) {
+          carriers.add(message);
+        }
       }
     }
   }
@@ -112,6 +106,44 @@ public final class ValuePath {
   /** Returns the carriers that reached a call's node before the call ended. */
   public List<RecordedMessage> arrivalsFor(Call call) {
     return carriers.stream().filter(call::endsAfterArrivalOf).toList();
+  }
+
+  /**
+   * Finds the message whose handler ended the value's way to the target: one that removed the value
+   * from a field, or else the first that the target sent to a node whose carrier had been dropped.
+   */
+  public Optional<RecordedMessage> findErasure() {
+    String target = target().map(Call::node).orElse("");
+    List<RecordedMessage> suspects =
+        focus.run().messages().stream()
+            .filter(message -> message.involves(target) && !message.changedFields().isEmpty())
+            .filter(
+                message ->
+                    focus.precedesEnd(message)
+                        && source.orElseThrow().request().id() < message.id())
+            .toList();
+    Optional<RecordedMessage> lastDropped =
+        carriers.stream()
+            .filter(carrier -> carrier.wasDropped() && carrier.dest().equals(target))
+            .reduce((earlier, later) -> later);
+    Stream<RecordedMessage> removals =
+        suspects.stream()
+            .filter(
+                message ->
+                    message.changedFields().stream()
+                        .anyMatch(
+                            change -> change.mayRemove(focus.subject().value().orElseThrow())));
+    Stream<RecordedMessage> afterDrop =
+        lastDropped.stream()
+            .flatMap(
+                dropped ->
+                    suspects.stream()
+                        .filter(
+                            message ->
+                                message.id() > dropped.id()
+                                    && message.dest().equals(dropped.src())
+                                    && message.request().isPresent()));
+    return Stream.concat(removals, afterDrop).findFirst();
   }
 
   /** Returns the hops by which the value came closest to the failing node, last hop first. */

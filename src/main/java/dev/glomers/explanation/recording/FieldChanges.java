@@ -1,10 +1,11 @@
 package dev.glomers.explanation.recording;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Compares the fields of each node's beans after an event with those after its previous event. */
 final class FieldChanges {
@@ -17,28 +18,18 @@ final class FieldChanges {
     fieldsByNode.put(node, reader.get());
   }
 
-  /** Returns the changes since the last call for this node, such as {@code sum = 5 (was 3)}. */
-  List<String> takeChanges(String node) {
-    Supplier<Map<String, String>> reader = readersByNode.get(node);
-    if (reader == null) {
-      return List.of();
-    }
+  /** Returns the changes since the last call for this node. */
+  List<FieldChange> takeChanges(String node) {
     Map<String, String> before = fieldsByNode.getOrDefault(node, Map.of());
-    Map<String, String> after = reader.get();
+    Map<String, String> after = readersByNode.getOrDefault(node, Map::of).get();
     fieldsByNode.put(node, after);
-    List<String> changes = new ArrayList<>();
-    after.forEach(
-        (name, text) -> {
-          String old = before.get(name);
-          if (!text.equals(old)) {
-            // The earlier text of a collection would mostly repeat the new one.
-            boolean showsOld = old != null && !old.startsWith("[");
-            changes.add(name + " = " + text + (showsOld ? " (was " + old + ")" : ""));
-          }
-        });
-    before.keySet().stream()
-        .filter(name -> !after.containsKey(name))
-        .forEach(name -> changes.add(name + " is gone"));
-    return changes;
+    return Stream.concat(after.keySet().stream(), before.keySet().stream())
+        .distinct()
+        .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+        // The entries of a map that has grown too large to list are not gone.
+        .filter(
+            name -> after.containsKey(name) || !after.containsKey(name.replaceFirst("\\[.*", "")))
+        .map(name -> new FieldChange(name, before.get(name), after.get(name)))
+        .toList();
   }
 }

@@ -46,7 +46,7 @@ public final class RecordedMessage {
   /** The decoded packet. Decoding is lazy, because only failed runs are explained. */
   private @Nullable Message decoded;
 
-  private List<String> changedFields = List.of();
+  private List<FieldChange> changedFields = List.of();
 
   RecordedMessage(
       Packet packet,
@@ -66,12 +66,12 @@ public final class RecordedMessage {
     sentCountAtArrival = sentCount;
   }
 
-  void markHandled(List<String> changes) {
+  void markHandled(List<FieldChange> changes) {
     changedFields = changes;
   }
 
   /** Returns how the receiver's fields changed while it handled this message, if that is known. */
-  public List<String> changedFields() {
+  public List<FieldChange> changedFields() {
     return changedFields;
   }
 

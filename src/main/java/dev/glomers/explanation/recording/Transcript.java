@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -63,6 +64,9 @@ public final class Transcript implements Trace {
   /** For each node, the origin of its first output that did not become a message. */
   private final Map<String, Origin> rejectedOutputs = new HashMap<>();
 
+  /** For each node, the first message that Maelstrom would have refused for its address. */
+  private final Map<String, RecordedMessage> rejectedMessages = new HashMap<>();
+
   /** For each node, the origin of its latest output, until that output becomes a message. */
   private final Map<String, Origin> pendingOutputs = new HashMap<>();
 
@@ -105,7 +109,7 @@ public final class Transcript implements Trace {
   public void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {
     if (fields != null && isComplete()) {
       // The changes of a timer are taken too, so that the next message is not blamed for them.
-      List<String> changes = fields.takeChanges(node);
+      List<FieldChange> changes = fields.takeChanges(node);
       if (delivered != null && delivered.dest().equals(node)) {
         delivered.markHandled(changes);
       }
@@ -156,6 +160,12 @@ public final class Transcript implements Trace {
     }
     newOperation = null;
     newAccess = null;
+  }
+
+  @Override
+  public void rejected(long timeNanos, String node, Packet packet) {
+    Origin origin = pendingOutputs.getOrDefault(node, Origin.UNKNOWN);
+    rejectedMessages.putIfAbsent(node, new RecordedMessage(packet, timeNanos, origin, null, null));
   }
 
   @Override
@@ -255,6 +265,10 @@ public final class Transcript implements Trace {
 
   public Map<String, ThreadDump> threadDumps() {
     return threadDumps;
+  }
+
+  public Optional<RecordedMessage> rejectedMessageOf(String node) {
+    return Optional.ofNullable(rejectedMessages.get(node));
   }
 
   /** Returns the lines that wrote a node's first output that was no valid message, if known. */

@@ -15,10 +15,11 @@ public final class TestText {
    * Says how small a shrunk run is. The run must be invalid, and must have kept its {@link Plan}
    * and its history.
    */
-  public static String describeShrunk(OfficialTest test, Run run) {
+  public static String describeShrunk(OfficialTest test, Run run, int originalOperations) {
     Plan plan = run.plan().orElseThrow();
-    return "shrunk to %s, %s and %s"
+    return "%s %s, %s and %s"
         .formatted(
+            run.operations() < originalOperations ? "shrunk to" : "with",
             Phrases.count(test.nodeCount(), "node"),
             Phrases.count(plan.operations().size() + countFinalOperations(run), "operation"),
             Phrases.count(plan.faults().size(), "fault"));

@@ -16,6 +16,7 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
@@ -30,8 +31,8 @@ import org.objectweb.asm.tree.MethodNode;
  *   <li>A call of Quarkus's {@code Log} goes to the logger of the calling class, as it does after
  *       Quarkus's build.
  *   <li>An application-scoped class can have a client proxy, as it can after Quarkus's build.
- *   <li>Each method, each loop, and each call that could end or block the process calls {@link
- *       GuardedCalls}.
+ *   <li>Each method, each loop, each exit with an object, and each call that could end or block the
+ *       process calls {@link GuardedCalls}.
  * </ul>
  *
  * <p>No change affects the operand stack at a jump, so the stack map frames stay valid.
@@ -101,12 +102,25 @@ final class ClassRewriter {
             .ifPresent(target -> method.instructions.set(call, callOf(target)));
       } else if (instruction instanceof InvokeDynamicInsnNode lambda) {
         replaceMethodReferences(lambda.bsmArgs);
+      } else if (isExitWithNewObject(instruction)) {
+        method.instructions.insertBefore(instruction, new InsnNode(Opcodes.DUP));
+        method.instructions.insertBefore(
+            instruction,
+            new MethodInsnNode(
+                Opcodes.INVOKESTATIC, GUARD, "leaveWith", "(Ljava/lang/Object;)V", false));
       } else if (instruction instanceof LineNumberNode && !hasEntryStep) {
         // A stream can loop without end in the JDK's code, and only call the user's lambdas.
         method.instructions.insert(newStep());
         hasEntryStep = true;
       }
     }
+  }
+
+  /** A getter, such as a record's accessor, has no part in making the object that it returns. */
+  private static boolean isExitWithNewObject(AbstractInsnNode instruction) {
+    int opcode = instruction.getOpcode();
+    return (opcode == Opcodes.ARETURN || opcode == Opcodes.ATHROW)
+        && instruction.getPrevious().getOpcode() != Opcodes.GETFIELD;
   }
 
   private static MethodInsnNode newStep() {

@@ -69,7 +69,7 @@ record ShrinkableFailure(TestCase testCase, TestRunner program, Run run, Explana
         "%s, %s; fails %d of %d runs"
             .formatted(
                 testCase.name(),
-                TestText.describeShrunk(shrunk.test(), shrunk.run()),
+                TestText.describeShrunk(shrunk.test(), shrunk.run(), run.operations()),
                 reproductions.size(),
                 ProcessShrinker.CONFIRMATION_RUNS);
     TestSpec spec =

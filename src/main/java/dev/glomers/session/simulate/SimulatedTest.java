@@ -241,7 +241,9 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
     }
     Path file = save(SavedFailure.of(sweep.testCase(), shrunk, module), saveFile);
     return new FailureReport(
-        sweep.describeSeed() + ", " + TestText.describeShrunk(shrunk.test(), shrunk.run()),
+        sweep.describeSeed()
+            + ", "
+            + TestText.describeShrunk(shrunk.test(), shrunk.run(), sweep.firstRun().operations()),
         /* isOfAnotherRun= */ true,
         /* isExactReplay= */ true,
         repeated,

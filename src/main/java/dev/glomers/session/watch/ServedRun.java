@@ -50,7 +50,11 @@ final class ServedRun {
     String title =
         simulated.title()
             + shrunk
-                .map(small -> ", " + TestText.describeShrunk(small.test(), small.run()))
+                .map(
+                    small ->
+                        ", "
+                            + TestText.describeShrunk(
+                                small.test(), small.run(), failed.operations()))
                 .orElse("");
     Explainer.explain(explained, simulated.seed(), simulated.limits())
         .map(

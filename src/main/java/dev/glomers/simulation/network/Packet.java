@@ -67,7 +67,7 @@ public record Packet(long id, String src, String dest, byte[] line, long dueNano
 
   /** Returns whether an ID names a client. As in Maelstrom, such IDs begin with {@code c}. */
   public static boolean isClient(String id) {
-    return id.charAt(0) == 'c';
+    return id.startsWith("c");
   }
 
   /** Returns whether an ID names a node, and not a client or a service. */

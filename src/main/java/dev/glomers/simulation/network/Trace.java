@@ -81,6 +81,12 @@ public interface Trace {
    */
   default void writes(long timeNanos, String node, Origin origin) {}
 
+  /**
+   * Reports a message that is not sent, because its sender or receiver does not exist. Its ID is
+   * -1.
+   */
+  default void rejected(long timeNanos, String node, Packet packet) {}
+
   /** Reports that a packet has entered the network. */
   default void sent(long timeNanos, Packet packet) {}
 

@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -84,6 +85,21 @@ public final class BeanFields {
                 "com.fasterxml.")
             .stream()
             .noneMatch(name::startsWith);
+  }
+
+  /** Returns the fields of a user's object, or the elements of one of the JDK's collections. */
+  static List<Object> partsOf(Object value) {
+    Collection<?> parts = readFields(value, /* withStatic= */ false).values();
+    if (isJdkClass(value.getClass()) && value instanceof Map<?, ?> map) {
+      parts = map.values();
+    } else if (isJdkClass(value.getClass()) && value instanceof Collection<?> elements) {
+      parts = elements;
+    }
+    return parts.stream()
+        .limit(MAX_MAP_ENTRIES)
+        .filter(Objects::nonNull)
+        .map(Object.class::cast)
+        .toList();
   }
 
   private static boolean isJdkClass(Class<?> type) {

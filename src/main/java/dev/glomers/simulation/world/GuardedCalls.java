@@ -7,6 +7,7 @@ import dev.glomers.support.concurrent.Tasks;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The methods that a user's classes call after a quick build has rewritten them. Java cannot stop a
@@ -39,6 +40,11 @@ public final class GuardedCalls {
     } else if (nowNanos - START_NANOS.get() > MAX_COMPUTING_TIME.toNanos()) {
       throw Watchdog.endLongEvent();
     }
+  }
+
+  /** Runs just before a method returns or throws an object. */
+  public static void leaveWith(@Nullable Object result) {
+    MethodExits.record(result);
   }
 
   /** Replaces {@link CompletableFuture#join}, which ignores interrupts. */

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Lines.</b> A message cites the solution's lines on the call stack. If the runtime sends it
  * without such a line, as in a retry, the message cites the lines that set the running timer, or
- * that sent the request whose reply is being handled. A reply cites the line that threw the
- * exception which it reports, or else the line that registered the handler.
+ * that sent the request whose reply is being handled. A reply cites the {@linkplain MethodExits
+ * exit} that made it, or else the one that returned its stage. The line that registered the handler
+ * is the last resort.
  *
  * <p><b>Causes.</b> The cause is the message that is being handled. A timer keeps the cause only if
  * the handling of a message set it. A timer that another timer set has no cause, so a periodic task
@@ -47,8 +49,18 @@ final class OriginTracker {
 
   private boolean isTimerEvent;
 
+  private MethodExits exits = new MethodExits();
+
   /** The lines of the reply that the runtime is about to send, or null if it is sending none. */
   private @Nullable List<SourceLine> replyLines;
+
+  /** Wraps an event, so that the user's methods report their exits while it runs. */
+  Runnable recordingExits(Runnable task) {
+    return () -> {
+      exits = new MethodExits();
+      exits.recordDuring(task);
+    };
+  }
 
   /** Begins the event in which the node handles a packet's message. */
   void beginHandling(long packetId, Message message) {
@@ -72,10 +84,16 @@ final class OriginTracker {
   }
 
   /** See {@link dev.glomers.runtime.HandlerListener#beforeReply}. */
-  void beginReply(@Nullable Throwable registration, @Nullable Throwable exception) {
-    List<SourceLine> ofException = exception == null ? List.of() : linesOf(exception);
-    replyLines =
-        ofException.isEmpty() && registration != null ? handlerLine(registration) : ofException;
+  void beginReply(Message request, Object result, @Nullable Throwable registration) {
+    Throwable bug = result instanceof Throwable error ? error.getCause() : null;
+    Origin ofStage = unfinishedHandlers.get(RequestId.of(request));
+    List<SourceLine> ofHandler = ofStage == null ? handlerLine(registration) : ofStage.stack();
+    replyLines = linesOr(bug == null ? exits.findMakerOf(result) : bug, ofHandler);
+  }
+
+  private static List<SourceLine> linesOr(@Nullable Throwable site, List<SourceLine> fallback) {
+    List<SourceLine> lines = site == null ? List.of() : linesOf(site);
+    return lines.isEmpty() ? fallback : lines;
   }
 
   /** Records that the running code sends a message, and returns the message's origin. */
@@ -93,10 +111,10 @@ final class OriginTracker {
     return new Origin(event.causeId(), lines);
   }
 
-  void addUnfinishedHandler(Message request, Throwable registration) {
+  void addUnfinishedHandler(Message request, Object stage, Throwable registration) {
     if (request.msgId() != null) {
-      unfinishedHandlers.put(
-          RequestId.of(request), new Origin(event.causeId(), handlerLine(registration)));
+      List<SourceLine> lines = linesOr(exits.findMakerOf(stage), handlerLine(registration));
+      unfinishedHandlers.put(RequestId.of(request), new Origin(event.causeId(), lines));
     }
   }
 
@@ -119,13 +137,21 @@ final class OriginTracker {
   }
 
   /** Omits the callers of a registration, which ran at the start and say nothing of a request. */
-  private static List<SourceLine> handlerLine(Throwable registration) {
-    return linesOf(registration).stream().limit(1).toList();
+  private static List<SourceLine> handlerLine(@Nullable Throwable registration) {
+    return linesOr(registration, List.of()).stream().limit(1).toList();
   }
 
-  /** A lambda and its caller often share a line, which is cited once. */
+  /**
+   * A lambda and its caller often share a line, which is cited once. A lambda in {@code start} that
+   * only calls other code is a registration, and says nothing.
+   */
   private static List<SourceLine> linesOf(Throwable site) {
-    return NodeStack.of(site).userFrames().stream()
+    List<StackTraceElement> frames = NodeStack.of(site).userFrames();
+    return Stream.concat(
+            frames.stream().limit(1),
+            frames.stream()
+                .skip(1)
+                .filter(caller -> !caller.getMethodName().startsWith("lambda$start$")))
         .map(OriginTracker::toSourceLine)
         .distinct()
         .limit(MAX_LINES)

@@ -263,6 +263,11 @@ public abstract class ServerNode {
   protected final void send(String src, String dest, byte[] line, int length) {
     ProtocolViolation violation = findAddressViolation(src, dest);
     if (violation != null) {
+      long nowNanos = world.nowNanos();
+      world
+          .trace()
+          .rejected(
+              nowNanos, id, new Packet(-1, src, dest, Arrays.copyOf(line, length - 1), nowNanos));
       silence(violation);
     }
     if (!world.protocolMonitor().isSilenced(id)) {

@@ -273,7 +273,12 @@ public final class SimulatedNode extends ServerNode {
 
     /** Runs code that calls the challenge. */
     void runEvent(Runnable event) {
-      world.eventRunner().run(id(), log, () -> runUnlessFatal(event));
+      world
+          .eventRunner()
+          .run(
+              id(),
+              log,
+              () -> runUnlessFatal(origins == null ? event : origins.recordingExits(event)));
     }
 
     private void runUnlessFatal(Runnable event) {
@@ -334,9 +339,9 @@ public final class SimulatedNode extends ServerNode {
     }
 
     @Override
-    public void onStageReturned(Message request, Throwable site) {
+    public void onStageReturned(Message request, Object stage, Throwable site) {
       if (origins != null) {
-        origins.addUnfinishedHandler(request, site);
+        origins.addUnfinishedHandler(request, stage, site);
       }
     }
 
@@ -348,9 +353,9 @@ public final class SimulatedNode extends ServerNode {
     }
 
     @Override
-    public void beforeReply(@Nullable Throwable site, @Nullable Throwable exception) {
+    public void beforeReply(Message request, Object result, @Nullable Throwable site) {
       if (origins != null && isOnEventLoop()) {
-        origins.beginReply(site, exception);
+        origins.beginReply(request, result, site);
       }
     }
 

@@ -58,6 +58,15 @@ public final class KafkaAnomalies {
           .checkedByMaelstrom()
           .declare();
 
+  /** This kind is graver than the skips, because a reply that is out of order seems to skip too. */
+  static final AnomalyKind INT_NONMONOTONIC_POLL =
+      ANOMALIES
+          .kind("int-nonmonotonic-poll", WRONG_DATA, AT_ONCE)
+          .meaning("The offsets within one poll do not ascend.")
+          .basis(POLLS_ARE_CONTIGUOUS)
+          .checkedByMaelstrom()
+          .declare();
+
   static final AnomalyKind POLL_SKIP =
       ANOMALIES
           .kind("poll-skip", WRONG_DATA, AT_ONCE)
@@ -81,14 +90,6 @@ public final class KafkaAnomalies {
           .basis(POLLS_ARE_CONTIGUOUS)
           .checkedByMaelstrom("except in a client's first poll of a key")
           .certainOnlyIf(KafkaAnomalies::isInMaelstromsHistory)
-          .declare();
-
-  static final AnomalyKind INT_NONMONOTONIC_POLL =
-      ANOMALIES
-          .kind("int-nonmonotonic-poll", WRONG_DATA, AT_ONCE)
-          .meaning("The offsets within one poll do not ascend.")
-          .basis(POLLS_ARE_CONTIGUOUS)
-          .checkedByMaelstrom()
           .declare();
 
   static final AnomalyKind NONMONOTONIC_SEND =

@@ -8,6 +8,8 @@ import dev.glomers.workload.Checker;
 import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Checks that the nodes behave like one append-only log for each key. {@link KafkaAnomalies}
@@ -102,14 +104,29 @@ final class KafkaChecker implements Checker {
           Operation poll = log.lastPollAcross(entry.offset()).orElse(history.lastPoll());
           findings.add(
               KafkaAnomalies.LOST_WRITE,
-              new KafkaEvidence.LostWrite(key, entry, send, poll, highestPolledOffset));
+              blameCommit(history, key, entry)
+                  .orElse(
+                      new KafkaEvidence.LostWrite(key, entry, send, poll, highestPolledOffset)));
         } else if (endState.allNodesRecovered()) {
           findings.add(
               KafkaAnomalies.UNSEEN,
-              new KafkaEvidence.Unseen(key, entry, send, history.lastPoll()));
+              blameCommit(history, key, entry)
+                  .orElse(new KafkaEvidence.Unseen(key, entry, send, history.lastPoll())));
         }
       }
     }
+  }
+
+  /**
+   * If a poll did return a message that counts as never polled, the commit after that poll has
+   * failed.
+   */
+  private static Optional<Evidence> blameCommit(KafkaHistory history, int key, LogEntry entry) {
+    return history.uncommittedBatches().stream()
+        .filter(poll -> poll.key() == key && poll.batch().entries().contains(entry))
+        .flatMap(poll -> Stream.ofNullable(poll.operation()))
+        .findFirst()
+        .map(poll -> new KafkaEvidence.Uncommitted(key, entry, poll));
   }
 
   /** Jepsen's checker may throw an exception if no poll had messages, or if offsets are huge. */

@@ -277,6 +277,20 @@ sealed interface KafkaEvidence extends Evidence {
     }
   }
 
+  /** Only polls whose commit failed have returned an acknowledged message. */
+  record Uncommitted(int key, LogEntry entry, Operation poll) implements AboutCommits {
+    @Override
+    public String summary() {
+      return "%s's poll of key %d returned message %d, but that does not count, because the commit_offsets after it failed"
+          .formatted(poll.node(), key, entry.message());
+    }
+
+    @Override
+    public List<Operation> operations() {
+      return List.of(poll);
+    }
+  }
+
   /**
    * The final polls of a client thread stopped before the end of a log.
    *

@@ -16,7 +16,7 @@ class TestTextTest {
     Shrinker.Failure shrunk = Runs.shrink(bug.simulation(bug.test()), 1);
 
     assertThat(shrunk.run().plan().orElseThrow().operations()).isEmpty();
-    assertThat(TestText.describeShrunk(shrunk.test(), shrunk.run()))
+    assertThat(TestText.describeShrunk(shrunk.test(), shrunk.run(), Integer.MAX_VALUE))
         .isEqualTo("shrunk to 1 node, 1 operation and 0 faults");
   }
 }

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.explanation.Explainer;
+import dev.glomers.explanation.Explanation;
 import dev.glomers.explanation.Row;
+import dev.glomers.explanation.recording.FieldChange;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
+import dev.glomers.simulation.evidence.SourceLine;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import java.io.IOException;
@@ -228,6 +231,29 @@ class QuickBuildTest {
         .containsExactly("count = 1 (was 0)", "Stats.byKind[\"echo\"] = [(number=7)]");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          request = new EchoBody(wrong());                     | return Json.of(7); // the helper
+          if (request != null) throw new RpcException(11, ""); | throw new
+          """)
+  void replyCitesTheExitThatMadeIt(String statement, String citedText) throws Exception {
+    starter.writeEcho(
+        "Json wrong() {\nreturn Json.of(7); // the helper\n}",
+        "\n" + statement.replace("RpcException(11", "dev.glomers.protocol.RpcException(11") + "\n");
+
+    Explanation explanation =
+        QuickBuild.runWith(
+            starter.project(),
+            () -> Explainer.explain(shortEchoTest(), 1, Figures.NONE).orElseThrow());
+
+    SourceLine cited = ((Row.Message) explanation.rows().get(1)).stack().get(0);
+    Path file = starter.root().resolve("src/main/java").resolve(cited.path());
+    assertThat(Files.readAllLines(file).get(cited.number() - 1)).contains(citedText);
+  }
+
   @Test
   void readingTheFieldsChangesNoMessage() throws Exception {
     // Reading this map by key would change its order, and so the next reply.
@@ -259,6 +285,7 @@ class QuickBuildTest {
 
     assertThat(transcript.messages().stream().flatMap(each -> each.changedFields().stream()))
         .first()
+        .extracting(FieldChange::describe)
         .isEqualTo("all = [490 more, 490, 491, 492, 493, 494, 495, 496, 497, 498, 499]");
   }
 
