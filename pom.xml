@@ -141,6 +141,9 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
+        <directory>src/workbench/resources</directory>
+      </resource>
+      <resource>
         <directory>src/main/launcher</directory>
         <targetPath>dev/glomers/launcher</targetPath>
       </resource>
@@ -278,7 +281,7 @@
                   <tarfileset prefix="${project.build.finalName}" dir="target" filemode="755" includes="glomers nodes/* textbook/* quarkus-app/quarkus-run"/>
                   <tarfileset prefix="${project.build.finalName}" dir="target" includes="glomers.html quarkus-app/quarkus-run.jar quarkus-app/launcher/** quarkus-app/library/*"/>
                   <!-- The manual, and the files to which it links -->
-                  <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/java/** src/main/resources/application.properties docker/sweep.yaml"/>
+                  <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/java/** src/workbench/java/** src/main/resources/application.properties docker/sweep.yaml"/>
                 </tar>
               </target>
             </configuration>
@@ -325,11 +328,22 @@
       </plugin>
 
       <plugin>
-        <!-- Test helpers and planted bugs have their own source directory -->
+        <!-- The workbench, and the test helpers and planted bugs, have their own source directories -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
         <version>3.9.0</version>
         <executions>
+          <execution>
+            <id>workbench</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>src/workbench/java</source>
+              </sources>
+            </configuration>
+          </execution>
           <execution>
             <goals>
               <goal>add-test-source</goal>
@@ -404,7 +418,7 @@
         <version>3.11.0</version>
         <configuration>
           <java>
-            <includes>src/*/java/**/*.java,src/main/resources/**/quarkus/**/*.java</includes>
+            <includes>src/*/java/**/*.java,src/workbench/resources/**/quarkus/**/*.java</includes>
             <googleJavaFormat>
               <version>${google-java-format.version}</version>
             </googleJavaFormat>
@@ -500,7 +514,7 @@
                 <configuration>
                   <compileSourceRoots>
                     <root>${project.basedir}/src/browser/java</root>
-                    <root>${project.basedir}/src/main/resources/dev/glomers/starters/quarkus/src</root>
+                    <root>${project.basedir}/src/workbench/resources/dev/glomers/starters/quarkus/src</root>
                   </compileSourceRoots>
                   <compilerArgs combine.children="append">
                     <arg>${errorprone} -Xep:NullAway:ERROR</arg>

@@ -2,7 +2,7 @@
 # sources, as in an image or after an edit, their digest tells two builds apart. The second argument
 # is the directory of the classes.
 digest() {
-  grep -r '' config src/main | LC_ALL=C sort | cksum | cut -d ' ' -f 1
+  grep -r '' config src/main src/workbench | LC_ALL=C sort | cksum | cut -d ' ' -f 1
 }
 if ! commit=$([ -e .git ] && git describe --always); then
   commit="sources $(digest)"

@@ -71,14 +71,14 @@ class CommandReferenceTest {
   @CsvSource(
       delimiter = ';',
       value = {
-        "launcher/glomers                       ; \\$\\{?(\\w*JAVA\\w+)",
-        "launcher/cache.sh                      ; \\$\\{?([A-Z_]+)",
-        "java/dev/glomers/sweep/Shard.java  ; \"([A-Z_]+)\"",
-        "java/dev/glomers/session/maelstrom/Maelstrom.java ; \"([A-Z_]+)\"",
-        "java/dev/glomers/part/Parts.java       ; _VARIABLE = \"(\\w+)\""
+        "main/launcher/glomers                       ; \\$\\{?(\\w*JAVA\\w+)",
+        "main/launcher/cache.sh                      ; \\$\\{?([A-Z_]+)",
+        "workbench/java/dev/glomers/sweep/Shard.java  ; \"([A-Z_]+)\"",
+        "workbench/java/dev/glomers/session/maelstrom/Maelstrom.java ; \"([A-Z_]+)\"",
+        "main/java/dev/glomers/part/Parts.java       ; _VARIABLE = \"(\\w+)\""
       })
   void environmentVariablesThatAFileReadsAreListed(String file, String pattern) throws IOException {
-    List<String> variables = findAll(pattern, Files.readString(Path.of("src/main", file)));
+    List<String> variables = findAll(pattern, Files.readString(Path.of("src", file)));
     assertThat(variables).isNotEmpty();
     assertThat(findAll("`([A-Z_]+)\\b", section("Environment variables"))).containsAll(variables);
   }

@@ -27,7 +27,7 @@ class FunctionNamesTest {
   })
   void ownFunctionGetsItsNameInTheSource(String language, String inModule, String inSource)
       throws IOException {
-    Path adapter = Path.of("src/main/resources/dev/glomers/guest", language, "adapter.mjs");
+    Path adapter = Path.of("src/workbench/resources/dev/glomers/guest", language, "adapter.mjs");
     Process node =
         new ProcessBuilder("node", "-e", SCRIPT, adapter.toUri().toString(), inModule).start();
 

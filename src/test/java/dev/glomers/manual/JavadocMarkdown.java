@@ -17,6 +17,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +35,9 @@ final class JavadocMarkdown {
    * and constant in that file as one line of Markdown, keyed by the member's name.
    */
   static Map<String, String> readComments(Class<?> type) throws IOException {
-    Path source =
-        Path.of("src/main/java", type.getNestHost().getName().replace('.', '/') + ".java");
+    String file = type.getNestHost().getName().replace('.', '/') + ".java";
+    Path inMain = Path.of("src/main/java", file);
+    Path source = Files.exists(inMain) ? inMain : Path.of("src/workbench/java", file);
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, UTF_8)) {
       JavacTask task =

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that everything which {@code guides.json} promises to a viewer comes true. */
 class GuidesTest {
-  private static final Path FILE = Path.of("src/main/resources/dev/glomers/page/guides.json");
+  private static final Path FILE = Path.of("src/workbench/resources/dev/glomers/page/guides.json");
   private static final Parts PARTS = Parts.find();
 
   /** The guide to one solution of one part. */
