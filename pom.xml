@@ -497,6 +497,21 @@
             </configuration>
             <executions>
               <execution>
+                <!-- Proves that src/main needs nothing of src/workbench, which is compiled later -->
+                <id>main-alone</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/main/java</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/main-alone</outputDirectory>
+                  <compilerArgs combine.self="override"/>
+                </configuration>
+              </execution>
+              <execution>
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">

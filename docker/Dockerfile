@@ -10,15 +10,15 @@ SHELL ["/bin/bash", "-o", "pipefail", "-c"]
 RUN apt-get update \
   && apt-get install --yes --no-install-recommends bzip2 ca-certificates curl git gnuplot-nox graphviz libatomic1 python3 \
   && rm -rf /var/lib/apt/lists/*
-# glomers simulate --go builds a node with Go, and runs it in Node.js. Any user can write these caches.
+# glomers simulate --go builds a node with Go, and runs it in Node.js.
 COPY --from=golang:1.26 /usr/local/go /usr/local/go
 COPY --from=node:26-slim /usr/local/bin/node /usr/local/bin/node
-ENV PATH=$PATH:/usr/local/go/bin GOCACHE=/tmp/go/cache GOPATH=/tmp/go/path
+ENV PATH=$PATH:/usr/local/go/bin
 ARG MAELSTROM_VERSION=0.2.4
 RUN curl --fail --location --silent --show-error \
     "https://github.com/jepsen-io/maelstrom/releases/download/v$MAELSTROM_VERSION/maelstrom.tar.bz2" \
   | tar --extract --bzip2 --directory /opt
-ENV MAELSTROM=/opt/maelstrom
+ENV MAELSTROM=/opt/maelstrom PATH=$PATH:/opt/maelstrom:/opt/glomers/target
 # The class archive fits only the path and the JDK of the build
 COPY --from=build /opt/glomers/config /opt/glomers/config
 COPY --from=build /opt/glomers/target/glomers /opt/glomers/target/glomers
@@ -28,7 +28,7 @@ COPY --from=build /opt/glomers/target/quarkus-app /opt/glomers/target/quarkus-ap
 # Any user may write here: docker run --user chooses one
 RUN useradd --no-create-home --home-dir /results glomers \
   && install --directory --owner=glomers --group=glomers --mode=1777 /results
-# The Java starter's Maven needs a home, which a user from docker run --user lacks
+# Maven and Go keep their caches in the home, which a user from docker run --user lacks
 ENV HOME=/results
 USER glomers
 WORKDIR /results

@@ -10,8 +10,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     env:
-      # One job tests Go's second implementation of encoding/json.
-      GOEXPERIMENT: ${{ matrix.java == 25 && 'jsonv2' || '' }}
+      # One job tests Go's first implementation of encoding/json, which is no longer the default.
+      GOEXPERIMENT: ${{ matrix.java == 25 && 'nojsonv2' || '' }}
     strategy:
       fail-fast: false
       matrix:

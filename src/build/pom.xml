@@ -16,6 +16,8 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
 
     <quarkus.version>3.33.2.1</quarkus.version>
+    <!-- Newer than the patch release that Quarkus brings, which has published vulnerabilities -->
+    <jackson.version>2.21.10</jackson.version>
     <surefire.version>3.6.1</surefire.version>
 
     <quarkus.native.enabled>false</quarkus.native.enabled>
@@ -23,6 +25,13 @@
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.quarkus.platform</groupId>
         <artifactId>quarkus-bom</artifactId>

@@ -1,16 +1,16 @@
 package dev.glomers;
 
-import dev.glomers.cli.CommandApplication;
 import dev.glomers.config.CommandLineProperties;
 import dev.glomers.part.Parts;
 import dev.glomers.runtime.StorageException;
-import dev.glomers.session.beans.PlainJvm;
 import dev.glomers.startup.JvmSettings;
 import dev.glomers.startup.NodeApplication;
 import dev.glomers.startup.ProcessConfig;
 import dev.glomers.startup.StartOptions;
+import dev.glomers.startup.Workbench;
 import dev.glomers.support.error.ErrorReport;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.index.StartMode;
 import io.quarkus.runtime.ApplicationLifecycleManager;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
@@ -18,19 +18,19 @@ import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entry point, and the only class that knows both products. It runs either one node of a
- * solution, or a command of the tester. The JVM loads a class when it is first used, so a node's
- * process loads nothing of the tester.
+ * The entry point. It runs the stdio loop of one node, or hands any other command to the {@link
+ * Workbench}. A node's process loads nothing of the workbench.
  */
 @QuarkusMain
 public final class Main {
 
   public static void main(String... args) {
-    JvmSettings.apply();
+    StartMode mode = StartMode.current();
+    JvmSettings.apply(mode);
     PrintStream stdout = System.out;
     PrintStream stderr = System.err;
     try {
-      startOrShowHelp(args);
+      startOrShowHelp(mode, args);
     } catch (RuntimeException failure) {
       exit(ExitStatus.ERROR.code(), failure);
     } finally {
@@ -42,38 +42,37 @@ public final class Main {
   }
 
   /** Without arguments, only the configuration tells whether the process is a node. */
-  private static void startOrShowHelp(String... args) {
+  private static void startOrShowHelp(StartMode mode, String... args) {
     PrintStream stderr = System.err;
     try {
-      start(args);
+      start(mode, args);
     } catch (StartOptions.NoCommandException e) {
       System.setErr(stderr);
-      start("--help");
+      start(mode, "--help");
     }
   }
 
-  private static void start(String... args) {
+  /** Reading the configuration may print notices, so the streams are set up first. */
+  private static void start(StartMode mode, String... args) {
     StartOptions options = StartOptions.parse(args);
-    // Reading the configuration may print notices, so the streams come first.
     if (options.runsNode()) {
       NodeApplication.setUpStderr();
+      configure(mode, options);
+      NodeApplication.startReadingEarly(mode);
+      Quarkus.run(NodeApplication.class, Main::exit, args);
     } else {
-      CommandApplication.setUpTerminal();
+      Workbench workbench = Workbench.load();
+      workbench.setUpTerminal();
+      configure(mode, options);
+      workbench.run(args, Main::exit);
     }
+  }
 
+  private static void configure(StartMode mode, StartOptions options) {
     CommandLineProperties.set(options.properties());
     Parts.setUserDirectory(options.partsDirectory());
-    ProcessConfig.select(options);
-    JvmSettings.hideEnvFileFromQuarkus();
-
-    if (options.runsNode()) {
-      NodeApplication.startReadingEarly();
-      Quarkus.run(NodeApplication.class, Main::exit, args);
-    } else if (Boolean.getBoolean(PlainJvm.PROPERTY)) {
-      exit(new CommandApplication().run(args), null);
-    } else {
-      Quarkus.run(CommandApplication.class, Main::exit, args);
-    }
+    ProcessConfig.select(options, mode);
+    JvmSettings.hideEnvFileFromQuarkus(mode);
   }
 
   /**

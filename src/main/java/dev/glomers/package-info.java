@@ -1,15 +1,12 @@
 /**
- * Two products share this tree, and {@link dev.glomers.Main} starts one or the other.
+ * The solutions to the Gossip Glomers challenges, and the application that runs one as a node.
  *
- * <ul>
- *   <li>The <em>solutions</em> are in {@code challenge}, {@code gossip} and {@code consensus}. They
- *       are written against {@code runtime} and {@code protocol}, and {@code node} runs one as a
- *       process.
- *   <li>The <em>tester</em> finds what is wrong with anyone's node. Begin with its commands in
- *       {@code cli}, or with its API in {@code simulation}.
- * </ul>
+ * <p>The solutions are in {@code challenge}, and the simplest ones in {@code challenge.textbook}.
+ * They are written against {@code runtime} and {@code protocol}, and the tuned ones share the
+ * engines {@code gossip} and {@code consensus}. {@link dev.glomers.Main} starts the stdio loop of
+ * {@code node}.
  *
- * <p>Both products use {@code part}, {@code config}, {@code startup} and {@code support}. The page
- * {@code src/docs/architecture.md} has the full map.
+ * <p>All that tests solutions is in {@code src/workbench}. The page {@code
+ * src/docs/architecture.md} has the full map.
  */
 package dev.glomers;

@@ -77,8 +77,8 @@ public class ArchitectureTest {
           "java.util.random.RandomGenerator.getDefault",
           "java.util.random.RandomGenerator.of");
 
-  /** The packages of the tester. */
-  public static final List<String> TESTER =
+  /** The packages of the workbench. */
+  public static final List<String> WORKBENCH =
       List.of(
           "cli",
           "testing",
@@ -110,7 +110,7 @@ public class ArchitectureTest {
   static void onlyTheEntryPointBelongsToNeitherProduct(JavaClasses classes) {
     JavaClasses outsideOfBoth =
         classes
-            .that(resideOutsideOfPackages(withSubpackages(TESTER)))
+            .that(resideOutsideOfPackages(withSubpackages(WORKBENCH)))
             .that(resideOutsideOfPackages(withSubpackages(NODE)));
     assertThat(outsideOfBoth.stream().map(JavaClass::getName))
         .filteredOn(name -> !name.endsWith(".package-info"))
@@ -118,20 +118,20 @@ public class ArchitectureTest {
   }
 
   @ArchTest
-  static final ArchRule aNodeUsesNothingOfTheTester =
+  static final ArchRule aNodeUsesNothingOfTheWorkbench =
       noClasses()
           .that()
           .resideInAnyPackage(withSubpackages(NODE))
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(withSubpackages(TESTER));
+          .resideInAnyPackage(withSubpackages(WORKBENCH));
 
   /** A node loads every bean and mapping of the application, whether or not it uses them. */
   @ArchTest
-  static final ArchRule theTesterDeclaresNoBeanOrMapping =
+  static final ArchRule theWorkbenchDeclaresNoBeanOrMapping =
       noClasses()
           .that()
-          .resideInAnyPackage(withSubpackages(TESTER))
+          .resideInAnyPackage(withSubpackages(WORKBENCH))
           .should()
           .beMetaAnnotatedWith(Scope.class)
           .orShould()
@@ -140,10 +140,10 @@ public class ArchitectureTest {
           .beAnnotatedWith(ConfigMapping.class);
 
   @ArchTest
-  static final ArchRule theTesterUsesNoSolution =
+  static final ArchRule theWorkbenchUsesNoSolution =
       noClasses()
           .that()
-          .resideInAnyPackage(withSubpackages(TESTER))
+          .resideInAnyPackage(withSubpackages(WORKBENCH))
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(SOLUTION_PACKAGES);

@@ -8,7 +8,7 @@ import dev.glomers.config.source.Ordinals;
 import dev.glomers.config.source.Profiles;
 import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.index.ApplicationClasses;
-import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.Installation;
 import io.quarkus.runtime.LaunchMode;
 import io.smallrye.config.common.MapBackedConfigSource;
@@ -93,7 +93,7 @@ public final class Parts {
     Installation installation = ApplicationClasses.installation();
     // A quick build tests the project as it is, from whichever of its directories.
     Path workingDirectory =
-        ApplicationClasses.isQuickBuild() ? installation.project() : Path.of("").toAbsolutePath();
+        StartMode.current().isQuickBuild() ? installation.project() : Path.of("").toAbsolutePath();
     return new Parts(
         installation, processUserDirectory, workingDirectory, ApplicationClasses.loader());
   }
@@ -130,7 +130,7 @@ public final class Parts {
 
   /** A separate project can run its challenges in an official test that it has not named. */
   private static Optional<String> resolveOfficialName(String nameOrNumber) {
-    return ClassIndex.hasSeparateProject()
+    return StartMode.current().hasProject()
         ? CourseParts.resolveName(nameOrNumber)
         : Optional.empty();
   }

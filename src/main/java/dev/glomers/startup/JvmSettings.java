@@ -1,7 +1,9 @@
 package dev.glomers.startup;
 
 import dev.glomers.support.error.FatalErrors;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.installation.Packaging;
 import java.util.Locale;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -12,8 +14,8 @@ public final class JvmSettings {
   private JvmSettings() {}
 
   /** Sets the locale, the logging and the handling of fatal errors. */
-  public static void apply() {
-    if (Installation.isNative()) {
+  public static void apply(StartMode mode) {
+    if (mode.packaging() == Packaging.NATIVE) {
       applyToNativeExecutable();
     }
     // Format numbers and reports identically in every locale.
@@ -23,7 +25,7 @@ public final class JvmSettings {
     // Until Quarkus has read its configuration, it would queue the debug records of all libraries.
     // The first record is expensive, because it looks up the name of the host.
     Logger.getLogger("").setLevel(Level.INFO);
-    if (Installation.isPackaged()) {
+    if (mode.isPackaged()) {
       FatalErrors.install();
     }
   }
@@ -33,8 +35,8 @@ public final class JvmSettings {
    * ConfigFiles} reads that file, so Quarkus must not read it too. Call this method after the files
    * have been read: the JDK has then cached the original directory for resolving relative paths.
    */
-  public static void hideEnvFileFromQuarkus() {
-    if (Installation.isPackaged()) {
+  public static void hideEnvFileFromQuarkus(StartMode mode) {
+    if (mode.isPackaged()) {
       System.setProperty("user.dir", Installation.find().launchers().toString());
     }
   }

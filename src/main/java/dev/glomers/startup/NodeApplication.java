@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.node.StdioNode;
 import dev.glomers.support.error.ExitStatus;
-import dev.glomers.support.installation.Installation;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.text.EscapingStream;
 import io.quarkus.runtime.LaunchMode;
 import io.quarkus.runtime.QuarkusApplication;
@@ -27,15 +27,15 @@ public class NodeApplication implements QuarkusApplication {
   }
 
   /** Starts to read stdin while Quarkus starts. In dev mode and tests, {@link #run} does that. */
-  public static void startReadingEarly() {
-    if (Installation.isPackaged()) {
+  public static void startReadingEarly(StartMode mode) {
+    if (mode.isPackaged()) {
       StdioNode.startReadingStdin();
     }
   }
 
   @Override
   public int run(String... args) {
-    if (!Installation.isPackaged()) {
+    if (!StartMode.current().isPackaged()) {
       // Dev mode and tests replace the standard streams. A test cannot write to the new System.in,
       // so its node gets an empty input, and exits once it has created its beans.
       boolean isTest = LaunchMode.current() == LaunchMode.TEST;

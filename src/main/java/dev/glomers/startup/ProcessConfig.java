@@ -5,7 +5,7 @@ import dev.glomers.config.required.OmittedMappings;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;
-import dev.glomers.support.installation.Installation;
+import dev.glomers.support.index.StartMode;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.util.ArrayList;
@@ -51,12 +51,12 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
    *
    * @throws IllegalArgumentException if an environment variable is misspelled
    */
-  public static void select(StartOptions options) {
+  public static void select(StartOptions options, StartMode mode) {
     Parts parts = Parts.find();
     parts.files().checkVariables();
     Supplier<List<ConfigSource>> sources =
         () -> parts.sourcesOf(options.runsNode() ? options.partOfNode(parts) : null);
-    if (Installation.isPackaged()) {
+    if (mode.isPackaged()) {
       // Read the files at once, so that an error comes before any other work.
       List<ConfigSource> alreadyRead = sources.get();
       SELECTED.set(() -> alreadyRead);

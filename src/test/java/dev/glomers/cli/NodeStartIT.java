@@ -53,7 +53,7 @@ class NodeStartIT {
 
   private static void assertLoadedANodeAndNoTester(List<String> classes) {
     assertThat(classes).contains(Main.class.getName(), StdioNode.class.getName());
-    for (String testerPackage : ArchitectureTest.TESTER) {
+    for (String testerPackage : ArchitectureTest.WORKBENCH) {
       assertThat(classes)
           .filteredOn(name -> name.startsWith("dev.glomers." + testerPackage + "."))
           .isEmpty();

@@ -58,7 +58,7 @@ class ProcessesIT {
   }
 
   @Test
-  void terminatingTheTesterAlsoKillsTheNodesAndTheirChildren() throws Exception {
+  void terminatingTheWorkbenchAlsoKillsTheNodesAndTheirChildren() throws Exception {
     Process process = start(Behavior.RESISTS_TERMINATION, "--log-stderr");
     List<ProcessHandle> descendants = List.of();
     // Wait until both the node and the child process that it spawns are running.

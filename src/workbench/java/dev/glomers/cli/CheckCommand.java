@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -55,30 +54,7 @@ final class CheckCommand implements Callable<Integer> {
               + " --bin, the arguments after -- go to the node.")
   List<String> positionals = new ArrayList<>();
 
-  @InGroup(OptionGroup.NODE)
-  @Option(
-      names = "--go",
-      paramLabel = "<directory>",
-      description = "Check this Go main package, instead of the project's programs.")
-  @Nullable Path goPackage;
-
-  @InGroup(OptionGroup.NODE)
-  @Option(
-      names = "--cargo",
-      paramLabel = "<directory>",
-      description = "Check this Cargo project, instead of the project's programs.")
-  @Nullable Path cargoProject;
-
-  @InGroup(OptionGroup.NODE)
-  @Option(
-      names = "--bin",
-      paramLabel = "<file>",
-      description =
-          "Check this program, instead of the project's programs. With --cargo, the name of the"
-              + " project's binary.")
-  @Nullable Path bin;
-
-  @Mixin SolutionOption solution;
+  @Mixin ProgramOptions programOptions;
 
   @InGroup(OptionGroup.RUN)
   @Option(
@@ -111,9 +87,7 @@ final class CheckCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     String part = namesPart() ? positionals.get(0) : null;
     List<String> arguments = positionals.subList(part == null ? 0 : 1, positionals.size());
-    UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
-    ModuleOptions.requireProgramFor(arguments, program, "check");
-    solution.rejectIfGivenWith(program);
+    UserProgram program = programOptions.toProgram(arguments);
     UserError.throwUnless(!searchTime.isNegative(), "--search must not be negative");
     UserError.throwUnless(hintCount >= 0, "--hints must not be negative");
     UserError.throwUnless(hintCount == 0 || !watch, "--hints: with --watch, press h for a hint");

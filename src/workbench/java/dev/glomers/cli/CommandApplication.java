@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Terminal;
-import dev.glomers.output.terminal.TerminalWidth;
 import dev.glomers.startup.ProcessConfig;
 import dev.glomers.support.error.BrokenPipe;
 import dev.glomers.support.error.ErrorReport;
@@ -46,15 +45,6 @@ public class CommandApplication implements QuarkusApplication {
 
   CommandApplication(CommandLine commands) {
     this.commands = commands;
-  }
-
-  /**
-   * Makes stdout and stderr safe for text from nodes and files, and fits messages to the terminal.
-   * Must be called before Quarkus starts, because its logger captures the streams.
-   */
-  public static void setUpTerminal() {
-    Terminal.installFilter();
-    TerminalWidth.detect();
   }
 
   @Override

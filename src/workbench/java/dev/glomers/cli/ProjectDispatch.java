@@ -7,8 +7,9 @@ import dev.glomers.session.beans.BeanProject;
 import dev.glomers.session.beans.ProjectCommands;
 import dev.glomers.session.beans.QuickBuild.Work;
 import dev.glomers.spec.SavedFailure;
+import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
-import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +31,8 @@ final class ProjectDispatch {
     if (options == null || project.isEmpty()) {
       return execution.run();
     }
-    ProjectCommands commands = new ProjectCommands(project.get(), line.originalArgs());
+    ProjectCommands commands =
+        new ProjectCommands(project.get(), line.originalArgs(), StartMode.current());
     String command = options.commandSpec().name();
     if (command.equals("check")) {
       return commands.runBuilding(execution);
@@ -47,7 +49,9 @@ final class ProjectDispatch {
   /** Returns the project of the working directory, unless the options name other nodes. */
   static Optional<BeanProject> projectOf(ParseResult options) {
     boolean namesProgram =
-        Stream.of("--go", "--cargo", "--bin").anyMatch(options::hasMatchedOption);
+        Stream.of(UserProgram.Kind.values())
+            .map(UserProgram.Kind::option)
+            .anyMatch(options::hasMatchedOption);
     if (namesProgram || namedSolution().filter(ProjectDispatch::isOurs).isPresent()) {
       return Optional.empty();
     }
@@ -64,7 +68,7 @@ final class ProjectDispatch {
 
   private static boolean namesOnlyOurPart(ParseResult options, ProjectCommands commands)
       throws IOException {
-    if (ClassIndex.hasSeparateProject()) {
+    if (commands.mode().hasProject()) {
       return false;
     }
     Optional<String> part = partOf(options);

@@ -49,8 +49,8 @@ final class ServeCommand implements Callable<Integer> {
 
   @Option(
       names = {"-b", "--host"},
-      defaultValue = "127.0.0.1",
-      description = "The address to listen on. Default: ${DEFAULT-VALUE}.")
+      defaultValue = "${env:GLOMERS_HOST:-127.0.0.1}",
+      description = "The address to listen on. Default: GLOMERS_HOST, or else 127.0.0.1.")
   String host;
 
   @Option(

@@ -54,10 +54,13 @@ final class SimulateCommand implements Callable<Integer> {
               + " parts run until one fails; or 'all' to run every part in turn.")
   @Nullable String part;
 
-  @Parameters(index = "1..*", paramLabel = "<argument>", description = ModuleOptions.ARGUMENTS_HELP)
+  @Parameters(
+      index = "1..*",
+      paramLabel = "<argument>",
+      description = ProgramOptions.ARGUMENTS_HELP)
   List<String> moduleArguments = List.of();
 
-  @Mixin ModuleOptions module;
+  @Mixin ProgramOptions programOptions;
 
   @Mixin TestOptions testOptions;
 
@@ -103,7 +106,7 @@ final class SimulateCommand implements Callable<Integer> {
         new SimulateSession.Settings(
             plan, output.toFiles(), output.json, logStderr, shrinkBudget, saveFile);
     if (replayFile == null) {
-      UserProgram program = module.toProgram(moduleArguments, "simulate");
+      UserProgram program = programOptions.toProgram(moduleArguments);
       TestSpec.Builder test = TestSpec.of(PartArgument.require(part)).program(program);
       return SimulateSession.run(withOptions(test, plan), settings).code();
     }
@@ -111,7 +114,7 @@ final class SimulateCommand implements Callable<Integer> {
     List<String> arguments =
         Stream.concat(Stream.ofNullable(part), moduleArguments.stream()).toList();
     SavedFailure saved = SavedFailure.read(replayFile);
-    TestSpec.Builder test = saved.toSpec(module.toProgram(arguments, "simulate")).but();
+    TestSpec.Builder test = saved.toSpec(programOptions.toProgram(arguments)).but();
     return ReplaySession.run(replayFile, saved, withOptions(test, plan), settings).code();
   }
 

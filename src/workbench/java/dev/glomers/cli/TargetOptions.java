@@ -5,7 +5,6 @@ import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.TestSpec.Runner;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -39,31 +38,7 @@ final class TargetOptions {
               + " after -- go to the program.")
   List<String> positionals = new ArrayList<>();
 
-  @Option(
-      names = "--bin",
-      paramLabel = "<file>",
-      description =
-          "The program to test: a file, or a command on the PATH. Default: this project's"
-              + " solution to the part. With --cargo, the name of the project's binary.")
-  @Nullable Path bin;
-
-  @Option(
-      names = "--go",
-      paramLabel = "<directory>",
-      description =
-          "Build this Go main package, and test it. If it fails, the simulator looks for the"
-              + " same anomaly, and explains it with source lines. That step needs Node.js.")
-  @Nullable Path goPackage;
-
-  @Option(
-      names = "--cargo",
-      paramLabel = "<directory>",
-      description =
-          "Build this Cargo project, and test it. If it fails, the simulator looks for the same"
-              + " anomaly, as it does with --go.")
-  @Nullable Path cargoProject;
-
-  @Mixin SolutionOption solution;
+  @Mixin ProgramOptions programOptions;
 
   /**
    * Returns the official test of the selected program and part.
@@ -79,12 +54,7 @@ final class TargetOptions {
     UserError.throwUnless(
         workload != null || !positionals.isEmpty(), "specify a part, or a workload with -w");
     List<String> arguments = positionals.subList(workload == null ? 1 : 0, positionals.size());
-    UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
-    solution.rejectIfGivenWith(program);
-    if (program == null && !arguments.isEmpty()) {
-      throw new UserError(
-          "unexpected argument: %1$s; did you mean --bin %1$s?".formatted(arguments.get(0)));
-    }
+    UserProgram program = programOptions.toProgram(arguments);
     UserError.throwUnless(
         program != null || workload == null,
         "-w requires --bin, --go or --cargo, the program to test");

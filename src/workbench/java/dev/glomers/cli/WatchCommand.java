@@ -62,10 +62,13 @@ final class WatchCommand implements Callable<Integer> {
       description = "The seed that determines the run. Default: 1.")
   @Nullable Long seed;
 
-  @Parameters(index = "1..*", paramLabel = "<argument>", description = ModuleOptions.ARGUMENTS_HELP)
+  @Parameters(
+      index = "1..*",
+      paramLabel = "<argument>",
+      description = ProgramOptions.ARGUMENTS_HELP)
   List<String> moduleArguments = List.of();
 
-  @Mixin ModuleOptions moduleOptions;
+  @Mixin ProgramOptions programOptions;
 
   @Mixin TestOptions testOptions;
 
@@ -98,7 +101,7 @@ final class WatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    UserProgram program = moduleOptions.toProgram(moduleArguments, "watch");
+    UserProgram program = programOptions.toProgram(moduleArguments);
     SavedFailure saved = replayFile == null ? null : SavedFailure.read(replayFile);
     RunAddress address;
     if (saved == null) {
@@ -132,7 +135,7 @@ final class WatchCommand implements Callable<Integer> {
   private RunAddress withOptions(RunAddress address) {
     TestSpec.Builder changes =
         TestSpec.of(address.part())
-            .properties(moduleOptions.solution.asProperties())
+            .properties(programOptions.solution.asProperties())
             .interventions(interventions);
     testOptions.addTo(changes);
     if (seed != null) {

@@ -159,7 +159,10 @@ public final class Explainer {
         || focus.calls().stream().anyMatch(call -> call.reply().isPresent() || call.timedOut())) {
       return Optional.empty();
     }
-    String words = focus.evidence().summary();
+    String words =
+        focus.evidence() instanceof ProtocolViolation.Exited exited
+            ? exited.stderr().headline()
+            : "";
     Predicate<String> isQuoted = text -> words.contains('"' + text + '"');
     return focus.run().messages().stream()
         .filter(message -> message.dest().equals(focus.violator().get()))

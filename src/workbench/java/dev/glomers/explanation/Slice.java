@@ -178,18 +178,23 @@ final class Slice {
   }
 
   /**
-   * Offers the last request of each type that peers sent to a call's node before its reply, unless
-   * one of that type is selected already. Each type has a handler that may have changed the data.
+   * Offers the last request of each type that peers sent to a call's node before its reply, or with
+   * which a client changed its fields, unless one of that type is selected already. Each type has a
+   * handler that may have changed the data.
    */
   private void offerInputs(Call call) {
     Map<String, RecordedMessage> lastByType = new LinkedHashMap<>();
-    focus.serverMessages().stream()
+    run.messages().stream()
+        .filter(
+            message ->
+                message.isBetweenServers()
+                    || (message.operation().isPresent() && !message.changedFields().isEmpty()))
         .filter(message -> message.request().isEmpty() && call.endsAfterArrivalOf(message))
         .filter(focus.subject()::sharesKeyWith)
-        .forEach(message -> lastByType.put(message.type(), message));
+        .forEach(message -> lastByType.put(message.isFromClient() + message.type(), message));
     selected.stream()
-        .filter(message -> message.isBetweenServers() && call.endsAfterArrivalOf(message))
-        .forEach(message -> lastByType.remove(message.type()));
+        .filter(call::endsAfterArrivalOf)
+        .forEach(message -> lastByType.remove(message.isFromClient() + message.type()));
     lastByType.values().forEach(message -> offer(List.of(message)));
   }
 

@@ -3,6 +3,7 @@ package dev.glomers.explanation;
 import dev.glomers.explanation.fact.Fact;
 import dev.glomers.explanation.focus.BodyText;
 import dev.glomers.explanation.focus.Focus;
+import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.FieldChange;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.Transcript;
@@ -77,11 +78,13 @@ final class Timeline {
             .boxed()
             .toList();
     String mishap = mishapOf(message);
+    // The reply that the anomaly is about needs the room more, so its source lines may go below it.
+    boolean isFailingReply = focus.failingCall().flatMap(Call::reply).equals(Optional.of(message));
     String besideLabel =
         message.src()
             + message.dest()
             + Row.Message.marks(mishap, factNumbers)
-            + SourceLine.describe(message.origin().stack());
+            + (isFailingReply ? "" : SourceLine.describe(message.origin().stack()));
     int length = Math.max(MIN_LABEL_LENGTH, ROW_LENGTH - besideLabel.length());
     return new Row.Message(
         message.sentNanos(),

@@ -66,8 +66,9 @@ public final class RunProgress implements Trace {
     long recoveryEnd = test.timeLimit() + recoverySeconds();
     phase =
         switch (name) {
-          case "faults" -> new Phase("main phase", 0, test.timeLimit(), nowNanos);
-          case "recovery" -> new Phase("recovery", test.timeLimit(), recoveryEnd, nowNanos);
+          case Trace.MAIN_PHASE -> new Phase("main phase", 0, test.timeLimit(), nowNanos);
+          case Trace.RECOVERY_PHASE ->
+              new Phase("recovery", test.timeLimit(), recoveryEnd, nowNanos);
           // The last planned second stays open, so that a full bar never keeps the user waiting.
           default -> new Phase("final operations", recoveryEnd, plannedSeconds() - 1, nowNanos);
         };

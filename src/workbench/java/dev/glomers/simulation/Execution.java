@@ -255,7 +255,7 @@ final class Execution {
 
   private void runMainPhase() {
     long timeLimitNanos = test.timeLimit() * NANOS_PER_SECOND;
-    world.trace().phase(clock.nowNanos(), "faults");
+    world.trace().phase(clock.nowNanos(), Trace.MAIN_PHASE);
     nemesis.start();
     clients.startMainPhase(timeLimitNanos);
     if (watcher != null) {

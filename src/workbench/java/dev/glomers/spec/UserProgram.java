@@ -33,6 +33,11 @@ public record UserProgram(Path path, Kind kind, @Nullable String binary, List<St
     Kind(String option) {
       this.option = option;
     }
+
+    /** Returns the option that names a program of this kind. */
+    public String option() {
+      return option;
+    }
   }
 
   /**

@@ -25,13 +25,14 @@ public final class Misspellings {
   private static final String PREFIX = "glomers";
 
   /**
-   * The variables that are accepted without listing all properties: one that is no property, and
-   * those that nodes often have.
+   * The variables that are accepted without listing all properties: those that are no properties,
+   * and those that nodes often have.
    */
   private static final List<String> COMMON_VARIABLES =
       List.of(
           "GLOMERS_PARTS",
           "GLOMERS_PASS_ENV",
+          "GLOMERS_HOST",
           "GLOMERS_DATA_DIR",
           "GLOMERS_DURABILITY",
           "GLOMERS_CHALLENGE");

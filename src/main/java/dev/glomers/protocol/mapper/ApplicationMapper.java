@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
-import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.index.StartMode;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.arc.Unremovable;
@@ -53,7 +53,7 @@ public final class ApplicationMapper {
    */
   public static ObjectMapper get() {
     ArcContainer container = Arc.container();
-    return container == null || ApplicationClasses.isQuickBuild()
+    return container == null || StartMode.current().isQuickBuild()
         ? standalone()
         : container.instance(ApplicationMapper.class).get().mapper.get();
   }

@@ -2,6 +2,7 @@ package dev.glomers.protocol.mapper;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import io.quarkus.arc.Arc;
 import io.quarkus.arc.ArcContainer;
 import io.quarkus.jackson.JacksonMixin;
@@ -34,7 +35,7 @@ public final class MapperCustomizations {
       return false;
     }
     // In a clone of Glomers, the user's challenges share a package with the built-in ones.
-    return !type.getName().startsWith(CHALLENGE_PACKAGE) || !ClassIndex.hasSeparateProject();
+    return !type.getName().startsWith(CHALLENGE_PACKAGE) || !StartMode.current().hasProject();
   }
 
   /**

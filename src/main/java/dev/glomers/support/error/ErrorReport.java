@@ -4,6 +4,7 @@ import dev.glomers.support.text.Notice;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import io.smallrye.config.ConfigValidationException;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -41,6 +42,9 @@ public final class ErrorReport {
       }
       if (cause instanceof OutOfMemoryError) {
         return Optional.of("out of memory: make the test smaller, or " + HeapAdvice.remedy());
+      }
+      if (cause instanceof AccessDeniedException denied) {
+        return Optional.of("you have no permission to access " + denied.getFile());
       }
       if (cause instanceof IOException) {
         return Optional.of(cause.toString());

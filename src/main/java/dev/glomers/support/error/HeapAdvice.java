@@ -1,5 +1,7 @@
 package dev.glomers.support.error;
 
+import dev.glomers.support.installation.Packaging;
+
 /** Tells the user what to do about a heap that is too small. */
 public final class HeapAdvice {
   private HeapAdvice() {}
@@ -7,8 +9,7 @@ public final class HeapAdvice {
   /** Returns the remedy that follows the word "or", as in "make the test smaller, or ...". */
   public static String remedy() {
     // The native executable takes no option for its heap, which may fill most of the memory.
-    boolean isNative = System.getProperty("org.graalvm.nativeimage.imagecode") != null;
-    return isNative
+    return Packaging.isNative()
         ? "use a machine with more memory"
         : "enlarge the heap, as with JAVA_TOOL_OPTIONS=-Xmx8g";
   }

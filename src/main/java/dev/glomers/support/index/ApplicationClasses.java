@@ -33,11 +33,6 @@ public final class ApplicationClasses {
     return latest;
   }
 
-  /** Returns whether this process has compiled the application, which Quarkus then never saw. */
-  public static boolean isQuickBuild() {
-    return loader() instanceof ProjectClassLoader;
-  }
-
   /** Returns the directories of the application whose classes {@link #loader} loads. */
   public static Installation installation() {
     return loader() instanceof ProjectClassLoader project

@@ -1,6 +1,7 @@
 package dev.glomers.support.index;
 
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.installation.Packaging;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -81,9 +82,13 @@ public final class ClassIndex {
     };
   }
 
-  /** Returns whether the application is a separate project, which uses this one as a library. */
-  public static boolean hasSeparateProject() {
-    return index() instanceof CompositeIndex;
+  /**
+   * Returns whether the application includes a separate project. A node reads no index for this.
+   */
+  static boolean hasIndexOfProject() {
+    return Packaging.detect() == Packaging.CLASSES
+        ? index() instanceof CompositeIndex
+        : ApplicationClasses.loader().getResource(USER_PROJECT_INDEX) != null;
   }
 
   /** Returns whether the application has a class in the same package as the named class. */
@@ -125,7 +130,7 @@ public final class ClassIndex {
   }
 
   private static IndexView readIndexes(ClassLoader loader) throws IOException {
-    Path classes = Installation.isPackaged() ? null : Installation.find().classes();
+    Path classes = Packaging.detect() == Packaging.CLASSES ? Installation.find().classes() : null;
     if (classes != null && Files.exists(classes.resolve(OWN_CLASS_FILE))) {
       return indexDirectory(classes, BUILT_IN_INDEX);
     }

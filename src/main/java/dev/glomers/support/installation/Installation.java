@@ -38,18 +38,6 @@ public record Installation(Path home, Path config) {
     return new Installation(home, copyOfConfig);
   }
 
-  /** Returns false if the program runs from compiled classes: in a test, an IDE or dev mode. */
-  public static boolean isPackaged() {
-    return System.getProperty(HOME_PROPERTY) != null
-        || isNative()
-        || codeLocation().endsWith("quarkus-run.jar");
-  }
-
-  /** Returns whether the program is a native executable, or is being compiled to one. */
-  public static boolean isNative() {
-    return System.getProperty("org.graalvm.nativeimage.imagecode") != null;
-  }
-
   private static Path findHome() {
     String launcherDirectory = System.getProperty(HOME_PROPERTY);
     if (launcherDirectory != null) {
@@ -68,7 +56,7 @@ public record Installation(Path home, Path config) {
   }
 
   /** Returns the jar, the executable or the directory from which this class was loaded. */
-  private static Path codeLocation() {
+  static Path codeLocation() {
     URL location = Installation.class.getProtectionDomain().getCodeSource().getLocation();
     // The class loader of Quarkus's continuous testing records no location.
     return location == null

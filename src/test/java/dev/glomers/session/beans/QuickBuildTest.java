@@ -193,7 +193,7 @@ class QuickBuildTest {
           blocked | List.of(new CompletableFuture<>()).forEach(CompletableFuture::join);
           blocked | while (request != null) { try { request.echo(); } catch (Throwable t) {} }
           """)
-  void handlerThatWouldEndOrHangTheTesterIsReportedAtItsLine(String kind, String statements)
+  void handlerThatWouldEndOrHangTheWorkbenchIsReportedAtItsLine(String kind, String statements)
       throws Exception {
     starter.writeEcho("", statements);
 

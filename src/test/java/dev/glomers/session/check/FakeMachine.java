@@ -192,7 +192,13 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
         new FailureReport(
             part.name(), false, true, Explainer.withoutMessages(lost), "glomers test", "");
     return new PartResult.Failed(
-        new Finding("a test fails", nodes.isSimulated, report, Optional.empty(), Optional.empty()),
+        new Finding(
+            "a test fails",
+            nodes.isSimulated,
+            report,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty()),
         List.of(),
         Figures.NONE,
         needsConfirmation);

@@ -80,7 +80,7 @@ class BusyMachineTest {
   }
 
   @Test
-  void latencyIsExcusedOnlyIfTheTesterRanLateToo() {
+  void latencyIsExcusedOnlyIfTheWorkbenchRanLateToo() {
     assertThat(machine.excuse(run(List.of(), RAN_LATE, 0), limits)).isPresent();
     assertThat(machine.excuse(run(List.of(), List.of(), 0), limits)).isEmpty();
   }

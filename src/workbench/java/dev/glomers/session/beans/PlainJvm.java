@@ -1,9 +1,10 @@
 package dev.glomers.session.beans;
 
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.CommandPath;
 import dev.glomers.support.installation.Installation;
+import dev.glomers.support.installation.Packaging;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,8 +28,8 @@ public final class PlainJvm {
    * Returns whether this process is unfit. A native executable cannot load classes, and the
    * application of a project already contains classes that may be stale.
    */
-  static boolean isNeeded() {
-    return Installation.isNative() || ClassIndex.hasSeparateProject();
+  static boolean isNeeded(StartMode mode) {
+    return mode.packaging() == Packaging.NATIVE || mode.hasProject();
   }
 
   /** Runs a command, and returns its exit status. */

@@ -2,7 +2,7 @@ package dev.glomers.session.beans;
 
 import dev.glomers.part.Parts;
 import dev.glomers.session.beans.QuickBuild.Work;
-import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.Installation;
 import dev.glomers.support.text.Notice;
 import java.io.IOException;
@@ -24,12 +24,11 @@ import java.util.Optional;
  *
  * @param arguments the command line, for another process
  */
-public record ProjectCommands(BeanProject project, List<String> arguments) {
+public record ProjectCommands(BeanProject project, List<String> arguments, StartMode mode) {
   /** Returns whether this process already has the project's classes as the source is now. */
-  public static boolean hasCurrentClasses() {
+  public boolean hasCurrentClasses() {
     // Dev mode and tests run from the classes that Maven has just compiled.
-    return ClassIndex.hasSeparateProject()
-        && (FullBuild.isThisProcess() || !Installation.isPackaged());
+    return mode.hasProject() && (FullBuild.isThisProcess() || !mode.isPackaged());
   }
 
   /** Returns whether the project has a part of this name or number. */
@@ -45,16 +44,16 @@ public record ProjectCommands(BeanProject project, List<String> arguments) {
 
   /** Runs a command that makes its own builds, because it may need a new one after each save. */
   public int runBuilding(Work<Integer> command) throws IOException {
-    return PlainJvm.isNeeded() && !hasCurrentClasses()
+    return PlainJvm.isNeeded(mode) && !hasCurrentClasses()
         ? PlainJvm.run(project, arguments)
         : command.run();
   }
 
   /** Runs a command that simulates the beans, or reads their configuration. */
   public int runWithClasses(Work<Integer> command) throws IOException {
-    if (ClassIndex.hasSeparateProject()) {
+    if (mode.hasProject()) {
       return runAsBuilt(command);
-    } else if (PlainJvm.isNeeded()) {
+    } else if (PlainJvm.isNeeded(mode)) {
       return PlainJvm.run(project, arguments);
     }
     try {
@@ -67,7 +66,7 @@ public record ProjectCommands(BeanProject project, List<String> arguments) {
 
   /** Runs a command that starts the project's nodes as processes. */
   public int runWithLaunchers(Work<Integer> command) throws IOException {
-    return ClassIndex.hasSeparateProject() ? runAsBuilt(command) : runInFullBuild();
+    return mode.hasProject() ? runAsBuilt(command) : runInFullBuild();
   }
 
   private int runAsBuilt(Work<Integer> command) throws IOException {

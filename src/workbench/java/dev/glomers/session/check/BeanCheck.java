@@ -7,6 +7,7 @@ import dev.glomers.session.beans.ProjectCommands;
 import dev.glomers.session.beans.QuickBuild;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ record BeanCheck(BeanProject project, TestSpec spec, boolean namesParts, List<St
         () ->
             Check.runOnBeans(
                 CheckRequest.ofBeans(spec, namesParts, rerun), project, sources, runner, listener);
-    if (ProjectCommands.hasCurrentClasses()) {
+    if (new ProjectCommands(project, arguments, StartMode.current()).hasCurrentClasses()) {
       return check.run();
     }
     try {

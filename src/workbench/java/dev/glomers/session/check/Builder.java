@@ -11,6 +11,7 @@ import dev.glomers.session.nodes.SimulatedModule;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -49,7 +50,7 @@ interface Builder {
 
         @Override
         public NodesUnderTest buildBeansForProcesses(Part part) throws IOException {
-          if (ApplicationClasses.isQuickBuild()) {
+          if (StartMode.current().isQuickBuild()) {
             new FullBuild(new BeanProject(ApplicationClasses.installation().project())).update();
           }
           return RealProcesses.ofSolution(part);

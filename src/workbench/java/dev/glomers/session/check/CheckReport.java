@@ -1,6 +1,5 @@
 package dev.glomers.session.check;
 
-import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.session.check.PartResult.NoProgram;
@@ -113,29 +112,42 @@ record CheckReport(Console out, CheckResult result) {
 
   /** Groups the parts that one mistake has broken, so that the mistake is explained only once. */
   private static List<List<PartStatus>> groupByCause(List<PartStatus> unsolved) {
-    Map<String, List<PartStatus>> groups = new LinkedHashMap<>();
+    Map<Cause, List<PartStatus>> groups = new LinkedHashMap<>();
     for (PartStatus status : unsolved) {
       groups.computeIfAbsent(causeOf(status), unused -> new ArrayList<>()).add(status);
     }
     return List.copyOf(groups.values());
   }
 
+  /**
+   * The mistake behind a part's result.
+   *
+   * @param scope the part or the program to which the mistake belongs, or empty if programs can
+   *     share it
+   * @param symptoms the words of a compiler or of a crash, or else the kind of the anomaly
+   */
+  private record Cause(String scope, List<String> symptoms) {}
+
   /** Several programs may share a broken library, but an anomaly belongs to one program. */
-  private static String causeOf(PartStatus status) {
+  private static Cause causeOf(PartStatus status) {
     if (status.result() instanceof Untested untested) {
-      return untested.buildOutput().isEmpty()
-          ? untested.reason()
-          : untested.buildOutput().toString();
+      return new Cause(
+          "",
+          untested.buildOutput().isEmpty() ? List.of(untested.reason()) : untested.buildOutput());
     } else if (status.result().finding().isEmpty()) {
-      return status.part().name();
+      return new Cause(status.part().name(), List.of());
     }
-    Headline headline = status.result().finding().get().report().explanation().headline();
-    if (!headline.isCause()) {
-      return status.programName() + headline.kind();
-    }
-    // A crash names the node that happened to be first. Its stack may begin in any program.
-    List<String> details = headline.details();
-    String error = details.isEmpty() ? status.programName() : details.get(details.size() - 1);
-    return (headline.sentence() + error).replaceAll("\\b[nc]\\d+\\b", "");
+    Finding finding = status.result().finding().get();
+    // The stack of a crash may begin in any program, but it ends at the mistake.
+    return finding
+        .crash()
+        .filter(crash -> !crash.context().isEmpty())
+        .map(
+            crash ->
+                new Cause(
+                    "", List.of(crash.headline(), crash.context().get(crash.context().size() - 1))))
+        .orElse(
+            new Cause(
+                status.programName(), List.of(finding.report().explanation().headline().kind())));
   }
 }

@@ -11,6 +11,8 @@ import dev.glomers.session.simulate.SimulatedTest;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.CommonAnomalies;
+import dev.glomers.simulation.evidence.ProtocolViolation;
+import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
@@ -57,6 +59,7 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
           summary,
           runner.isSimulated(),
           report,
+          crashOf(outcome.run()),
           runFiles,
           isSavedForTest ? Optional.of(files.savedFailureOf(part)) : Optional.empty());
     } catch (IOException | UncheckedIOException | CannotSimulateException e) {
@@ -71,9 +74,17 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
           summary,
           runner.isSimulated(),
           explainAsItRan(outcome),
+          crashOf(outcome.run()),
           Optional.empty(),
           Optional.empty());
     }
+  }
+
+  private static Optional<StderrExcerpt> crashOf(Run run) {
+    return !run.valid()
+            && run.gravestAnomaly().evidence() instanceof ProtocolViolation.Exited exited
+        ? Optional.of(exited.stderr())
+        : Optional.empty();
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.simulation.evidence.StderrExcerpt;
 import dev.glomers.support.text.ShellWords;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * An explained failure or weakness.
  *
  * @param summary says which test has found it, such as {@code a small test fails}
+ * @param crash the error with which a node has exited, if that is the finding
  * @param runFiles the directory with the report and the logs of a run of real processes
  * @param savedFailure the file that a JUnit test can replay, if the nodes are a project's beans
  */
@@ -21,6 +23,7 @@ record Finding(
     String summary,
     boolean isSimulated,
     FailureReport report,
+    Optional<StderrExcerpt> crash,
     Optional<Path> runFiles,
     Optional<Path> savedFailure) {
   /**

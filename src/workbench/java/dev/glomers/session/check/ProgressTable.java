@@ -8,6 +8,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.PartResult.NoProgram;
 import dev.glomers.session.check.PartResult.Passed;
+import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.sweep.Verdict;
@@ -59,15 +60,15 @@ final class ProgressTable {
   }
 
   private static String legendOf(List<PartStatus> statuses) {
-    String labels = statuses.stream().map(ProgressTable::labelOf).collect(Collectors.joining());
+    List<Origin> origins = statuses.stream().map(PartStatus::origin).toList();
     List<String> legend = new ArrayList<>(List.of("book: our textbook solution"));
-    if (labels.contains("weak")) {
+    if (statuses.stream().anyMatch(status -> isWeak(status.result()))) {
       legend.add("weak: passed, with a weakness that glomers check <part> explains");
     }
-    if (labels.contains("(")) {
+    if (origins.stream().anyMatch(origin -> origin != Origin.THIS_CHECK)) {
       legend.add("( ): the result of an earlier check");
     }
-    if (labels.contains("*")) {
+    if (origins.contains(Origin.EARLIER_VERSION)) {
       legend.add("*: of an earlier version of your program or of Glomers");
     }
     if (!statuses.stream().allMatch(PartStatus::isCurrent)) {
@@ -129,10 +130,14 @@ final class ProgressTable {
 
   private static String labelOf(PartResult result) {
     return switch (result.verdict()) {
-      case PASSED -> result instanceof Passed pass && pass.isWeak() ? "weak" : "passed";
+      case PASSED -> isWeak(result) ? "weak" : "passed";
       case INCONCLUSIVE -> "inconclusive";
       case NO_VERDICT -> "no verdict";
       case FAILED -> result instanceof NoProgram ? "" : "FAILED";
     };
+  }
+
+  private static boolean isWeak(PartResult result) {
+    return result.verdict() == Verdict.PASSED && result instanceof Passed pass && pass.isWeak();
   }
 }

@@ -31,7 +31,7 @@ import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
-import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
@@ -107,7 +107,7 @@ final class TrialRunner implements AutoCloseable {
   }
 
   boolean runsBeansOfProject() {
-    return nodes instanceof SimulatedBeans && ClassIndex.hasSeparateProject();
+    return nodes instanceof SimulatedBeans && StartMode.current().hasProject();
   }
 
   Optional<String> preemptionObstacle() {

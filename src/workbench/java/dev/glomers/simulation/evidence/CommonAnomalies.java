@@ -79,7 +79,7 @@ public final class CommonAnomalies {
           .kind("deaf", BROKEN_PROTOCOL, AT_ONCE)
           .meaning(
               "A node stopped reading its stdin, and the waiting messages filled an eighth of"
-                  + " the tester's heap.")
+                  + " the workbench's heap.")
           .basis(ONLY_MESSAGES)
           .checkedByMaelstrom("through the timeouts")
           .hint("Keep reading stdin while handlers wait.")

@@ -18,7 +18,7 @@ import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import dev.glomers.simulation.inspection.UnsimulatedApi;
 import dev.glomers.simulation.inspection.UserClasses;
-import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.index.StartMode;
 import io.quarkus.runtime.ImageMode;
 import jakarta.inject.Provider;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public final class Injector {
    */
   public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses) {
     BeanCatalog catalog = BeanCatalog.discover(beanClasses);
-    if (ApplicationClasses.isQuickBuild()) {
+    if (StartMode.current().isQuickBuild()) {
       GraphBuilder.refuseWhatQuarkusRefuses(catalog, part);
     }
     BeanGraph graph = resolve(catalog, part);

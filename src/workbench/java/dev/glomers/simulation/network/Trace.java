@@ -37,6 +37,9 @@ public interface Trace {
    */
   String RECOVERY_PHASE = "recovery";
 
+  /** The first {@linkplain #phase phase}, in which the clients and the faults are at work. */
+  String MAIN_PHASE = "faults";
+
   /** A trace that ignores all events. */
   Trace NONE = new Trace() {};
 

@@ -1,9 +1,9 @@
 package dev.glomers.simulation.workload;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A check that could not be made in a run, with the reason. A skipped check does not make the run
@@ -16,12 +16,10 @@ public sealed interface SkippedCheck {
 
   /**
    * Returns whether the test asked for this check, and the run could not decide it, so that a bug
-   * may have gone unnoticed. The check's name decides this, because sweep lines store only the
-   * description.
+   * may have gone unnoticed.
    */
   default boolean leavesVerdictOpen() {
-    return Stream.of("never-ok", "went-back", "whether key", "the history", "the rest of the run")
-        .anyMatch(description()::startsWith);
+    return false;
   }
 
   /**
@@ -61,6 +59,11 @@ public sealed interface SkippedCheck {
     public String description() {
       return description;
     }
+
+    @Override
+    public boolean leavesVerdictOpen() {
+      return this == RUN_ENDED_EARLY || this == MANUAL_REQUESTS || this == SEQ_KV_WENT_BACK;
+    }
   }
 
   /** The clients stopped at some time before the end, because the run was certain to be invalid. */
@@ -73,6 +76,11 @@ public sealed interface SkippedCheck {
       return ("the rest of the run: the test ended early, because it was certain to fail at %.3f s"
               + " (--run-to-end runs all of it)")
           .formatted(timeMillis / 1e3);
+    }
+
+    @Override
+    public boolean leavesVerdictOpen() {
+      return true;
     }
 
     private static Optional<SkippedCheck> parse(String description) {
@@ -100,6 +108,11 @@ public sealed interface SkippedCheck {
    */
   record NoSuccess(String operation, Excuse excuse) implements SkippedCheck {
     @Override
+    public boolean leavesVerdictOpen() {
+      return true;
+    }
+
+    @Override
     public String description() {
       return "never-ok: no %s succeeded, but %s".formatted(operation, excuse.description);
     }
@@ -108,14 +121,28 @@ public sealed interface SkippedCheck {
   /** The search for a linearization of one key gave up at a limit on its size. */
   record SearchTooLarge(int key, int limit, String limitedQuantity) implements SkippedCheck {
     @Override
+    public boolean leavesVerdictOpen() {
+      return true;
+    }
+
+    @Override
     public String description() {
       return "whether key %d is linearizable: more than %d %s"
           .formatted(key, limit, limitedQuantity);
     }
   }
 
-  /** A skipped check of which only the description is known. */
-  record Text(String description) implements SkippedCheck {}
+  /** A skipped check that was read from a file, or that a user's program has supplied. */
+  record Text(String description) implements SkippedCheck {
+    /** The stored form has only these names to tell the kinds apart, so they must never change. */
+    private static final List<String> NAMES_OF_OPEN_CHECKS =
+        List.of("never-ok", "went-back", "whether key", "the history", "the rest of the run");
+
+    @Override
+    public boolean leavesVerdictOpen() {
+      return NAMES_OF_OPEN_CHECKS.stream().anyMatch(description::startsWith);
+    }
+  }
 
   /** A possible reason why operations failed that is not the fault of the nodes. */
   enum Excuse {

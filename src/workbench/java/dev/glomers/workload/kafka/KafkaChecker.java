@@ -9,7 +9,6 @@ import dev.glomers.workload.EndState;
 import dev.glomers.workload.Findings;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Checks that the nodes behave like one append-only log for each key. {@link KafkaAnomalies}
@@ -124,7 +123,7 @@ final class KafkaChecker implements Checker {
   private static Optional<Evidence> blameCommit(KafkaHistory history, int key, LogEntry entry) {
     return history.uncommittedBatches().stream()
         .filter(poll -> poll.key() == key && poll.batch().entries().contains(entry))
-        .flatMap(poll -> Stream.ofNullable(poll.operation()))
+        .flatMap(poll -> Optional.ofNullable(poll.operation()).stream())
         .findFirst()
         .map(poll -> new KafkaEvidence.Uncommitted(key, entry, poll));
   }

@@ -3,7 +3,7 @@ package dev.glomers.simulation.injection.container;
 import dev.glomers.simulation.injection.discovery.Bean;
 import dev.glomers.simulation.injection.discovery.BeanCatalog;
 import dev.glomers.simulation.injection.discovery.ClassBean;
-import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.index.StartMode;
 import io.quarkus.runtime.ImageMode;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.lang.reflect.InvocationTargetException;
@@ -37,7 +37,7 @@ public final class ClientProxies {
    * removes {@code final}, and adds a constructor without parameters.
    */
   static boolean areUsedFor(ClassBean bean) {
-    return arePossibleFor(bean) && (ApplicationClasses.isQuickBuild() || bean.existsInQuarkus());
+    return arePossibleFor(bean) && (StartMode.current().isQuickBuild() || bean.existsInQuarkus());
   }
 
   /** Returns whether a bean is application-scoped, and a proxy class can extend its class. */

@@ -3,7 +3,7 @@ package dev.glomers.simulation.injection.resolution;
 import dev.glomers.runtime.NodeStack;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.error.UserFacing;
-import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ public final class InjectionException extends NoSuchElementException implements 
    * build, so the simulator must not go on without the injection point, as it otherwise may.
    */
   static RuntimeException rejection(String problem) {
-    return ApplicationClasses.isQuickBuild()
+    return StartMode.current().isQuickBuild()
         ? new UserError(problem)
         : new InjectionException(problem);
   }

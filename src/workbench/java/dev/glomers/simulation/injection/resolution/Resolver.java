@@ -11,7 +11,7 @@ import dev.glomers.simulation.injection.discovery.BeanCatalog;
 import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.InjectionPoint;
 import dev.glomers.simulation.injection.discovery.Qualifier;
-import dev.glomers.support.index.ApplicationClasses;
+import dev.glomers.support.index.StartMode;
 import io.quarkus.arc.All;
 import jakarta.enterprise.event.Event;
 import jakarta.enterprise.event.Observes;
@@ -111,7 +111,7 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
       throw rejection(
           requirement + ", but a KvClient needs @Store(\"seq-kv\"), \"lin-kv\" or \"lww-kv\"");
     }
-    if (ApplicationClasses.isQuickBuild() && !BeanCatalog.mayBeOfQuarkus(point.rawType())) {
+    if (StartMode.current().isQuickBuild() && !BeanCatalog.mayBeOfQuarkus(point.rawType())) {
       throw rejection(requirement + ", which is no bean; " + remedyForMissing(point.rawType()));
     }
     return catalog

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the errors for a wrong use of {@code --go} and {@code --bin}. */
-class ModuleOptionsTest extends ModuleFixture {
+class ProgramOptionsTest extends ModuleFixture {
   @TempDir Path directory;
 
   private static void assertRefused(LaunchResult result, String pattern) {

@@ -1,0 +1,29 @@
+package dev.glomers.startup;
+
+import dev.glomers.support.error.UserError;
+import java.util.ServiceLoader;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands that test solutions, such as {@code check} and {@code simulate}. They are in {@code
+ * src/workbench}, of which this interface is all that {@code src/main} knows.
+ */
+public interface Workbench {
+  /** Finds the workbench on the class path, which loads its first class. */
+  static Workbench load() {
+    return ServiceLoader.load(Workbench.class, Workbench.class.getClassLoader())
+        .findFirst()
+        .orElseThrow(() -> new UserError("this build has no workbench, and can only run a node"));
+  }
+
+  /** Prepares stdout and stderr. Call this method before anything is printed. */
+  void setUpTerminal();
+
+  /**
+   * Runs a command.
+   *
+   * @param exit receives the exit status, and the failure or null
+   */
+  void run(String[] arguments, BiConsumer<Integer, @Nullable Throwable> exit);
+}
