@@ -93,9 +93,8 @@ final class ValuePlaces {
     numbersByPlace.keySet().removeAll(others);
     if (subject.key().isEmpty()
         && numbersByPlace.values().stream().anyMatch(numbers -> numbers.size() > 1)) {
-      numbersByPlace.keySet().stream()
-          .filter(place -> numbersByPlace.get(place).size() == 1)
-          .forEach(others::add);
+      numbersByPlace.values().removeIf(numbers -> numbers.size() > 1);
+      others.addAll(numbersByPlace.keySet());
     }
     return others;
   }

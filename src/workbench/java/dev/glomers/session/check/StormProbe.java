@@ -80,8 +80,8 @@ final class StormProbe {
   }
 
   /**
-   * Returns this probe's run with the anomaly {@code storm}, if the traffic grows without bound.
-   * Either the messages multiply, or more requests leave more loops behind.
+   * Returns this probe's run with the anomaly {@link CommonAnomalies#STORM}, if the traffic grows
+   * without bound. Either the messages multiply, or more requests leave more loops behind.
    */
   Optional<Run> findUnboundedGrowth(Simulation stormy, Trace listener) {
     Run run = recorded.run();
