@@ -6,6 +6,8 @@ import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
+import dev.glomers.simulation.Run;
+import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.network.Packet;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
@@ -59,8 +61,9 @@ public final class WorkloadDetector {
    * The outcome of probing the program with one workload.
    *
    * @param implemented whether the replies matched all patterns of the workload
+   * @param nodesStarted whether all nodes acknowledged {@code init} in time
    */
-  private record Probe(OfficialTest test, boolean implemented) {}
+  private record Probe(OfficialTest test, boolean implemented, boolean nodesStarted) {}
 
   private WorkloadDetector() {}
 
@@ -122,6 +125,10 @@ public final class WorkloadDetector {
       List<Probe> probes = new ArrayList<>();
       for (Future<Probe> future : futures) {
         probes.add(Tasks.await(future));
+        // The first probe has started alone. If it failed, each other one would wait in vain too.
+        if (!probes.get(0).nodesStarted()) {
+          break;
+        }
       }
       return probes;
     }
@@ -151,7 +158,8 @@ public final class WorkloadDetector {
             }
           }
         };
-    program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
-    return new Probe(test, unmatched.isEmpty());
+    Run run = program.run(test, PROBE_SEED, Trace.all(listener, replyMatcher));
+    boolean nodesStarted = run.anomalies().stream().noneMatch(CommonAnomalies.NO_INIT::matches);
+    return new Probe(test, unmatched.isEmpty(), nodesStarted);
   }
 }

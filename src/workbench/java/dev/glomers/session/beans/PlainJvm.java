@@ -1,5 +1,6 @@
 package dev.glomers.session.beans;
 
+import dev.glomers.guest.jvm.JvmTool;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
 import dev.glomers.support.installation.CommandPath;
@@ -59,9 +60,7 @@ public final class PlainJvm {
   }
 
   private static Optional<Path> findJava() {
-    String home = System.getenv().getOrDefault("JAVA_HOME", "");
-    return home.isEmpty()
-        ? CommandPath.find(Path.of("java"))
-        : Optional.of(Path.of(home, "bin/java")).filter(Files::isExecutable);
+    Path java = Path.of(JvmTool.javaCommand());
+    return CommandPath.find(java).or(() -> Optional.of(java).filter(Files::isExecutable));
   }
 }

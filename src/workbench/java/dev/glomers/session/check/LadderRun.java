@@ -79,11 +79,14 @@ final class LadderRun {
     // as for the official test.
     List<Trial> besideOfficial =
         runner.isSimulated() ? List.of() : ladder.conditions().longPartition();
-    schedule.announce(ladder.small());
+    // Trials start in this order. The first gives the quickest failure, and the official ones last
+    // longest.
+    schedule.announce(ladder.small().subList(0, 1));
     if (ladder.official().stream().noneMatch(ladder::limitsLatency)) {
       schedule.announce(ladder.official());
       schedule.announce(besideOfficial);
     }
+    schedule.announce(ladder.small());
     Optional<Outcome> failure = findFirstFailure(ladder.small());
     if (failure.isPresent()) {
       return toFailure(failure.get());
