@@ -133,11 +133,11 @@ class CheckIT extends LauncherFixture {
   @Test
   @Tag("long")
   @Requires({Tool.GO, Tool.NODE})
-  void raceIsAWeaknessThatDoesNotBlock() throws Exception {
+  void raceThatTheOfficialClientsCanProvokeFailsThePart() throws Exception {
     useGoNodes("3.bin=nodes.wasm\n3.args=unguarded-map");
 
-    assertThat(outputWithStatus(0, "check", "3b"))
-        .contains("3b-broadcast weak", "several clients for each node", "concurrent map");
+    assertThat(outputWithStatus(1, "check", "3b"))
+        .contains("3b-broadcast FAILED", "busy machine", "concurrent map");
   }
 
   @Test

@@ -17,11 +17,13 @@ public final class TestText {
    */
   public static String describeShrunk(OfficialTest test, Run run, int originalOperations) {
     Plan plan = run.plan().orElseThrow();
+    long operations = plan.operations().size() + countFinalOperations(run);
+    // A run that has kept most of its operations does not deserve the word.
     return "%s %s, %s and %s"
         .formatted(
-            run.operations() < originalOperations ? "shrunk to" : "with",
+            2 * operations <= originalOperations ? "shrunk to" : "with",
             Phrases.count(test.nodeCount(), "node"),
-            Phrases.count(plan.operations().size() + countFinalOperations(run), "operation"),
+            Phrases.count(operations, "operation"),
             Phrases.count(plan.faults().size(), "fault"));
   }
 

@@ -320,6 +320,7 @@ public final class SimulatedNode extends ServerNode {
     @Override
     public void onMishandled(String problem, @Nullable Throwable site) {
       if (isOnEventLoop()) {
+        world.trace().logged(nowNanos(), id(), problem);
         world.trace().raised(nowNanos(), id(), problem, site == null ? List.of() : framesOf(site));
       }
     }
