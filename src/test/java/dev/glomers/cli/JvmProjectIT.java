@@ -27,11 +27,11 @@ class JvmProjectIT {
           for (Scanner in = new Scanner(System.in); in.hasNextLine(); ) {
             System.out.println(
                 in.nextLine()
-                    .replaceAll("\"(id|node_id|node_ids)\":(\\\\[.*?]|[^,]*),", "")
-                    .replace("\"src\"", "\"DEST\"")
-                    .replace("\"dest\"", "\"src\"")
-                    .replace("\"DEST\"", "\"dest\"")
-                    .replaceAll("\"type\":\"(\\\\w+)\"", "\"type\":\"$1_ok\"")
+                    .replaceAll("\\"(id|node_id|node_ids)\\":(\\\\[.*?]|[^,]*),", "")
+                    .replace("\\"src\\"", "\\"DEST\\"")
+                    .replace("\\"dest\\"", "\\"src\\"")
+                    .replace("\\"DEST\\"", "\\"dest\\"")
+                    .replaceAll("\\"type\\":\\"(\\\\w+)\\"", "\\"type\\":\\"$1_ok\\"")
                     .replace("msg_id", "in_reply_to"));
           }
         }
