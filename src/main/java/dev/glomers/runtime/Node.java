@@ -261,7 +261,7 @@ public final class Node {
           handler.oneWay()
               || (result == null && !isClient(Objects.requireNonNull(request.message().src())));
       if (listener != null && mayBeIntended) {
-        listener.onMishandled(bug.toString(), null);
+        listener.onException(bug);
       } else if (listener != null) {
         listener.onBug(bug);
       }

@@ -48,11 +48,14 @@ final class ValuePlaces {
     this.source = source;
   }
 
-  /** Returns whether a message has the value's number only under other keys. */
+  /** Returns whether a message has the value's number under other keys, and not under its own. */
   boolean isAboutOtherKeys(RecordedMessage message) {
-    return placesOfValue(message).isEmpty()
-        && occurrencesIn(message).stream()
-            .anyMatch(each -> each.number() == subject.value().orElseThrow());
+    List<Long> keys =
+        occurrencesIn(message).stream()
+            .filter(each -> each.number() == subject.value().orElseThrow())
+            .flatMap(each -> each.key().stream())
+            .toList();
+    return !keys.isEmpty() && !keys.contains(subject.key().orElseThrow());
   }
 
   /** Returns the places of the value's number in a message if none of them holds values. */
