@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,9 +82,12 @@ class MutantsIT {
             "-c",
             "cd nodes; for file in .glomers-cache/[1-6]*.json; do \"$0\" simulate --replay \"$file\" --trace ../trace.jsonl; done",
             Shell.GLOMERS);
-    Path trace = directory.resolve("trace.jsonl");
-    return Files.exists(trace)
-        ? Refuter.refute(replay.out().lines().toList(), Files.readAllLines(trace))
-        : List.of();
+    // A part with several tests replays the run in each, and adds their names to the files.
+    try (Stream<Path> files = Files.list(directory)) {
+      Optional<Path> trace = files.filter(file -> file.toString().endsWith(".jsonl")).findFirst();
+      return trace.isPresent()
+          ? Refuter.refute(replay.out().lines().toList(), Files.readAllLines(trace.get()))
+          : List.of();
+    }
   }
 }
