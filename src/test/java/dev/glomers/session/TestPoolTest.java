@@ -21,7 +21,7 @@ class TestPoolTest {
 
     try (TestPool pool = new TestPool()) {
       Future<Void> first =
-          pool.submitObservable(
+          pool.submit(
               test,
               listener -> {
                 isSecondQueued.join();
@@ -30,7 +30,7 @@ class TestPoolTest {
                 return secondHasRun.join();
               });
       Future<Boolean> second =
-          pool.submitObservable(
+          pool.submit(
               test,
               listener -> {
                 events.add("the second test starts");

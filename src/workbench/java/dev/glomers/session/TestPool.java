@@ -5,7 +5,6 @@ import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -18,9 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  * limits their load on the processors, and the number of their processes. Node processes are idle
  * most of the time, so many of them fit on one core.
  *
- * <p>The exception is their start, which may take seconds of processor time. A test that the pool
- * can observe therefore starts only when the nodes of the previous one have replied to {@code
- * init}, so a program that starts quickly soon runs many tests, and a heavy program runs few.
+ * <p>The exception is their start, which may take seconds of processor time. A test therefore
+ * starts only when the nodes of the previous one have replied to {@code init}, so a program that
+ * starts quickly soon runs many tests, and a heavy program runs few.
  */
 public final class TestPool implements AutoCloseable {
   /** A test that lets the pool see its events, and so learn which phase it is in. */
@@ -42,7 +41,7 @@ public final class TestPool implements AutoCloseable {
   private final Semaphore freeLoad = new Semaphore(maxLoad);
   private final Semaphore freeProcesses = new Semaphore(MAX_PROCESSES);
 
-  /** An observable test holds this permit while its nodes are starting. */
+  /** A test holds this permit while its nodes are starting. */
   private final Semaphore startPermit = new Semaphore(1);
 
   /** Waits for the capacity that the next test needs. */
@@ -52,18 +51,11 @@ public final class TestPool implements AutoCloseable {
   private final ExecutorService threads =
       Executors.newCachedThreadPool(task -> Tasks.newDaemon("test", task));
 
-  /** Queues a task that runs the test. The task starts once the pool has capacity for the test. */
-  public <T> Future<T> submit(OfficialTest test, Callable<T> task) {
-    FutureTask<T> result = new FutureTask<>(task);
-    enqueue(test, new Lease(freeLoad), new Lease(new Semaphore(1)), result);
-    return result;
-  }
-
   /**
-   * Does the same as {@link #submit}, but also waits until no other test's nodes are starting, and
-   * frees the test's load once its recovery begins.
+   * Queues a task that runs the test. The task starts once the pool has capacity for the test, and
+   * no other test's nodes are starting. The test's load is freed once its recovery begins.
    */
-  public <T> Future<T> submitObservable(OfficialTest test, ObservableTask<T> task) {
+  public <T> Future<T> submit(OfficialTest test, ObservableTask<T> task) {
     Lease load = new Lease(freeLoad);
     Lease start = new Lease(startPermit);
     Trace listener =

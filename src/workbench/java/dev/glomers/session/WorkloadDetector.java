@@ -120,7 +120,7 @@ public final class WorkloadDetector {
     try (TestPool pool = new TestPool()) {
       List<Future<Probe>> futures = new ArrayList<>();
       for (OfficialTest test : testsByWorkload.values()) {
-        futures.add(pool.submitObservable(test, listener -> probe(program, test, listener)));
+        futures.add(pool.submit(test, listener -> probe(program, test, listener)));
       }
       List<Probe> probes = new ArrayList<>();
       for (Future<Probe> future : futures) {

@@ -143,7 +143,7 @@ final class OverlappingSchedule implements TrialSchedule {
       } else {
         Trace ofShortRun = Trace.all(position, watcher);
         shortRun =
-            pool.submitObservable(
+            pool.submit(
                 trial.test(), listener -> runner.runShort(trial, Trace.all(listener, ofShortRun)));
       }
     }
@@ -152,8 +152,7 @@ final class OverlappingSchedule implements TrialSchedule {
       RunProgress ofFullRun = new RunProgress(trial.test(), System::nanoTime);
       position = ofFullRun;
       fullRun =
-          pool.submitObservable(
-              trial.test(), listener -> runner.run(trial, Trace.all(listener, ofFullRun)));
+          pool.submit(trial.test(), listener -> runner.run(trial, Trace.all(listener, ofFullRun)));
     }
 
     /** Starts the full run as soon as it is clear that the short run will not do. */

@@ -12,6 +12,7 @@ import dev.glomers.simulation.Plan;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
+import dev.glomers.simulation.network.Trace;
 import dev.glomers.simulation.search.Shrinker;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.workload.AnomalyKind;
@@ -115,7 +116,7 @@ final class ProcessShrinker {
     Candidate candidate = new Candidate(test, smallest.run.seed());
     List<Future<Optional<Reproduction>>> runs = new ArrayList<>();
     for (int i = 0; i < CONFIRMATION_RUNS; i++) {
-      runs.add(pool.submit(test, () -> runOnce(candidate)));
+      runs.add(pool.submit(test, listener -> runOnce(candidate, listener)));
     }
     List<Reproduction> reproductions = new ArrayList<>();
     for (Future<Optional<Reproduction>> run : runs) {
@@ -254,7 +255,9 @@ final class ProcessShrinker {
     }
     List<Future<Optional<Reproduction>>> attempts =
         candidates.stream()
-            .map(candidate -> pool.submit(candidate.test, () -> runBestOfThree(candidate)))
+            .map(
+                candidate ->
+                    pool.submit(candidate.test, listener -> runBestOfThree(candidate, listener)))
             .toList();
     Optional<Reproduction> found = Optional.empty();
     for (int i = 0; i < attempts.size() && found.isEmpty(); i++) {
@@ -271,21 +274,22 @@ final class ProcessShrinker {
   }
 
   /** Returns a failed run if the candidate fails in its first run and in one of the next two. */
-  private Optional<Reproduction> runBestOfThree(Candidate candidate) throws IOException {
-    Optional<Reproduction> first = runOnce(candidate);
+  private Optional<Reproduction> runBestOfThree(Candidate candidate, Trace listener)
+      throws IOException {
+    Optional<Reproduction> first = runOnce(candidate, listener);
     if (first.isEmpty()) {
       return first;
     }
-    boolean failsAgain = runOnce(candidate).isPresent();
-    return failsAgain ? first : runOnce(candidate);
+    boolean failsAgain = runOnce(candidate, listener).isPresent();
+    return failsAgain ? first : runOnce(candidate, listener);
   }
 
   /** Runs the candidate, and returns the run if it shows the same bug as the original. */
-  private Optional<Reproduction> runOnce(Candidate candidate) throws IOException {
+  private Optional<Reproduction> runOnce(Candidate candidate, Trace listener) throws IOException {
     Transcript transcript = new Transcript();
     Run run;
     try {
-      run = program.run(candidate.test, candidate.seed, transcript);
+      run = program.run(candidate.test, candidate.seed, Trace.all(transcript, listener));
     } catch (IllegalArgumentException e) {
       // The workload rejects the candidate's options, for example its number of clients.
       return Optional.empty();
