@@ -28,7 +28,8 @@ public final class BroadcastHabits implements Challenge {
     FORWARDS_EVERYTHING,
     GOSSIPS_WITHOUT_A_PAUSE,
     GOSSIPS_EVERY_NINE_SECONDS,
-    READS_FROM_THE_STORE
+    READS_FROM_THE_STORE,
+    REFUSES_THE_TOPOLOGY
   }
 
   record Topology() {}
@@ -77,6 +78,9 @@ public final class BroadcastHabits implements Challenge {
     on.request(
         Topology.class,
         unused -> {
+          if (habit == Habit.REFUSES_THE_TOPOLOGY) {
+            throw new IllegalStateException("no topology");
+          }
           if (habit == Habit.GOSSIPS_WITHOUT_A_PAUSE && cluster.index() == 0) {
             node.bus().send(next, new Gossip(List.of()));
           }
@@ -93,7 +97,7 @@ public final class BroadcastHabits implements Challenge {
 
   private BroadcastOk broadcast(int value, Cluster cluster) {
     values.add(value);
-    if (habit == Habit.FORWARDS_EVERYTHING || habit == Habit.READS_FROM_THE_STORE) {
+    if (habit != Habit.GOSSIPS_WITHOUT_A_PAUSE && habit != Habit.GOSSIPS_EVERY_NINE_SECONDS) {
       sendToPeers(List.of(value), cluster);
     }
     return new BroadcastOk();

@@ -160,7 +160,7 @@ class VerdictsTest {
   }
 
   @Test
-  void idsThatMaelstromCannotSortPassWithANote() throws Exception {
+  void idsThatMaelstromCannotSortFailThePart() throws Exception {
     PartResult result =
         check(
             "2",
@@ -172,11 +172,8 @@ class VerdictsTest {
                             new GenerateOk(
                                 Json.of(Map.of("random", node.scheduler().random().nextLong())))));
 
-    assertThat(labelOf(result)).isEqualTo("PASSED");
-    assertThat(((PartResult.Passed) result).caveats())
-        .singleElement()
-        .asString()
-        .contains("Maelstrom does not pass", "JSON object");
+    assertThat(labelOf(result)).isEqualTo("FAILED");
+    assertThat(textOf(result)).contains("Maelstrom does not pass", "JSON object");
   }
 
   /** Runs correct nodes, except in the tests for which the simulator is to give up. */

@@ -35,6 +35,7 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
 
   private static final List<AnomalyKind> KINDS_OF_WHOLE_RUNS =
       List.of(
+          CommonAnomalies.REJECTED,
           CommonAnomalies.TIMEOUTS,
           CommonAnomalies.BLOCKED,
           CommonAnomalies.STORM,

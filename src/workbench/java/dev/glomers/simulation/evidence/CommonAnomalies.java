@@ -167,6 +167,18 @@ public final class CommonAnomalies {
           .checkedByMaelstrom("even with faults")
           .declare();
 
+  public static final AnomalyKind REJECTED =
+      ANOMALIES
+          .kind("rejected", FAILED_OPERATION, AT_THE_END)
+          .meaning(
+              "Maelstrom would [reject the official test's run](../from-maelstrom.md#the-verdict-can-differ), although it has no other failure. Only `glomers check` reports this kind.")
+          .basis(
+              new Requirement(
+                  Source.maelstromCode("core.clj").byInference(),
+                  "Give Maelstrom replies with which it can finish its test and its checks."))
+          .checkedByMaelstrom()
+          .declare();
+
   public static final AnomalyKind TIMEOUTS =
       ANOMALIES
           .kind("timeouts", FAILED_OPERATION, AT_THE_END)
