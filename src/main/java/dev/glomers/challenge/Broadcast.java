@@ -34,6 +34,10 @@ import java.util.concurrent.CompletionStage;
  *   <li>A read returns the union of all logs that the node holds.
  * </ol>
  *
+ * <p>This class therefore only translates requests, and the properties {@code glomers.gossip.*}
+ * tune the engine. {@link dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d and 3e
+ * in one file, without the engine, and is the better one to read first.
+ *
  * <p>In parts 3a to 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
  * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each
  * interval. A value then needs at most two hops. The nodes ignore the topology that Maelstrom

@@ -34,6 +34,7 @@ public final class ReplicatedSet implements Items {
    * acknowledgement level requires. Reads at this node include the value from then on.
    */
   public CompletionStage<Void> add(Json value) {
+    // A repeated value adds no item, but it waits for the replication of the earlier items.
     CompletionStage<Void> acknowledged =
         values.contains(value) ? replication.safe() : replication.add(value);
     return acknowledged.thenRun(() -> merge(value));
@@ -44,6 +45,7 @@ public final class ReplicatedSet implements Items {
     return new ArrayList<>(valuesInOrder);
   }
 
+  /** Receives a value that another node has added. */
   @Override
   public void take(String incarnation, int position, Json value) {
     merge(value);

@@ -38,7 +38,8 @@ import java.util.function.Supplier;
  *
  * final class Values implements Items {
  *   Values(Replication replication) { ... }  // Call replication.add(item) to publish an item.
- *   public void take(String log, int end, Json item) { ... }  // Receives other nodes' items.
+ *   // Receives other nodes' items.
+ *   public void take(String incarnation, int position, Json item) { ... }
  * }
  * }</pre>
  *

@@ -12,20 +12,20 @@ public interface Items extends Observed {
    * Delivers one item. Each item is delivered at most once, and the items of one log are delivered
    * in order. An item is skipped only if it was dropped before it reached this node.
    *
-   * @param log the log's name, which is the {@link Replication#origin} of the node that added the
-   *     item
-   * @param end the item's position in the log, counted from 1
+   * @param incarnation names the run of the node that added the item, and that run's log. It is
+   *     that node's {@link Replication#origin}.
+   * @param position the item's position in the log, counted from 1
    * @param item the item, or {@link Json#NULL} for a dropped item or for the placeholder with which
    *     a restarted node announces itself
    */
-  void take(String log, int end, Json item);
+  void take(String incarnation, int position, Json item);
 
   /**
-   * Reports that every node holds the first {@code end} items of a log, which may be this node's
-   * own log. By then, this node has received everything that each peer held when that peer
-   * acknowledged those items.
+   * Reports that every node holds the first {@code length} items of an incarnation's log, which may
+   * be this node's own log. By then, this node has received everything that each peer held when
+   * that peer acknowledged those items.
    */
-  default void stable(String log, int end) {}
+  default void stable(String incarnation, int length) {}
 
   /**
    * Returns whether the engine should find out which items every node holds, and report them to
