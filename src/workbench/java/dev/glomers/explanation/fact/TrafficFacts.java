@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -109,16 +108,20 @@ final class TrafficFacts {
    * Finds the data of one request that two nodes keep passing to each other while a client waits.
    */
   private Optional<Fact> findLoop() {
-    Set<String> inputs =
+    // Equal data of several requests, such as a counter's deltas, only looks like a loop.
+    Map<String, Long> requestCounts =
         focus.run().calls().stream()
             .filter(Call::hasPayload)
-            .map(call -> call.request().payload().toString())
-            .collect(Collectors.toSet());
+            .collect(
+                Collectors.groupingBy(
+                    call -> call.request().payload().toString(), Collectors.counting()));
     Map<String, List<RecordedMessage>> copiesByLink = new HashMap<>();
     for (RecordedMessage message :
         focus.isReplyMissing() ? focus.serverMessages() : List.<RecordedMessage>of()) {
       String data = message.payload().toString();
-      if (message.request().isEmpty() && message.hasArrived() && inputs.contains(data)) {
+      if (message.request().isEmpty()
+          && message.hasArrived()
+          && requestCounts.getOrDefault(data, 0L) == 1) {
         List<RecordedMessage> there =
             copiesByLink.computeIfAbsent(
                 message.src() + " " + message.dest() + message.type() + data,

@@ -38,7 +38,9 @@ public final class ValuePath {
             .toList();
     ValuePlaces places = new ValuePlaces(focus, source);
     for (RecordedMessage message : candidates) {
-      if (!message.isError() && !places.isAboutOtherKeys(message)) {
+      if (message.isError()) {
+        otherFields.add("text");
+      } else if (!places.isAboutOtherKeys(message)) {
         Set<String> lookalikes = places.findLookalikes(message);
         otherFields.addAll(lookalikes);
         if (lookalikes.isEmpty()) {

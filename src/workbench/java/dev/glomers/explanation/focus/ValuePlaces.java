@@ -133,7 +133,7 @@ final class ValuePlaces {
       Optional<Long> ownKey = keyIn(tree.get("key").text()).or(() -> key);
       for (String name : RecordedMessage.payloadFields(tree)) {
         Optional<Long> named = keyIn(name);
-        collect(tree.get(name), named.isPresent() ? place : name, named.or(() -> ownKey), found);
+        collect(tree.get(name), named.isPresent() ? place : name, innermost(ownKey, named), found);
       }
     } else {
       for (JsonTree element : tree.elements()) {
@@ -153,8 +153,21 @@ final class ValuePlaces {
     }
   }
 
-  /** Returns the key from which a name such as {@code 7} or {@code log-7} is built. */
+  /** Below the anomaly's key, a numeric name is something else, such as an offset. */
+  private Optional<Long> innermost(Optional<Long> outerKey, Optional<Long> innerKey) {
+    boolean isBelowSubjectKey =
+        outerKey.isPresent() && outerKey.get() == subject.key().orElseThrow();
+    return isBelowSubjectKey ? outerKey : innerKey.or(() -> outerKey);
+  }
+
+  /**
+   * Returns the key from which a name such as {@code 7} or {@code log-7} is built. In a name with
+   * several numbers, such as {@code 7/3}, any of them may be the anomaly's key.
+   */
   private Optional<Long> keyIn(String name) {
+    if (subject.hasKeyInName(name)) {
+      return Optional.of(subject.key().orElseThrow());
+    }
     Matcher parts = KEY_IN_NAME.matcher(name);
     return subject.key().isPresent() && parts.matches()
         ? Optional.of(Long.parseLong(parts.group(1)))
