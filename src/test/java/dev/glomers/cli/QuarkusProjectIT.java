@@ -199,6 +199,16 @@ class QuarkusProjectIT {
 
   @Test
   @Tag("long")
+  void wiringThatCheckAcceptsIsAcceptedByQuarkusToo() throws Exception {
+    starter.write("Extra", RefusedWiring.ACCEPTED_LOOKALIKES);
+    starter.writeEcho("", "");
+
+    assertThat(run(0, "glomers check 1")).contains("1-echo passed");
+    assertThat(run(0, "./mvnw package -Dquickly")).contains("BUILD SUCCESS");
+  }
+
+  @Test
+  @Tag("long")
   void beanWithAThreadPassesAsRealProcesses() throws Exception {
     starter.writeEcho("", "CompletableFuture.runAsync(() -> {}).join();");
 

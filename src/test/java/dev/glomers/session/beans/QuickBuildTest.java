@@ -123,6 +123,14 @@ class QuickBuildTest {
   }
 
   @Test
+  void wiringThatQuarkusAcceptsIsNotRefused() throws Exception {
+    starter.write("Extra", RefusedWiring.ACCEPTED_LOOKALIKES);
+    starter.writeEcho("", "");
+
+    assertThat(simulateEcho().anomalies()).isEmpty();
+  }
+
+  @Test
   void fileThatMacOsKeepsBesideASourceIsIgnored() throws Exception {
     starter.writeEcho("", "");
     Files.write(starter.sourceOf("._EchoNode"), new byte[] {0, 5, 22, 7});

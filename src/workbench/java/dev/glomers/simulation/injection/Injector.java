@@ -18,6 +18,7 @@ import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.inspection.Inspection.StaticFields;
 import dev.glomers.simulation.inspection.UnsimulatedApi;
 import dev.glomers.simulation.inspection.UserClasses;
+import dev.glomers.simulation.world.StallMonitor;
 import dev.glomers.support.index.StartMode;
 import io.quarkus.runtime.ImageMode;
 import jakarta.inject.Provider;
@@ -110,10 +111,12 @@ public final class Injector {
     // An inspection runs static initializers, which must see the part's configuration.
     // As an event, an initializer that never ends is stopped, and the run then reports it.
     Watchdog watchdog = Watchdog.attach();
+    StallMonitor.watch(watchdog, wait -> {});
     watchdog.beginEvent();
     try {
       return CurrentPart.callWith(part, () -> Inspection.ofBeans(graph.beanClasses()));
     } finally {
+      StallMonitor.unwatch(watchdog);
       watchdog.detach();
     }
   }

@@ -57,7 +57,7 @@ public final class StallMonitor {
    *
    * @param onWait receives the bug, on the monitor's thread, before a wait is interrupted
    */
-  static synchronized void watch(Watchdog watchdog, Consumer<NodeBug> onWait) {
+  public static synchronized void watch(Watchdog watchdog, Consumer<NodeBug> onWait) {
     simulations.put(watchdog, new Simulation(Thread.currentThread(), onWait));
     if (!sampling) {
       sampling = true;
@@ -81,7 +81,7 @@ public final class StallMonitor {
         && frame.getMethodName().equals("exit");
   }
 
-  static void unwatch(Watchdog watchdog) {
+  public static void unwatch(Watchdog watchdog) {
     simulations.remove(watchdog);
   }
 

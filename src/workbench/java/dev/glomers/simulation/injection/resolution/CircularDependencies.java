@@ -3,6 +3,7 @@ package dev.glomers.simulation.injection.resolution;
 import dev.glomers.simulation.injection.discovery.Bean;
 import dev.glomers.simulation.injection.discovery.Members;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.context.NormalScope;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,9 @@ import java.util.stream.Stream;
  * Refuses the two kinds of circular dependencies that cannot be created:
  *
  * <ul>
- *   <li>A cycle without an {@link ApplicationScoped} bean. Quarkus refuses it too, because only
- *       such a bean has a client proxy, which postpones the bean's creation.
+ *   <li>A cycle without a bean of a normal scope, such as {@link ApplicationScoped}. Quarkus
+ *       refuses it too, because only such a bean has a client proxy, which postpones the bean's
+ *       creation.
  *   <li>A cycle through a constructor or a producer. Where the simulator has no client proxies, it
  *       injects a bean before that bean's fields are set, so the constructor must have returned.
  * </ul>
@@ -26,7 +28,7 @@ record CircularDependencies(Map<Bean, Recipe> recipes) {
   }
 
   private void checkBean(Bean bean, Recipe recipe) {
-    Predicate<Bean> hasNoProxy = each -> each.scope() != ApplicationScoped.class;
+    Predicate<Bean> hasNoProxy = each -> !each.scope().isAnnotationPresent(NormalScope.class);
     for (Bean next : prerequisites(bean, recipe, recipe.dependencies())) {
       if (hasNoProxy.test(bean) && reaches(next, bean, hasNoProxy, new HashSet<>())) {
         String place =

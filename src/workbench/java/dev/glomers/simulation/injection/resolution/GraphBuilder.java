@@ -83,16 +83,32 @@ public final class GraphBuilder {
         catalog.matching(Object.class, Set.of()).stream().filter(Bean::isEnabled).toList();
     InvalidDefinitions.checkNames(beans);
     for (Bean bean : beans) {
-      if (bean instanceof BuiltInBean || bean.toString().startsWith("dev.glomers.")) {
+      if (bean instanceof BuiltInBean
+          || bean.toString().startsWith("dev.glomers.")
+          || InvalidDefinitions.isIgnoredByQuarkus(bean)) {
         continue;
       }
       InvalidDefinitions.check(bean);
       try {
-        new GraphBuilder(catalog, part).addWithDependencies(bean);
+        new GraphBuilder(catalog, part).validate(bean);
       } catch (InjectionException onlyInTheSimulator) {
         // A part that uses this bean reports the limit.
       }
     }
+  }
+
+  private void validate(Bean bean) {
+    List<Observer> ownObservers =
+        catalog.observers().stream().filter(each -> each.bean() == bean).toList();
+    addWithDependencies(bean);
+    for (Observer observer : ownObservers) {
+      addBeansOf(recipeBuilder.resolve(observer).dependencies());
+    }
+    // Quarkus makes proxies only for the beans that a named or an observing bean reaches.
+    if (bean.name().isPresent() || !ownObservers.isEmpty()) {
+      recipes.keySet().forEach(InvalidDefinitions::checkProxy);
+    }
+    new CircularDependencies(recipes).check();
   }
 
   private BeanGraph build(Bean challenge) {

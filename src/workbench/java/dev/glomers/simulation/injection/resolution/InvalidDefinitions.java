@@ -5,6 +5,7 @@ import static dev.glomers.simulation.injection.resolution.InjectionException.rej
 import dev.glomers.simulation.injection.discovery.Annotations;
 import dev.glomers.simulation.injection.discovery.Bean;
 import dev.glomers.simulation.injection.discovery.ClassBean;
+import dev.glomers.simulation.injection.discovery.Constructors;
 import dev.glomers.simulation.injection.discovery.Members;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.NormalScope;
@@ -16,14 +17,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Refuses the definitions of beans for which Quarkus's build fails, wherever they are injected. */
+/** Refuses the definitions of beans for which Quarkus's build fails. */
 final class InvalidDefinitions {
   private InvalidDefinitions() {}
+
+  /** Returns whether a class is no bean to Quarkus, because it has no constructor to call. */
+  static boolean isIgnoredByQuarkus(Bean bean) {
+    return bean instanceof ClassBean classBean
+        && Constructors.candidates(classBean.beanClass()).isEmpty();
+  }
 
   static void check(Bean bean) {
     if (bean instanceof ClassBean classBean) {
       checkClass(classBean.beanClass(), bean);
     }
+  }
+
+  static void checkProxy(Bean bean) {
     if (bean.scope().isAnnotationPresent(NormalScope.class) && !canHaveProxy(bean)) {
       throw rejection(
           "%s is @%s, but Quarkus cannot make a proxy of its type; use @Singleton"

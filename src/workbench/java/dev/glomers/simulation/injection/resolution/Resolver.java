@@ -11,6 +11,7 @@ import dev.glomers.simulation.injection.discovery.BeanCatalog;
 import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.InjectionPoint;
 import dev.glomers.simulation.injection.discovery.Qualifier;
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
 import io.quarkus.arc.All;
 import jakarta.enterprise.event.Event;
@@ -47,9 +48,14 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
     return new Dependency.OfInstance(element, lookUp(element, element.qualifiers()));
   }
 
+  /** Quarkus resolves a {@code Provider} only when it is called, so its build refuses none. */
   private Dependency resolveProvider(InjectionPoint element) {
-    Bean bean = chooseOne(element, lookUp(element, element.qualifiers()));
-    return new Dependency.OfProvider(element, bean);
+    try {
+      return new Dependency.OfProvider(
+          element, chooseOne(element, lookUp(element, element.qualifiers())));
+    } catch (UserError unresolved) {
+      throw InjectionException.limit(String.valueOf(unresolved.getMessage()));
+    }
   }
 
   /** An {@code @All List} without further qualifiers does not require {@code @Default}. */
