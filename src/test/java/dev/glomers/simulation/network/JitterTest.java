@@ -16,9 +16,9 @@ class JitterTest {
 
     for (int message = 0; message < 1000; message++) {
       long nowNanos = message / 3 * MAX_NANOS / 4;
-      long waitNanos = jitter.drawWaitNanos("n0", nowNanos);
-      assertThat(waitNanos).isBetween(1L, MAX_NANOS);
-      departures.add(nowNanos + waitNanos);
+      long departureNanos = jitter.drawDepartureNanos("n0", nowNanos);
+      assertThat(departureNanos - nowNanos).isBetween(1L, MAX_NANOS);
+      departures.add(departureNanos);
     }
 
     assertThat(departures).isSorted();
@@ -27,9 +27,10 @@ class JitterTest {
   @Test
   void messageKeepsItsDelayIfAnEarlierMessageIsRemoved() {
     Jitter whole = new Jitter(MAX_NANOS, new RandomStreams(1));
-    whole.drawWaitNanos("n0", 0);
+    whole.drawDepartureNanos("n0", 0);
 
-    assertThat(whole.drawWaitNanos("n0", 5 * MAX_NANOS))
-        .isEqualTo(new Jitter(MAX_NANOS, new RandomStreams(1)).drawWaitNanos("n0", 5 * MAX_NANOS));
+    assertThat(whole.drawDepartureNanos("n0", 5 * MAX_NANOS))
+        .isEqualTo(
+            new Jitter(MAX_NANOS, new RandomStreams(1)).drawDepartureNanos("n0", 5 * MAX_NANOS));
   }
 }

@@ -34,8 +34,8 @@ final class Jitter {
     this.streams = streams;
   }
 
-  /** Draws the time for which a sender's next message waits. */
-  long drawWaitNanos(String src, long nowNanos) {
+  /** Draws the time at which a sender's next message enters the network. */
+  long drawDepartureNanos(String src, long nowNanos) {
     Sender sender = senders.get(src);
     RandomGenerator random =
         sender != null && sender.sentNanos() == nowNanos
@@ -47,6 +47,6 @@ final class Jitter {
     long departureNanos =
         sender == null ? drawnNanos : Math.max(sender.departureNanos(), drawnNanos);
     senders.put(src, new Sender(nowNanos, random, departureNanos));
-    return departureNanos - nowNanos;
+    return departureNanos;
   }
 }

@@ -144,7 +144,7 @@ public final class Network {
             .split();
     boolean betweenNodes = Packet.isNode(src) && Packet.isNode(dest);
     if (strikes(betweenNodes ? Hazard.LOSS : Hazard.SERVICE_LOSS, messageRandom)) {
-      drop(createPacket(src, dest, line, 0), betweenNodes ? "loss" : "service-loss");
+      drop(createPacket(src, dest, line, clock.nowNanos()), betweenNodes ? "loss" : "service-loss");
     } else if (betweenNodes) {
       boolean duplicated = strikes(Hazard.DUPLICATION, messageRandom);
       enqueue(src, dest, line, drawNodeToNodeDelayNanos(messageRandom));
@@ -185,16 +185,18 @@ public final class Network {
   }
 
   private void enqueue(String src, String dest, byte[] line, long delayNanos) {
-    long waitNanos = jitter == null ? 0 : jitter.drawWaitNanos(src, clock.nowNanos());
-    Packet packet = createPacket(src, dest, line, waitNanos + delayNanos);
+    // A real clock moves on while this method runs, so only absolute times keep the order.
+    long nowNanos = clock.nowNanos();
+    long departureNanos = jitter == null ? nowNanos : jitter.drawDepartureNanos(src, nowNanos);
+    Packet packet = createPacket(src, dest, line, departureNanos + delayNanos);
     latestDueNanos = Math.max(latestDueNanos, packet.dueNanos());
     if (jitter == null) {
       addToInbox(packet);
       return;
     }
     waitingPacketCount++;
-    clock.after(
-        waitNanos,
+    clock.at(
+        departureNanos,
         () -> {
           waitingPacketCount--;
           addToInbox(packet);
@@ -211,8 +213,8 @@ public final class Network {
   }
 
   /** Creates the next packet and reports it to the trace as sent. */
-  private Packet createPacket(String src, String dest, byte[] line, long delayNanos) {
-    Packet packet = new Packet(packetCount++, src, dest, line, clock.nowNanos() + delayNanos);
+  private Packet createPacket(String src, String dest, byte[] line, long dueNanos) {
+    Packet packet = new Packet(packetCount++, src, dest, line, dueNanos);
     trace.sent(clock.nowNanos(), packet);
     return packet;
   }
