@@ -44,8 +44,8 @@ public record BeanProject(Path root) {
   }
 
   /**
-   * Returns the files at or below a path in alphabetical order. As Maven does, it leaves out the
-   * files of editors, of version control and of macOS, such as {@code ._Echo.java}.
+   * Returns the files at or below a path in alphabetical order. Below that path, it leaves out
+   * hidden files and backups, such as those of editors and the {@code ._Echo.java} of macOS.
    */
   static List<Path> listFiles(Path top) throws IOException {
     List<Path> files = new ArrayList<>();

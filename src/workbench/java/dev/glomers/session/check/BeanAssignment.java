@@ -11,6 +11,7 @@ import dev.glomers.simulation.injection.Injector;
 import dev.glomers.simulation.injection.resolution.InjectionException;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.text.Sha256;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.inject.Named;
 import java.io.IOException;
@@ -112,7 +113,9 @@ final class BeanAssignment extends RememberingAssignment {
         }
       }
     }
-    return sources.hashWithout(unused);
+    // No build reads this file, which may hold secrets, but a run does.
+    return sources.hashWithout(unused)
+        + Sha256.of(ProjectSources.readStart(project.root().resolve(".env")));
   }
 
   @Override

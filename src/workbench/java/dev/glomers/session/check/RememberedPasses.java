@@ -1,5 +1,6 @@
 package dev.glomers.session.check;
 
+import dev.glomers.config.CommandLineProperties;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.CheckRequest.Reuse;
 import dev.glomers.session.check.PartResult.Passed;
@@ -124,7 +125,8 @@ final class RememberedPasses implements ProgramTester.PassFinder {
                 BuildVersion.text()
                     + new Ladder(part).describeSettings()
                     + part.givenProperties()
-                    + part.overridden());
+                    + part.overridden()
+                    + CommandLineProperties.get());
     return Sha256.of(hash + tests);
   }
 }
