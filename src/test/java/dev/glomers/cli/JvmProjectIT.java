@@ -53,6 +53,14 @@ class JvmProjectIT {
   private static final String JAVAC =
       "javac -d classes library/src/main/java/library/*.java echo/src/main/java/*.java";
 
+  private static final String COPY_WRAPPER =
+      "cp -R %s ."
+          .formatted(
+              ShellWords.join(
+                  List.of(
+                      Path.of("mvnw").toAbsolutePath().toString(),
+                      Path.of(".mvn").toAbsolutePath().toString())));
+
   @TempDir Path directory;
 
   @BeforeEach
@@ -91,18 +99,25 @@ class JvmProjectIT {
         POM.formatted(
             "echo",
             "<dependencies><dependency><groupId>example</groupId><artifactId>library</artifactId><version>1</version></dependency></dependencies>"));
-    String copyWrapper =
-        "cp -R %s ."
-            .formatted(
-                ShellWords.join(
-                    List.of(
-                        Path.of("mvnw").toAbsolutePath().toString(),
-                        Path.of(".mvn").toAbsolutePath().toString())));
 
-    assertThat(check(copyWrapper, "", 0)).contains("1-echo passed");
+    assertThat(check(COPY_WRAPPER, "", 0)).contains("1-echo passed");
     assertThat(directory.resolve("my nodes/glomers.properties"))
         .content()
         .contains("1.bin=echo/src/main/java/Echo.java");
+  }
+
+  @Test
+  void projectThatItsParentDoesNotListIsBuiltOnItsOwn() throws Exception {
+    write(
+        "pom.xml",
+        POM.formatted(
+            "all", "<packaging>pom</packaging><modules><!-- <module>echo</module> --></modules>"));
+    write("echo/pom.xml", POM.formatted("echo", ""));
+    write("echo/src/main/java/Echo.java", "// package old;\n" + ECHO);
+
+    assertThat(
+            check(COPY_WRAPPER + " && mv library/src/main/java/library echo/src/main/java", "", 0))
+        .contains("1-echo passed");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,7 @@ record JvmModule(JvmTool tool, Path directory) {
   /** The result of a build: the {@code java} command, and the class path at run time. */
   record Compiled(String java, List<Path> classPath) {}
 
+  private static final Pattern MAVEN_MODULE = Pattern.compile("<module>([^<]+)</module>");
   private static final List<String> GRADLE_SETTINGS =
       List.of("settings.gradle", "settings.gradle.kts");
   private static final List<String> GRADLE_SCRIPTS = List.of("build.gradle", "build.gradle.kts");
@@ -115,17 +117,32 @@ record JvmModule(JvmTool tool, Path directory) {
             directory.resolve("target/classes") + File.pathSeparator + Files.readString(output)));
   }
 
-  /** Returns the outermost project that aggregates modules, or else this module. */
+  /** Returns the outermost project that aggregates this module, or else this module. */
   private Path findMavenRoot() throws IOException {
     Path root = directory;
     for (Path ancestor : ancestorsOf(directory.resolve("pom.xml"))) {
-      Path pom = ancestor.resolve("pom.xml");
-      if (Files.isRegularFile(pom)
-          && Files.readString(pom, StandardCharsets.ISO_8859_1).contains("<module>")) {
+      if (listModules(ancestor).contains(root.resolve("pom.xml"))) {
         root = ancestor;
       }
     }
     return root;
+  }
+
+  /** Returns the POMs of the modules that the POM in a directory names, if there is such a POM. */
+  private static List<Path> listModules(Path project) throws IOException {
+    Path pom = project.resolve("pom.xml");
+    if (!Files.isRegularFile(pom)) {
+      return List.of();
+    }
+    String text =
+        new String(Files.readAllBytes(pom), StandardCharsets.UTF_8)
+            .replaceAll("(?s)<!--.*?-->", "");
+    return MAVEN_MODULE
+        .matcher(text)
+        .results()
+        .map(module -> project.resolve(module.group(1).strip()).normalize())
+        .map(path -> Files.isDirectory(path) ? path.resolve("pom.xml") : path)
+        .toList();
   }
 
   private Compiled compileWithGradle(Path source, Path output) throws IOException {

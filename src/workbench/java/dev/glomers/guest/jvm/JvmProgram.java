@@ -21,7 +21,8 @@ import org.objectweb.asm.tree.ClassNode;
 /** A Java or Kotlin file with a {@code main} method, in a Maven or Gradle project. */
 public final class JvmProgram {
   private static final Pattern SOURCE_NAME = Pattern.compile(".*[.](java|kt)");
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\W*?package\\s+([\\p{L}\\w.`]+)");
+  private static final Pattern PACKAGE =
+      Pattern.compile("(?m)^[\\uFEFF\\h]*package\\s+([\\p{L}\\w.`]+)");
 
   /** Matches the first line of a source file that starts itself, for example through JBang. */
   private static final Pattern SHEBANG = Pattern.compile("#!|//+usr/bin/env");
@@ -89,7 +90,8 @@ public final class JvmProgram {
       if (Files.isDirectory(entry.resolve(packagePath))) {
         try (Stream<Path> files = Files.list(entry.resolve(packagePath))) {
           files
-              .filter(file -> file.toString().endsWith(".class"))
+              // On some volumes, macOS keeps a hidden file such as ._Node.class beside each file.
+              .filter(file -> String.valueOf(file.getFileName()).matches("[^.].*[.]class"))
               .sorted(Comparator.comparing(file -> file.toString().length()))
               .forEach(classFiles::add);
         }

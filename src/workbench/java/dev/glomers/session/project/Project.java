@@ -65,10 +65,13 @@ public final class Project {
       List<String> sentences = new ArrayList<>(List.of("found no node in " + root + "."));
       sentences.addAll(project.describeSkippedPrograms());
       Optional<Path> evidence = project.search.findFileWithProtocol();
-      sentences.add(
-          evidence
-              .map(file -> HOW_TO_NAME.formatted(root.relativize(file), ProjectFile.NAME))
-              .orElse(HOW_TO_BEGIN));
+      // A problem, such as a missing build tool, has named the cure already.
+      if (project.search.problems().isEmpty()) {
+        sentences.add(
+            evidence
+                .map(file -> HOW_TO_NAME.formatted(root.relativize(file), ProjectFile.NAME))
+                .orElse(HOW_TO_BEGIN));
+      }
       throw new UserError(String.join(" ", sentences));
     }
     return project;
