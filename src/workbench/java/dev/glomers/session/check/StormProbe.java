@@ -87,20 +87,21 @@ final class StormProbe {
     Run run = recorded.run();
     String growth;
     if (StormGuard.hasEnded(run)) {
-      if (depthOf(deepestMessage()) < FORWARDED_DEPTH) {
+      // Heavy traffic from timers is bounded, even if a few other messages are forwarded.
+      if (2 * countMessagesAtEnd(FORWARDED_DEPTH) < countMessagesAtEnd(/* minDepth= */ 1)) {
         return Optional.empty();
       }
       growth =
           "the messages multiply, to more than %,d in one second"
               .formatted(MAX_MESSAGES_PER_SECOND);
     } else {
-      long few = countLoopingMessagesAtEnd();
+      long few = countMessagesAtEnd(LOOP_DEPTH);
       if (few == 0) {
         return Optional.empty();
       }
       StormProbe longer = new StormProbe(stormy, run.seed(), LONG_SECONDS, listener);
       if (!StormGuard.hasEnded(longer.recorded.run())
-          && longer.countLoopingMessagesAtEnd() < 2 * few) {
+          && longer.countMessagesAtEnd(LOOP_DEPTH) < 2 * few) {
         return Optional.empty();
       }
       growth = "further requests start further loops";
@@ -120,12 +121,12 @@ final class StormProbe {
         recorded.run().without(anomaly -> true).with(CommonAnomalies.BUSY_LOOP.toAnomaly(loop)));
   }
 
-  /** Returns the number of messages of loops in the last second of the run. */
-  private long countLoopingMessagesAtEnd() {
+  /** Returns the number of messages of at least some depth in the last second of the run. */
+  private long countMessagesAtEnd(int minDepth) {
     List<RecordedMessage> messages = recorded.messages();
     long fromNanos = messages.get(messages.size() - 1).sentNanos() - TimeUnit.SECONDS.toNanos(1);
     return messages.stream()
-        .filter(message -> message.sentNanos() > fromNanos && depthOf(message) >= LOOP_DEPTH)
+        .filter(message -> message.sentNanos() > fromNanos && depthOf(message) >= minDepth)
         .count();
   }
 
