@@ -306,7 +306,7 @@ final class LadderRun {
       Outcome outcome = schedule.await(trial, progress);
       latestTranscript = outcome.transcript();
       search.count(outcome);
-      if (runner.runsBeans()) {
+      if (runner.runsBeans() && !ladder.hasFewerNodes(trial)) {
         handlerFailures.count(outcome.transcript());
       }
       return outcome;

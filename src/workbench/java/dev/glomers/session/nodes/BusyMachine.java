@@ -27,6 +27,7 @@ import java.util.function.DoubleSupplier;
  * <pre>
  * the run failed because of   and is excused if
  * a missing init_ok           the node was still computing, and other programs compete with it
+ * a missing topology_ok       other programs starve the machine
  * a latency over its limit    the tester ran late too
  * requests that timed out     other programs starve the machine, and such requests succeeded too
  * </pre>
@@ -50,12 +51,10 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
       return false;
     }
     Anomaly gravest = run.gravestAnomaly();
-    if (gravest.evidence() instanceof ProtocolViolation.InitTimedOut) {
+    if (gravest.evidence() instanceof ProtocolViolation.InitTimedOut || isTimeoutOfSetUp(gravest)) {
       return true;
     }
-    if (gravest.evidence() instanceof ProtocolViolation.SetUpFailed setUp) {
-      return setUp.failure() instanceof RpcException error && error.is(ErrorCode.TIMEOUT);
-    }
+
     // Many correct nodes have the weakness that they let requests time out under faults.
     return mayFollowFromTimeouts(gravest)
         && (ranLate(run) || (!gravest.isWeakness() && hasTimeouts(run)));
@@ -114,10 +113,16 @@ public record BusyMachine(double load, int cores, DoubleSupplier shareOfCore) {
     boolean mayBeLate =
         gravest.evidence() instanceof ProtocolViolation.InitTimedOut timeout
             ? timeout.isComputing() && shareOfCore.getAsDouble() < CONTESTED_SHARE
-            : mayFollowFromTimeouts(gravest)
-                && hasOccasionalTimeouts(run)
+            : (isTimeoutOfSetUp(gravest)
+                    || (mayFollowFromTimeouts(gravest) && hasOccasionalTimeouts(run)))
                 && shareOfCore.getAsDouble() < STARVED_SHARE;
     return mayBeLate ? Optional.of(gravest.evidence().summary()) : Optional.empty();
+  }
+
+  private static boolean isTimeoutOfSetUp(Anomaly anomaly) {
+    return anomaly.evidence() instanceof ProtocolViolation.SetUpFailed setUp
+        && setUp.failure() instanceof RpcException error
+        && error.is(ErrorCode.TIMEOUT);
   }
 
   private static boolean mayFollowFromTimeouts(Anomaly anomaly) {

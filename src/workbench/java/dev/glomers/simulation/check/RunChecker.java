@@ -117,7 +117,8 @@ public final class RunChecker {
         || manualActions.appliedAny()
         || world.protocolMonitor().isAnyNodeSilenced()
         || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
-      return MaelstromVerdict.UNKNOWN;
+      // The set-up comes before all of these.
+      return clients.setUpVerdict().and(MaelstromVerdict.UNKNOWN);
     }
     MaelstromVerdict verdict =
         clients
