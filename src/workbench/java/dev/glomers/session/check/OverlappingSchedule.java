@@ -8,6 +8,7 @@ import dev.glomers.session.nodes.BusyMachine;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,7 @@ final class OverlappingSchedule implements TrialSchedule {
         runner.ladder().limitsLatency(trial)
             ? runAlone(trial, progress)
             : runBesideOthers(trial, progress);
+    attemptsByTrial.remove(trial); // A long search would otherwise keep every run.
     runner.requireStartedProgram(outcome);
     evidence.resolve(outcome);
     return outcome;
@@ -78,7 +81,13 @@ final class OverlappingSchedule implements TrialSchedule {
       return outcome;
     }
     showFirstEvidence();
-    return runAlone(trial, progress);
+    Outcome alone = runAlone(trial, progress);
+    if (outcome.isIncorrect() && outcome.run().operations() > 0 && !alone.hasFailed()) {
+      Notice.print(
+          "%s had the anomaly %s beside other tests, but not alone. Unless the machine was too busy, the node has a rare bug, which --search may find again."
+              .formatted(trial.description(), outcome.run().gravestAnomaly().kind()));
+    }
+    return alone;
   }
 
   private static boolean hasMissedDeadline(Outcome outcome) {
@@ -157,7 +166,7 @@ final class OverlappingSchedule implements TrialSchedule {
 
     /** Starts the full run as soon as it is clear that the short run will not do. */
     void advance() {
-      if (shortRun == null || isDecided) {
+      if (shortRun == null || isFinished()) {
         return;
       }
       // A run without a verdict would have none the second time either.
@@ -189,7 +198,7 @@ final class OverlappingSchedule implements TrialSchedule {
         return shortRun != null && shortRun.isDone()
             ? Optional.of(Tasks.await(shortRun))
             : Optional.empty();
-      } catch (IOException | UserError noVerdict) {
+      } catch (IOException | UserError | CancellationException noVerdict) {
         return Optional.empty(); // The caller of await gets this exception.
       }
     }

@@ -56,7 +56,7 @@ final class ProvisionalEvidence {
   /** Withdraws the evidence if its own trial has now passed. */
   void resolve(Outcome outcome) {
     if (outcome.trial().equals(shown) && !outcome.hasFailed()) {
-      print("%s: with the full time, the provisional anomaly is gone.".formatted(part));
+      print("%s: in the full run, the provisional anomaly is gone.".formatted(part));
     }
   }
 

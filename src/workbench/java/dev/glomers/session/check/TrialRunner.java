@@ -257,8 +257,13 @@ final class TrialRunner implements AutoCloseable {
     }
     Run judged = ladder.judge(trial, run, transcript);
 
-    return Outcome.of(
-        trial, sweep, judged, transcript, Optional.of(new RealRun(recording, logDirectory)));
+    Outcome outcome =
+        Outcome.of(
+            trial, sweep, judged, transcript, Optional.of(new RealRun(recording, logDirectory)));
+    if (judged.valid() && !outcome.hasFailed()) {
+      Directories.deleteTree(logDirectory); // No report will need these logs.
+    }
+    return outcome;
   }
 
   /** The part's limits apply only to the sweep of an official test. */

@@ -273,7 +273,10 @@ final class ProcessShrinker {
     return found;
   }
 
-  /** Returns a failed run if the candidate fails in its first run and in one of the next two. */
+  /**
+   * Returns a failed run if the candidate fails in its first run and in one of the next two. The
+   * pool limits only the processes of those two, because few candidates need them.
+   */
   private Optional<Reproduction> runBestOfThree(Candidate candidate, Trace listener)
       throws IOException {
     Optional<Reproduction> first = runOnce(candidate, listener);
