@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The entry point. It runs the stdio loop of one node, or hands any other command to the {@link
  * Workbench}. A node's process loads nothing of the workbench.
+ *
+ * <p>For a node, this class only prepares the configuration. Quarkus then starts {@link
+ * NodeApplication}, whose {@link dev.glomers.node.StdioNode} selects the challenge bean by its
+ * name.
  */
 @QuarkusMain
 public final class Main {

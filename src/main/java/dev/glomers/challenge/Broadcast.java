@@ -35,8 +35,9 @@ import java.util.concurrent.CompletionStage;
  * </ol>
  *
  * <p>This class therefore only translates requests, and the properties {@code glomers.gossip.*}
- * tune the engine. {@link dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d and 3e
- * in one file, without the engine, and is the better one to read first.
+ * tune the engine. Its package {@link dev.glomers.gossip.scheduling} decides to whom and when a
+ * node sends. {@link dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d and 3e in
+ * one file, without the engine, and is the better one to read first.
  *
  * <p>In parts 3a to 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
  * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each

@@ -6,17 +6,12 @@
  * purpose, so that you can read or copy a single file. A class comment states what the step
  * guarantees and where it is weak, and links to the step that fixes the weakness.
  *
- * <ol>
- *   <li>{@link dev.glomers.challenge.textbook.Echo}
- *   <li>{@link dev.glomers.challenge.textbook.CountingIds}
- *   <li>{@link dev.glomers.challenge.textbook.LocalBroadcast}
- *   <li>{@link dev.glomers.challenge.textbook.ReadWriteCounter}
- *   <li>{@link dev.glomers.challenge.textbook.LocalLog}
- *   <li>{@link dev.glomers.challenge.textbook.LocalTxn}
- * </ol>
+ * <p>{@code src/main/README.md} names the class that solves each part. Three further classes are
+ * first attempts, which are wrong on purpose: {@link dev.glomers.challenge.textbook.CountingIds},
+ * {@link dev.glomers.challenge.textbook.ReadWriteCounter} and {@link
+ * dev.glomers.challenge.textbook.CasCounter}.
  *
- * <p>The list above names the first step of each challenge. The option {@code --solution textbook}
- * selects the step that solves a part, and {@code --solution textbook-flooding} selects one step by
- * its name.
+ * <p>The option {@code --solution textbook} selects the step that solves a part, and {@code
+ * --solution textbook-flooding} selects one step by its name.
  */
 package dev.glomers.challenge.textbook;
