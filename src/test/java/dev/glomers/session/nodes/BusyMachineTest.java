@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.challenge.Echo;
 import dev.glomers.part.Figures;
 import dev.glomers.part.Parts;
+import dev.glomers.protocol.ErrorCode;
+import dev.glomers.protocol.RpcException;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.evidence.ProtocolViolation;
@@ -68,6 +70,17 @@ class BusyMachineTest {
         .contains("load of 25");
     assertThat(machine.excuse(runWithoutInit(false), limits)).isEmpty();
     assertThat(new BusyMachine(25, 2, () -> 1).excuse(runWithoutInit(true), limits)).isEmpty();
+  }
+
+  @Test
+  void missedTopologyIsExcusedOnlyIfOtherProgramsStarveTheNode() {
+    ProtocolViolation timeout =
+        new ProtocolViolation.SetUpFailed(
+            "n0", "topology", new RpcException(ErrorCode.TIMEOUT, "no reply"), List.of());
+    Run run = run(List.of(new Violation(timeout).anomaly()), List.of(), 0);
+
+    assertThat(machine.excuse(run, limits)).isPresent();
+    assertThat(new BusyMachine(25, 2, () -> 0.5).excuse(run, limits)).isEmpty();
   }
 
   @Test
