@@ -114,10 +114,11 @@ class JvmProjectIT {
             "all", "<packaging>pom</packaging><modules><!-- <module>echo</module> --></modules>"));
     write("echo/pom.xml", POM.formatted("echo", ""));
     write("echo/src/main/java/Echo.java", "// package old;\n" + ECHO);
+    String preparation =
+        "mv library/src/main/java/library echo/src/main/java && (cd echo && %s)"
+            .formatted(COPY_WRAPPER);
 
-    assertThat(
-            check(COPY_WRAPPER + " && mv library/src/main/java/library echo/src/main/java", "", 0))
-        .contains("1-echo passed");
+    assertThat(check(preparation, "", 0)).contains("1-echo passed");
   }
 
   @Test

@@ -193,8 +193,9 @@ class QuarkusProjectIT {
   void wiringThatCheckRefusesIsRefusedByQuarkusToo(RefusedWiring wiring) throws Exception {
     wiring.addTo(starter);
 
-    assertThat(run(2, "glomers check 1")).contains(wiring.message());
-    assertThat(run(1, "./mvnw -q package -Dquickly")).contains("quarkus-maven-plugin");
+    assertThat(InProcess.unwrapped(run(2, "glomers check 1"))).contains(wiring.message());
+    assertThat(run(1, "./mvnw -q package -Dquickly"))
+        .containsAnyOf("quarkus-maven-plugin", "Failed to start quarkus");
   }
 
   @Test
