@@ -57,6 +57,7 @@ final class EventLoop {
     this.onNewTest = onNewTest;
     stallDetector = new StallDetector(scheduler.now().toNanos());
     watchdog = Watchdog.attach();
+    scheduler.attachEventLoop(inbox);
   }
 
   /**

@@ -29,8 +29,8 @@ final class NodeBeans {
   /** Produces the messenger, which a challenge injects as its {@link MessageBus}. */
   @Produces
   @Singleton
-  Messenger messenger(Scheduler scheduler, LineWriter writer) {
-    return new Messenger(scheduler, writer);
+  Messenger messenger(RealScheduler scheduler, LineWriter writer) {
+    return new Messenger(scheduler, writer, scheduler::runOnEventLoop);
   }
 
   @Produces

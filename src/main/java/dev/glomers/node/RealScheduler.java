@@ -7,14 +7,16 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;
+import java.util.Timer;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Scheduler} of a real node, based on the system clock. It has no thread of its own: the
- * event loop polls it for due timers and runs them. Only the event loop may use it.
+ * event loop polls it for due timers and runs them. Any thread may set or cancel a timer.
  */
 @Singleton
 final class RealScheduler implements Scheduler {
@@ -26,6 +28,7 @@ final class RealScheduler implements Scheduler {
   private final TreeMap<Deadline, Runnable> timers = new TreeMap<>();
   private long nextSequenceNumber;
   private @Nullable RandomGenerator random;
+  private volatile Consumer<Runnable> eventLoop = Runnable::run;
 
   /**
    * The sort key of a timer. The sequence number makes timers that are due at the same time run in
@@ -76,18 +79,41 @@ final class RealScheduler implements Scheduler {
     return random;
   }
 
+  /** Declares the calling thread to be the event loop, to which other threads post their tasks. */
+  void attachEventLoop(Inbox inbox) {
+    Thread loopThread = Thread.currentThread();
+    eventLoop =
+        task -> {
+          if (Thread.currentThread().equals(loopThread)) {
+            task.run();
+          } else {
+            inbox.post(task);
+          }
+        };
+  }
+
+  /** Runs a task on the event loop, and at once if that is the calling thread. */
+  void runOnEventLoop(Runnable task) {
+    eventLoop.accept(task);
+  }
+
   @Override
-  public Timer after(Duration delay, Runnable task) {
+  public synchronized Timer after(Duration delay, Runnable task) {
     Deadline deadline = new Deadline(now().plus(delay).toNanos(), nextSequenceNumber++);
     timers.put(deadline, task);
-    return () -> timers.remove(deadline);
+    runOnEventLoop(() -> {}); // Wakes a loop that is waiting for a later timer.
+    return () -> cancel(deadline);
+  }
+
+  private synchronized void cancel(Deadline deadline) {
+    timers.remove(deadline);
   }
 
   /**
    * Returns the time until the earliest timer is due, which is zero or negative if that timer is
    * already due. Returns {@code maxNanos} if no timer is due sooner than that.
    */
-  long nanosUntilNextTimer(long maxNanos) {
+  synchronized long nanosUntilNextTimer(long maxNanos) {
     if (timers.isEmpty()) {
       return maxNanos;
     }
@@ -95,7 +121,7 @@ final class RealScheduler implements Scheduler {
   }
 
   /** Removes the earliest timer and returns its task, or returns null if no timer is due yet. */
-  @Nullable Runnable pollDueTimer() {
+  synchronized @Nullable Runnable pollDueTimer() {
     boolean isDue = nanosUntilNextTimer(Long.MAX_VALUE) <= 0;
     return isDue ? timers.pollFirstEntry().getValue() : null;
   }

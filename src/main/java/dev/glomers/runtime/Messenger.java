@@ -12,12 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The implementation of {@link MessageBus}. It encodes a node's outgoing messages, matches replies
- * to the node's requests, and times out the requests that get no reply. All calls must come from
- * the node's event loop.
+ * to the node's requests, and times out the requests that get no reply. Only the node's event loop
+ * changes its state, so a real node hands the calls of other threads over to that loop.
  */
 public final class Messenger implements MessageBus {
   /**
@@ -31,6 +32,10 @@ public final class Messenger implements MessageBus {
 
   private final Scheduler scheduler;
   private final Transport transport;
+
+  /** Runs a task on the event loop, or is null if the node has no other threads. */
+  private final @Nullable Consumer<Runnable> eventLoop;
+
   private final RequestAgeEstimator requestAges = new RequestAgeEstimator();
 
   /** The buffer into which every outgoing message is encoded. */
@@ -47,14 +52,53 @@ public final class Messenger implements MessageBus {
   /** The {@code msg_id} of the most recent request, or 0 before the first request. */
   private long lastMsgId;
 
+  /** Creates a messenger that only the event loop may call. */
   public Messenger(Scheduler scheduler, Transport transport) {
+    this(scheduler, transport, null);
+  }
+
+  /**
+   * Creates a messenger that any thread may call.
+   *
+   * @param eventLoop runs a task on the event loop, and at once if that is the calling thread
+   */
+  public Messenger(
+      Scheduler scheduler, Transport transport, @Nullable Consumer<Runnable> eventLoop) {
     this.scheduler = scheduler;
     this.transport = transport;
+    this.eventLoop = eventLoop;
+  }
+
+  private void runOnEventLoop(Runnable task) {
+    if (eventLoop == null) {
+      task.run();
+    } else {
+      eventLoop.accept(task);
+    }
+  }
+
+  /** Returns a stage with the same outcome, which completes on the event loop. */
+  <T> CompletionStage<T> completeOnEventLoop(CompletionStage<T> stage) {
+    if (eventLoop == null) {
+      return stage;
+    }
+    CompletableFuture<T> onLoop = new CompletableFuture<>();
+    stage.whenComplete(
+        (result, failure) ->
+            runOnEventLoop(
+                () -> {
+                  if (failure == null) {
+                    onLoop.complete(result);
+                  } else {
+                    onLoop.completeExceptionally(failure);
+                  }
+                }));
+    return onLoop;
   }
 
   @Override
   public void send(String dest, Record body) {
-    transmit(requireNodeId(), dest, null, null, body);
+    runOnEventLoop(() -> transmit(requireNodeId(), dest, null, null, body));
   }
 
   @Override
@@ -87,7 +131,7 @@ public final class Messenger implements MessageBus {
   }
 
   private <R> CompletionStage<R> call(Rpc<R> rpc, @Nullable Duration fixedTimeout) {
-    sendAttempt(rpc, fixedTimeout);
+    runOnEventLoop(() -> sendAttempt(rpc, fixedTimeout));
     return rpc.result();
   }
 
@@ -114,9 +158,10 @@ public final class Messenger implements MessageBus {
     try {
       transmit(requireNodeId(), rpc.dest(), msgId, null, rpc.body());
     } catch (RuntimeException unsendable) {
-      // The caller gets this exception, so no timer may send the request again.
+      // A caller on the event loop gets this exception, and any other caller has the stage.
       attempts.remove(msgId);
       timer.cancel();
+      rpc.result().completeExceptionally(unsendable);
       throw unsendable;
     }
   }

@@ -234,7 +234,8 @@ public final class Node {
     if (listener != null) {
       listener.onStageReturned(request.message(), stage, handler.registration());
     }
-    stage
+    messenger
+        .completeOnEventLoop(stage)
         .thenAccept(result -> replyWithResult(request, handler, result, /* fromStage= */ true))
         .whenComplete(
             (unused, failure) -> {

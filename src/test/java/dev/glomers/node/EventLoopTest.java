@@ -75,7 +75,8 @@ class EventLoopTest {
   private void run(
       Challenge challenge, InputStream in, OutputStream output, Duration drainTimeout) {
     LineWriter writer = new LineWriter(output, System::nanoTime);
-    Node node = new Node(challenge, new Messenger(scheduler, writer), log::add);
+    Node node =
+        new Node(challenge, new Messenger(scheduler, writer, scheduler::runOnEventLoop), log::add);
     inbox = newInbox(in);
     EventLoop.startDaemon("reader", inbox::readUntilEnd);
     loop = new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add);
@@ -100,6 +101,47 @@ class EventLoopTest {
         .asString()
         .contains("join() at ", "blocks the event loop", "thenCompose");
     assertThat(output()).contains("ping_ok");
+  }
+
+  @Test
+  void stageThatAnotherThreadCompletesIsAnsweredOnTheEventLoop() {
+    CompletableFuture<PingOk> reply = new CompletableFuture<>();
+    List<Thread> senders = new CopyOnWriteArrayList<>();
+    Messenger messenger =
+        new Messenger(
+            scheduler,
+            (dest, line, length) -> senders.add(Thread.currentThread()),
+            scheduler::runOnEventLoop);
+    Challenge threaded =
+        (cluster, on) ->
+            on.request(
+                Ping.class,
+                ping -> {
+                  scheduler.after(
+                      Duration.ZERO,
+                      () ->
+                          EventLoop.startDaemon(
+                              "worker",
+                              () -> {
+                                messenger.send("n2", new Ping());
+                                messenger.request("n2", new Ping(), PingOk.class);
+                                reply.complete(new PingOk());
+                              }));
+                  return reply.minimalCompletionStage();
+                });
+    inbox = newInbox(input(INIT, ping(2)));
+    EventLoop.startDaemon("reader", inbox::readUntilEnd);
+
+    new EventLoop(
+            new Node(threaded, messenger, log::add),
+            scheduler,
+            inbox,
+            new LineWriter(out, System::nanoTime),
+            log::add,
+            newTests::add)
+        .run(ONE_MINUTE);
+
+    assertThat(senders).hasSize(4).containsOnly(Thread.currentThread());
   }
 
   @Test
@@ -170,7 +212,7 @@ class EventLoopTest {
   private CompletionStage<PingOk> delayedReply() {
     CompletableFuture<PingOk> reply = new CompletableFuture<>();
     scheduler.after(Duration.ofMillis(1), () -> reply.complete(new PingOk()));
-    return reply;
+    return reply.minimalCompletionStage();
   }
 
   @Test
