@@ -57,7 +57,6 @@ final class EventLoop {
     this.onNewTest = onNewTest;
     stallDetector = new StallDetector(scheduler.now().toNanos());
     watchdog = Watchdog.attach();
-    scheduler.attachEventLoop(inbox);
   }
 
   /**

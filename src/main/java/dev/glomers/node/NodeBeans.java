@@ -29,8 +29,8 @@ final class NodeBeans {
   /** Produces the messenger, which a challenge injects as its {@link MessageBus}. */
   @Produces
   @Singleton
-  Messenger messenger(RealScheduler scheduler, LineWriter writer) {
-    return new Messenger(scheduler, writer, scheduler::runOnEventLoop);
+  Messenger messenger(RealScheduler scheduler, LineWriter writer, EventLoopExecutor eventLoop) {
+    return new Messenger(scheduler, writer, eventLoop::execute);
   }
 
   @Produces

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Singleton
 final class RealScheduler implements Scheduler {
+  private final EventLoopExecutor eventLoop;
   private final LongSupplier nanoClock;
 
   /** The reading of {@link #nanoClock} at which {@link #now} is zero. */
@@ -28,7 +28,6 @@ final class RealScheduler implements Scheduler {
   private final TreeMap<Deadline, Runnable> timers = new TreeMap<>();
   private long nextSequenceNumber;
   private @Nullable RandomGenerator random;
-  private volatile Consumer<Runnable> eventLoop = Runnable::run;
 
   /**
    * The sort key of a timer. The sequence number makes timers that are due at the same time run in
@@ -46,11 +45,12 @@ final class RealScheduler implements Scheduler {
   }
 
   @Inject
-  RealScheduler() {
-    this(System::nanoTime);
+  RealScheduler(EventLoopExecutor eventLoop) {
+    this(eventLoop, System::nanoTime);
   }
 
-  RealScheduler(LongSupplier nanoClock) {
+  RealScheduler(EventLoopExecutor eventLoop, LongSupplier nanoClock) {
+    this.eventLoop = eventLoop;
     this.nanoClock = nanoClock;
     this.originNanos = nanoClock.getAsLong();
   }
@@ -79,29 +79,11 @@ final class RealScheduler implements Scheduler {
     return random;
   }
 
-  /** Declares the calling thread to be the event loop, to which other threads post their tasks. */
-  void attachEventLoop(Inbox inbox) {
-    Thread loopThread = Thread.currentThread();
-    eventLoop =
-        task -> {
-          if (Thread.currentThread().equals(loopThread)) {
-            task.run();
-          } else {
-            inbox.post(task);
-          }
-        };
-  }
-
-  /** Runs a task on the event loop, and at once if that is the calling thread. */
-  void runOnEventLoop(Runnable task) {
-    eventLoop.accept(task);
-  }
-
   @Override
   public synchronized Timer after(Duration delay, Runnable task) {
     Deadline deadline = new Deadline(now().plus(delay).toNanos(), nextSequenceNumber++);
     timers.put(deadline, task);
-    runOnEventLoop(() -> {}); // Wakes a loop that is waiting for a later timer.
+    eventLoop.execute(() -> {}); // Wakes a loop that is waiting for a later timer.
     return () -> cancel(deadline);
   }
 

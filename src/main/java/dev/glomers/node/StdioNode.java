@@ -40,6 +40,7 @@ public final class StdioNode {
   private final Messenger messenger;
   private final RealScheduler scheduler;
   private final LineWriter writer;
+  private final EventLoopExecutor executor;
 
   @Inject
   StdioNode(
@@ -47,12 +48,14 @@ public final class StdioNode {
       @Any Instance<Challenge> challenges,
       Messenger messenger,
       RealScheduler scheduler,
-      LineWriter writer) {
+      LineWriter writer,
+      EventLoopExecutor executor) {
     this.config = config;
     this.challenges = challenges;
     this.messenger = messenger;
     this.scheduler = scheduler;
     this.writer = writer;
+    this.executor = executor;
   }
 
   /**
@@ -95,6 +98,7 @@ public final class StdioNode {
     }
     // The node logs to stderr, which Maelstrom saves in one file per node.
     Node node = new Node(selected.get(), messenger, System.err::println);
+    executor.attach(inbox());
     new EventLoop(node, scheduler, inbox(), writer, System.err::println, this::deleteStaleJournal)
         .run(config.drainTimeout());
   }

@@ -158,7 +158,7 @@ public final class Messenger implements MessageBus {
     try {
       transmit(requireNodeId(), rpc.dest(), msgId, null, rpc.body());
     } catch (RuntimeException unsendable) {
-      // A caller on the event loop gets this exception, and any other caller has the stage.
+      // The exception reaches only a caller on the event loop, so the request's stage fails too.
       attempts.remove(msgId);
       timer.cancel();
       rpc.result().completeExceptionally(unsendable);

@@ -39,7 +39,8 @@ class EventLoopTest {
   private static final Challenge PING_CHALLENGE =
       (cluster, on) -> on.request(Ping.class, ping -> new PingOk());
 
-  private final RealScheduler scheduler = new RealScheduler();
+  private final EventLoopExecutor executor = new EventLoopExecutor();
+  private final RealScheduler scheduler = new RealScheduler(executor);
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<String> newTests = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -75,9 +76,9 @@ class EventLoopTest {
   private void run(
       Challenge challenge, InputStream in, OutputStream output, Duration drainTimeout) {
     LineWriter writer = new LineWriter(output, System::nanoTime);
-    Node node =
-        new Node(challenge, new Messenger(scheduler, writer, scheduler::runOnEventLoop), log::add);
+    Node node = new Node(challenge, new Messenger(scheduler, writer, executor::execute), log::add);
     inbox = newInbox(in);
+    executor.attach(inbox);
     EventLoop.startDaemon("reader", inbox::readUntilEnd);
     loop = new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add);
     loop.run(drainTimeout);
@@ -111,7 +112,7 @@ class EventLoopTest {
         new Messenger(
             scheduler,
             (dest, line, length) -> senders.add(Thread.currentThread()),
-            scheduler::runOnEventLoop);
+            executor::execute);
     Challenge threaded =
         (cluster, on) ->
             on.request(
@@ -130,6 +131,7 @@ class EventLoopTest {
                   return reply.minimalCompletionStage();
                 });
     inbox = newInbox(input(INIT, ping(2)));
+    executor.attach(inbox);
     EventLoop.startDaemon("reader", inbox::readUntilEnd);
 
     new EventLoop(

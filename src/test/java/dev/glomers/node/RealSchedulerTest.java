@@ -13,7 +13,7 @@ class RealSchedulerTest {
   /** The fake system clock. It starts just below overflow, as {@link System#nanoTime} might. */
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
 
-  private final RealScheduler scheduler = new RealScheduler(nanos::get);
+  private final RealScheduler scheduler = new RealScheduler(new EventLoopExecutor(), nanos::get);
   private final List<String> executedTasks = new ArrayList<>();
 
   private Timer schedule(long delayNanos, String name) {
@@ -86,6 +86,7 @@ class RealSchedulerTest {
 
   @Test
   void twoSchedulersDrawDifferentRandomNumbers() {
-    assertThat(scheduler.random().nextLong()).isNotEqualTo(new RealScheduler().random().nextLong());
+    assertThat(scheduler.random().nextLong())
+        .isNotEqualTo(new RealScheduler(new EventLoopExecutor()).random().nextLong());
   }
 }

@@ -39,7 +39,8 @@ class ReleasedJournalsTest {
   @TempDir Path directory;
 
   private long nowNanos;
-  private final RealScheduler scheduler = new RealScheduler(() -> nowNanos);
+  private final RealScheduler scheduler =
+      new RealScheduler(new EventLoopExecutor(), () -> nowNanos);
   private final List<String> replies = new ArrayList<>();
 
   @ParameterizedTest
