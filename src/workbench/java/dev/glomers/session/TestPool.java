@@ -57,6 +57,7 @@ public final class TestPool implements AutoCloseable {
    */
   public <T> Future<T> submit(OfficialTest test, ObservableTask<T> task) {
     Lease load = new Lease(freeLoad);
+    Lease processes = new Lease(freeProcesses);
     Lease start = new Lease(startPermit);
     Trace listener =
         new Trace() {
@@ -69,16 +70,11 @@ public final class TestPool implements AutoCloseable {
           }
         };
     FutureTask<T> result = new FutureTask<>(() -> task.run(listener));
-    enqueue(test, load, start, result);
-    return result;
-  }
 
-  private void enqueue(OfficialTest test, Lease load, Lease start, Runnable task) {
-    Lease processes = new Lease(freeProcesses);
     Runnable runAndRelease =
         () -> {
           try {
-            task.run();
+            result.run();
           } finally {
             List.of(load, processes, start).forEach(Lease::release);
           }
@@ -95,6 +91,7 @@ public final class TestPool implements AutoCloseable {
             // The task never starts.
           }
         });
+    return result;
   }
 
   /** Interrupts the running tests, and waits until their processes have exited. */

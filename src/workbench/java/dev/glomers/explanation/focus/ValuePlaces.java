@@ -133,7 +133,11 @@ final class ValuePlaces {
       Optional<Long> ownKey = keyIn(tree.get("key").text()).or(() -> key);
       for (String name : RecordedMessage.payloadFields(tree)) {
         Optional<Long> named = keyIn(name);
-        collect(tree.get(name), named.isPresent() ? place : name, innermost(ownKey, named), found);
+        collect(
+            tree.get(name),
+            named.isPresent() ? place : name,
+            keyOfNestedField(ownKey, named),
+            found);
       }
     } else {
       for (JsonTree element : tree.elements()) {
@@ -153,8 +157,11 @@ final class ValuePlaces {
     }
   }
 
-  /** Below the anomaly's key, a numeric name is something else, such as an offset. */
-  private Optional<Long> innermost(Optional<Long> outerKey, Optional<Long> innerKey) {
+  /**
+   * Returns the key to which a nested JSON field belongs. A numeric field name counts as a key,
+   * except inside the anomaly's own key, where the number is something else, such as an offset.
+   */
+  private Optional<Long> keyOfNestedField(Optional<Long> outerKey, Optional<Long> innerKey) {
     boolean isBelowSubjectKey =
         outerKey.isPresent() && outerKey.get() == subject.key().orElseThrow();
     return isBelowSubjectKey ? outerKey : innerKey.or(() -> outerKey);

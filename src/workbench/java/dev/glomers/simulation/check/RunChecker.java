@@ -117,7 +117,7 @@ public final class RunChecker {
         || manualActions.appliedAny()
         || world.protocolMonitor().isAnyNodeSilenced()
         || world.protocolMonitor().hasRejectedReplyThatMaelstromAccepts()) {
-      // The set-up comes before all of these.
+      // A node that failed init or topology did so earlier, so that verdict still holds.
       return clients.setUpVerdict().and(MaelstromVerdict.UNKNOWN);
     }
     MaelstromVerdict verdict =
