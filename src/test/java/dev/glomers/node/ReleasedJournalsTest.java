@@ -11,6 +11,7 @@ import dev.glomers.runtime.Node;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Storage;
 import dev.glomers.simulation.injection.Injector;
+import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -63,7 +64,8 @@ class ReleasedJournalsTest {
   private Node start(Part part) {
     Messenger messenger = new Messenger(scheduler, (dest, line, length) -> receive(line, length));
     Injector injector =
-        INJECTORS.computeIfAbsent(part.name(), name -> Injector.ofNamedChallenge(part, List.of()));
+        INJECTORS.computeIfAbsent(
+            part.name(), name -> Injector.ofNamedChallenge(part, List.of(), StartMode.current()));
     Storage storage = new ReadOnlyStorage(part.challenge());
     return new Node(
         injector.start(messenger, scheduler, () -> storage).challenge(),

@@ -7,6 +7,7 @@ import dev.glomers.spec.PartSelector;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,10 +100,11 @@ final class CheckCommand implements Callable<Integer> {
     boolean namesParts = part != null;
     ParseResult options = command.commandLine().getParseResult();
     List<String> line = command.root().commandLine().getParseResult().originalArgs();
+    StartMode mode = StartMode.current();
     CheckSession session =
         ProjectDispatch.projectOf(options)
-            .map(project -> CheckSession.ofBeans(project, spec, namesParts, searchTime, line))
-            .orElseGet(() -> CheckSession.ofPrograms(spec, namesParts, searchTime));
+            .map(project -> CheckSession.ofBeans(project, spec, namesParts, searchTime, line, mode))
+            .orElseGet(() -> CheckSession.ofPrograms(spec, namesParts, searchTime, mode));
     boolean runsAllTests = rerun || !searchTime.isZero();
     return (watch ? session.watch(runsAllTests) : session.run(runsAllTests, hintCount)).code();
   }

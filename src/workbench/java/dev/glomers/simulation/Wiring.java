@@ -8,6 +8,7 @@ import dev.glomers.simulation.injection.container.Container;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.inspection.Inspection.StaticFields;
+import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -50,7 +51,9 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
   public static <C extends Challenge> Wiring<C> of(
       Part part, Class<C> challenge, Class<?>... testBeans) {
     return new Wiring<>(
-        part, challenge, Injector.ofChallengeClass(part, challenge, List.of(testBeans)));
+        part,
+        challenge,
+        Injector.ofChallengeClass(part, challenge, List.of(testBeans), StartMode.current()));
   }
 
   /**
@@ -64,7 +67,8 @@ public final class Wiring<C extends Challenge> implements NodeFactory, Function<
 
   /** Does the same as {@link #nodeFactory(Part)}, with further beans that are in no index. */
   static NodeFactory nodeFactory(Part part, List<Class<?>> beanClasses) {
-    return new Wiring<>(part, Challenge.class, Injector.ofNamedChallenge(part, beanClasses));
+    return new Wiring<>(
+        part, Challenge.class, Injector.ofNamedChallenge(part, beanClasses, StartMode.current()));
   }
 
   /** Returns the caveats of a factory's nodes, given the class of a challenge that it created. */

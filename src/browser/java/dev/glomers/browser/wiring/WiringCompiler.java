@@ -11,6 +11,7 @@ import dev.glomers.simulation.injection.resolution.InjectionException;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.inspection.Inspection;
 import dev.glomers.simulation.inspection.Inspection.StaticFields;
+import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class WiringCompiler {
   private void resolve(String name, Part part) {
     BeanGraph graph;
     try {
-      graph = GraphBuilder.ofNamedChallenge(catalog, part, name);
+      graph = GraphBuilder.ofNamedChallenge(catalog, part, name, StartMode.current());
     } catch (InjectionException e) {
       refusals.put(name, "cannot be simulated (" + e.getMessage() + ")");
       return;

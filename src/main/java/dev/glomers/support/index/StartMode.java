@@ -3,9 +3,9 @@ package dev.glomers.support.index;
 import dev.glomers.support.installation.Packaging;
 
 /**
- * The way in which Glomers was started. An entry point asks for the {@link #current} mode, and
- * passes it on. Only code that follows the thread's class loader asks again, because a quick build
- * begins and ends within one process.
+ * The way in which Glomers was started. An entry point, such as the main method, a command or the
+ * simulator's public API, asks for the {@link #current} mode and passes it on. Only the static
+ * lookups of parts and of the JSON mapper ask for themselves, because users' code calls them.
  */
 public record StartMode(Packaging packaging, Project project) {
   /** Whether the application includes a user's project, which has Glomers as a library. */
@@ -24,6 +24,11 @@ public record StartMode(Packaging packaging, Project project) {
     }
     return new StartMode(
         Packaging.detect(), ClassIndex.hasIndexOfProject() ? Project.FULL_BUILD : Project.NONE);
+  }
+
+  /** Returns the mode of the work that this process runs in a quick build. */
+  public StartMode withinQuickBuild() {
+    return new StartMode(packaging, Project.QUICK_BUILD);
   }
 
   public boolean isPackaged() {

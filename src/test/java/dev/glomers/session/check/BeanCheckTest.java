@@ -11,6 +11,7 @@ import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.BuildFailure;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.sweep.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +70,8 @@ class BeanCheckTest {
         };
     TestSpec spec = TestSpec.of("all").properties(properties).build();
     CheckOutcome outcome =
-        new BeanCheck(starter.project(), spec, /* namesParts= */ false, List.of())
+        new BeanCheck(
+                starter.project(), spec, /* namesParts= */ false, List.of(), StartMode.current())
             .run(/* rerun= */ false, runner, listener);
     return ((CheckResult) outcome).answers().get(0);
   }

@@ -11,6 +11,7 @@ import dev.glomers.simulation.injection.Injector;
 import dev.glomers.simulation.injection.resolution.InjectionException;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.ClassIndex;
+import dev.glomers.support.index.StartMode;
 import dev.glomers.support.text.Sha256;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.inject.Named;
@@ -29,6 +30,7 @@ import java.util.Set;
 final class BeanAssignment extends RememberingAssignment {
   private final BeanProject project;
   private final Fingerprint sources;
+  private final StartMode mode;
 
   /** The source file of each challenge, relative to the project's root. */
   private final Map<String, Path> filesByBeanName = new HashMap<>();
@@ -44,10 +46,15 @@ final class BeanAssignment extends RememberingAssignment {
    * @param sources the project's files as they were before these classes were compiled
    */
   BeanAssignment(
-      BeanProject project, Fingerprint sources, RememberedPasses passes, List<Part> course) {
+      BeanProject project,
+      Fingerprint sources,
+      StartMode mode,
+      RememberedPasses passes,
+      List<Part> course) {
     super(passes, course);
     this.project = project;
     this.sources = sources;
+    this.mode = mode;
     for (Class<?> type : ClassIndex.annotatedBy(Named.class)) {
       Path file = sourceOf(type);
       if (Challenge.class.isAssignableFrom(type) && sources.hashes().containsKey(file)) {
@@ -97,7 +104,7 @@ final class BeanAssignment extends RememberingAssignment {
       if (part == null) {
         unused.clear();
       } else {
-        Injector.beanClassesOf(part).forEach(type -> unused.remove(sourceOf(type)));
+        Injector.beanClassesOf(part, mode).forEach(type -> unused.remove(sourceOf(type)));
       }
     } catch (UserError | InjectionException | ConfigurationException unknownBeans) {
       unused.clear();

@@ -20,22 +20,32 @@ import java.util.stream.Stream;
  *
  * @param arguments the command line, for a check that the project's full build has to run
  */
-record BeanCheck(BeanProject project, TestSpec spec, boolean namesParts, List<String> arguments) {
+record BeanCheck(
+    BeanProject project,
+    TestSpec spec,
+    boolean namesParts,
+    List<String> arguments,
+    StartMode mode) {
   CheckOutcome run(boolean rerun, Runner runner, Check.Listener listener) throws IOException {
     Fingerprint sources = Fingerprint.take(project.root());
-    QuickBuild.Work<CheckResult> check =
-        () ->
-            Check.runOnBeans(
-                CheckRequest.ofBeans(spec, namesParts, rerun), project, sources, runner, listener);
-    if (new ProjectCommands(project, arguments, StartMode.current()).hasCurrentClasses()) {
-      return check.run();
+    if (new ProjectCommands(project, arguments, mode).hasCurrentClasses()) {
+      return Check.runOnBeans(request(rerun), project, sources, mode, runner, listener);
     }
     try {
-      return QuickBuild.runWith(project, check);
+      return QuickBuild.runWith(
+          project,
+          () ->
+              Check.runOnBeans(
+                  request(rerun), project, sources, mode.withinQuickBuild(), runner, listener));
     } catch (QuickBuild.NotPossibleException e) {
       Notice.print(String.valueOf(e.getMessage()));
       return runInFullBuild(rerun);
     }
+  }
+
+  /** Looks up the parts, which needs the configuration of the built project. */
+  private CheckRequest request(boolean rerun) {
+    return CheckRequest.ofBeans(spec, namesParts, rerun);
   }
 
   private CheckOutcome runInFullBuild(boolean rerun) throws IOException {

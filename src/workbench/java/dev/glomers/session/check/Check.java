@@ -13,6 +13,7 @@ import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.spec.WhoseNodes;
 import dev.glomers.support.concurrent.Tasks;
+import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,6 +86,7 @@ final class Check {
       CheckRequest request,
       BeanProject project,
       Fingerprint sources,
+      StartMode mode,
       Runner runner,
       Listener listener)
       throws IOException {
@@ -92,10 +94,10 @@ final class Check {
     Assignment namedSolution = part -> Optional.of(ProgramSettings.ofJavaSolution(root));
     Assignment assignment =
         request.usesProject()
-            ? new BeanAssignment(project, sources, passesOf(root, request), request.course())
+            ? new BeanAssignment(project, sources, mode, passesOf(root, request), request.course())
             : namedSolution;
     try (ProgramTester tester =
-        new ProgramTester(request.spec(), Builder.INSTALLED_TOOLS, runner, listener)) {
+        new ProgramTester(request.spec(), new InstalledTools(mode), runner, listener)) {
       return new Check(request, tester, assignment, listener).checkParts(request.parts());
     }
   }

@@ -9,6 +9,7 @@ import dev.glomers.session.project.CacheDirectory;
 import dev.glomers.session.project.ProjectFile;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.ExitStatus;
+import dev.glomers.support.index.StartMode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,8 @@ public final class CheckSession {
   }
 
   /** Creates a session for the programs in the working directory, or for the named nodes. */
-  public static CheckSession ofPrograms(TestSpec spec, boolean namesParts, Duration searchTime) {
+  public static CheckSession ofPrograms(
+      TestSpec spec, boolean namesParts, Duration searchTime, StartMode mode) {
     Path directory = Path.of("").toAbsolutePath();
     CheckRequest request = CheckRequest.of(spec, namesParts, /* rerun= */ false, directory);
     CacheDirectory cache = CacheDirectory.ofProject(ProjectFile.findRoot(directory));
@@ -43,7 +45,7 @@ public final class CheckSession {
             Check.run(
                 request.withRerun(rerun),
                 directory,
-                Builder.INSTALLED_TOOLS,
+                new InstalledTools(mode),
                 new LadderRunner(files, searchTime),
                 new LiveReport(Console.stdout())),
         files,
@@ -62,9 +64,10 @@ public final class CheckSession {
       TestSpec spec,
       boolean namesParts,
       Duration searchTime,
-      List<String> arguments) {
+      List<String> arguments,
+      StartMode mode) {
     FindingFiles files = new FindingFiles(Optional.of(CacheDirectory.ofProject(project.root())));
-    BeanCheck check = new BeanCheck(project, spec, namesParts, arguments);
+    BeanCheck check = new BeanCheck(project, spec, namesParts, arguments, mode);
     return new CheckSession(
         rerun ->
             check.run(rerun, new LadderRunner(files, searchTime), new LiveReport(Console.stdout())),

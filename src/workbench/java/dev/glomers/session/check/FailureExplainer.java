@@ -55,7 +55,7 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
         runFiles = Optional.of(files.keepRealRun(part, outcome, report));
       }
       boolean isSavedForTest =
-          report.isOfAnotherRun() && runner.runsBeansOfProject() && files.areInProject();
+          report.isOfAnotherRun() && runner.simulatesBeans() && files.areInProject();
       return new Finding(
           summary,
           runner.isSimulated(),

@@ -31,7 +31,6 @@ import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.files.Directories;
-import dev.glomers.support.index.StartMode;
 import dev.glomers.sweep.Sweep;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.io.IOException;
@@ -106,8 +105,8 @@ final class TrialRunner implements AutoCloseable {
     return spec.program() == null;
   }
 
-  boolean runsBeansOfProject() {
-    return nodes instanceof SimulatedBeans && StartMode.current().hasProject();
+  boolean simulatesBeans() {
+    return nodes instanceof SimulatedBeans;
   }
 
   Optional<String> preemptionObstacle() {

@@ -62,10 +62,11 @@ public final class Injector {
    * @throws NoSuchElementException if the challenge cannot be simulated
    */
   public static Injector ofChallengeClass(
-      Part part, Class<? extends Challenge> challenge, List<Class<?>> beanClasses) {
+      Part part, Class<? extends Challenge> challenge, List<Class<?>> beanClasses, StartMode mode) {
     List<Class<?>> classes = new ArrayList<>(beanClasses);
     classes.add(challenge);
-    BeanGraph graph = GraphBuilder.ofChallengeClass(BeanCatalog.discover(classes), part, challenge);
+    BeanGraph graph =
+        GraphBuilder.ofChallengeClass(BeanCatalog.discover(classes), part, challenge, mode);
     graph.checkConfiguration();
     Inspection inspection = inspect(graph, part);
     // A TestCluster reports no caveats, so its user would see only a NullPointerException.
@@ -83,17 +84,17 @@ public final class Injector {
    * @param beanClasses classes to use as beans in addition to the application's
    * @throws NoSuchElementException if there is no such challenge, or if it cannot be simulated
    */
-  public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses) {
+  public static Injector ofNamedChallenge(Part part, List<Class<?>> beanClasses, StartMode mode) {
     BeanCatalog catalog = BeanCatalog.discover(beanClasses);
-    if (StartMode.current().isQuickBuild()) {
-      GraphBuilder.refuseWhatQuarkusRefuses(catalog, part);
+    if (mode.isQuickBuild()) {
+      GraphBuilder.refuseWhatQuarkusRefuses(catalog, part, mode);
     }
-    BeanGraph graph = resolve(catalog, part);
+    BeanGraph graph = resolve(catalog, part, mode);
     Inspection inspection = inspect(graph, part);
     if (inspection.hasStaticState()) {
       Supplier<ClassLoader> loaders =
           IncarnationClassLoader.factory(UserClasses.loaderOf(graph.beanClasses()));
-      Supplier<BeanGraph> copies = () -> resolve(catalog.loadedBy(loaders.get()), part);
+      Supplier<BeanGraph> copies = () -> resolve(catalog.loadedBy(loaders.get()), part, mode);
       if (canUseCopies(inspection, copies)) {
         return new Injector(copies, graph, inspection, StaticFields.SEPARATE);
       }
@@ -101,8 +102,8 @@ public final class Injector {
     return new Injector(() -> graph, graph, inspection, StaticFields.SHARED);
   }
 
-  private static BeanGraph resolve(BeanCatalog catalog, Part part) {
-    BeanGraph graph = GraphBuilder.ofNamedChallenge(catalog, part, part.challenge());
+  private static BeanGraph resolve(BeanCatalog catalog, Part part, StartMode mode) {
+    BeanGraph graph = GraphBuilder.ofNamedChallenge(catalog, part, part.challenge(), mode);
     graph.checkConfiguration();
     return graph;
   }
@@ -167,8 +168,9 @@ public final class Injector {
   }
 
   /** Returns the classes of the beans that the nodes of a part can reach. */
-  public static List<Class<?>> beanClassesOf(Part part) {
-    return GraphBuilder.ofNamedChallenge(BeanCatalog.discover(List.of()), part, part.challenge())
+  public static List<Class<?>> beanClassesOf(Part part, StartMode mode) {
+    return GraphBuilder.ofNamedChallenge(
+            BeanCatalog.discover(List.of()), part, part.challenge(), mode)
         .beanClasses();
   }
 }

@@ -36,8 +36,8 @@ public final class ClientProxies {
    * itself, because only Quarkus's build makes every bean class fit for a subclass: the build
    * removes {@code final}, and adds a constructor without parameters.
    */
-  static boolean areUsedFor(ClassBean bean) {
-    return arePossibleFor(bean) && (StartMode.current().isQuickBuild() || bean.existsInQuarkus());
+  static boolean areUsedFor(ClassBean bean, StartMode mode) {
+    return arePossibleFor(bean) && (mode.isQuickBuild() || bean.existsInQuarkus());
   }
 
   /** Returns whether a bean is application-scoped, and a proxy class can extend its class. */

@@ -113,7 +113,8 @@ public final class Container {
   private @Nullable Object reference(Bean bean, InjectionPoint point) {
     if (proxies.containsKey(bean)) {
       return proxies.get(bean);
-    } else if (bean instanceof ClassBean classBean && ClientProxies.areUsedFor(classBean)) {
+    } else if (bean instanceof ClassBean classBean
+        && ClientProxies.areUsedFor(classBean, graph.mode())) {
       Object proxy =
           ClientProxies.create(classBean.beanClass(), () -> requireNonNull(instance(bean)));
       proxies.put(bean, proxy);

@@ -5,6 +5,7 @@ import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.ClassBean;
 import dev.glomers.simulation.inspection.Caveat;
 import dev.glomers.simulation.inspection.Inspection;
+import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,13 +21,15 @@ import java.util.stream.Stream;
  * @param observers the reachable observers, in the order in which they are notified
  * @param config supplies the values of the injected properties and configuration interfaces
  * @param ignoredFeatures names the features of CDI that the beans use and the simulator ignores
+ * @param mode says whether Quarkus has built the beans
  */
 public record BeanGraph(
     Bean challenge,
     Map<Bean, Recipe> recipes,
     List<ResolvedObserver> observers,
     InjectedConfig config,
-    List<Caveat> ignoredFeatures) {
+    List<Caveat> ignoredFeatures,
+    StartMode mode) {
 
   /** Returns the beans that have a recipe. */
   public Set<Bean> beans() {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *       injects a bean before that bean's fields are set, so the constructor must have returned.
  * </ul>
  */
-record CircularDependencies(Map<Bean, Recipe> recipes) {
+record CircularDependencies(Map<Bean, Recipe> recipes, Resolver resolver) {
   void check() {
     recipes.forEach(this::checkBean);
   }
@@ -38,7 +38,7 @@ record CircularDependencies(Map<Bean, Recipe> recipes) {
                 .findFirst()
                 .map(each -> " at " + each.point())
                 .orElse("");
-        throw InjectionException.rejection(
+        throw resolver.rejection(
             "%s and %s depend on each other; inject a Provider%s, or make one of them @ApplicationScoped"
                 .formatted(bean, next, place));
       }

@@ -8,6 +8,7 @@ import dev.glomers.simulation.injection.discovery.BuiltInBean;
 import dev.glomers.simulation.injection.discovery.ClassBean;
 import dev.glomers.simulation.injection.discovery.Observer;
 import dev.glomers.simulation.inspection.Caveat;
+import dev.glomers.support.index.StartMode;
 import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,11 +40,11 @@ public final class GraphBuilder {
   /** The observers that have been reached but cannot be created, each with the reason. */
   private final Map<Observer, Caveat> omittedObservers = new LinkedHashMap<>();
 
-  private GraphBuilder(BeanCatalog catalog, Part part) {
+  private GraphBuilder(BeanCatalog catalog, Part part, StartMode mode) {
     this.catalog = catalog;
     this.part = part;
     conditions = new Conditions(part);
-    resolver = new Resolver(catalog, conditions);
+    resolver = new Resolver(catalog, conditions, mode);
     recipeBuilder = new RecipeBuilder(resolver);
   }
 
@@ -53,8 +54,9 @@ public final class GraphBuilder {
    * @param part supplies the configuration
    * @throws InjectionException if there is no such challenge, or if it cannot be simulated
    */
-  public static BeanGraph ofNamedChallenge(BeanCatalog catalog, Part part, String name) {
-    GraphBuilder builder = new GraphBuilder(catalog, part);
+  public static BeanGraph ofNamedChallenge(
+      BeanCatalog catalog, Part part, String name, StartMode mode) {
+    GraphBuilder builder = new GraphBuilder(catalog, part, mode);
     return builder.build(builder.resolver.challengeNamed(name));
   }
 
@@ -65,12 +67,12 @@ public final class GraphBuilder {
    * @throws InjectionException if the challenge cannot be simulated
    */
   public static BeanGraph ofChallengeClass(
-      BeanCatalog catalog, Part part, Class<? extends Challenge> type) {
+      BeanCatalog catalog, Part part, Class<? extends Challenge> type, StartMode mode) {
     Bean challenge =
         catalog
             .findOrDefine(type)
             .orElseThrow(() -> new InjectionException(type.getName() + " is abstract or @Vetoed"));
-    return new GraphBuilder(catalog, part).build(challenge);
+    return new GraphBuilder(catalog, part, mode).build(challenge);
   }
 
   /**
@@ -78,7 +80,7 @@ public final class GraphBuilder {
    *
    * @throws dev.glomers.support.error.UserError if that build would fail
    */
-  public static void refuseWhatQuarkusRefuses(BeanCatalog catalog, Part part) {
+  public static void refuseWhatQuarkusRefuses(BeanCatalog catalog, Part part, StartMode mode) {
     List<Bean> beans =
         catalog.matching(Object.class, Set.of()).stream().filter(Bean::isEnabled).toList();
     InvalidDefinitions.checkNames(beans);
@@ -90,7 +92,7 @@ public final class GraphBuilder {
       }
       InvalidDefinitions.check(bean);
       try {
-        new GraphBuilder(catalog, part).validate(bean);
+        new GraphBuilder(catalog, part, mode).validate(bean);
       } catch (InjectionException onlyInTheSimulator) {
         // A part that uses this bean reports the limit.
       }
@@ -108,7 +110,7 @@ public final class GraphBuilder {
     if (bean.name().isPresent() || !ownObservers.isEmpty()) {
       recipes.keySet().forEach(InvalidDefinitions::checkProxy);
     }
-    new CircularDependencies(recipes).check();
+    new CircularDependencies(recipes, resolver).check();
   }
 
   private BeanGraph build(Bean challenge) {
@@ -117,14 +119,19 @@ public final class GraphBuilder {
     for (Optional<Observer> next = nextObserver(); next.isPresent(); next = nextObserver()) {
       addOrOmit(next.get());
     }
-    new CircularDependencies(recipes).check();
+    new CircularDependencies(recipes, resolver).check();
 
     List<ResolvedObserver> inNotificationOrder =
         catalog.observers().stream().map(observers::get).filter(Objects::nonNull).toList();
     List<Caveat> caveats = new ArrayList<>(omittedObservers.values());
     caveats.addAll(IgnoredFeatures.usedBy(recipes, catalog.decorators()));
     return new BeanGraph(
-        challenge, recipes, inNotificationOrder, new InjectedConfig(part), caveats);
+        challenge,
+        recipes,
+        inNotificationOrder,
+        new InjectedConfig(part),
+        caveats,
+        resolver.mode());
   }
 
   private void addWithDependencies(Bean bean) {
@@ -158,7 +165,7 @@ public final class GraphBuilder {
       addBeansOf(call.arguments().stream());
       // The member's beans may lack members of their own, but not their scopes.
       refuseAny(omissionsSince(beansBefore).filter(omission -> omission.member() == null));
-      new CircularDependencies(recipes).check();
+      new CircularDependencies(recipes, resolver).check();
     } catch (InjectionException e) {
       recipes.keySet().retainAll(beansBefore);
       recipes.put(bean, recipe.with(new Omission(member, e)));

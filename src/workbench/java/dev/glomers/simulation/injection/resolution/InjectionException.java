@@ -1,9 +1,7 @@
 package dev.glomers.simulation.injection.resolution;
 
 import dev.glomers.runtime.NodeStack;
-import dev.glomers.support.error.UserError;
 import dev.glomers.support.error.UserFacing;
-import dev.glomers.support.index.StartMode;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.stream.Collectors;
@@ -25,16 +23,6 @@ public final class InjectionException extends NoSuchElementException implements 
     InjectionException limit = new InjectionException(problem);
     limit.isLimitOfSimulator = true;
     return limit;
-  }
-
-  /**
-   * Reports a problem for which Quarkus's build would fail. A quick build takes the place of that
-   * build, so the simulator must not go on without the injection point, as it otherwise may.
-   */
-  static RuntimeException rejection(String problem) {
-    return StartMode.current().isQuickBuild()
-        ? new UserError(problem)
-        : new InjectionException(problem);
   }
 
   /** Returns whether the beans may work in a real node. */

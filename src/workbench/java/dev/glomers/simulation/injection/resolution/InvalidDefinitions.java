@@ -1,12 +1,11 @@
 package dev.glomers.simulation.injection.resolution;
 
-import static dev.glomers.simulation.injection.resolution.InjectionException.rejection;
-
 import dev.glomers.simulation.injection.discovery.Annotations;
 import dev.glomers.simulation.injection.discovery.Bean;
 import dev.glomers.simulation.injection.discovery.ClassBean;
 import dev.glomers.simulation.injection.discovery.Constructors;
 import dev.glomers.simulation.injection.discovery.Members;
+import dev.glomers.support.error.UserError;
 import jakarta.annotation.PostConstruct;
 import jakarta.enterprise.context.NormalScope;
 import java.lang.reflect.Method;
@@ -35,7 +34,7 @@ final class InvalidDefinitions {
 
   static void checkProxy(Bean bean) {
     if (bean.scope().isAnnotationPresent(NormalScope.class) && !canHaveProxy(bean)) {
-      throw rejection(
+      throw new UserError(
           "%s is @%s, but Quarkus cannot make a proxy of its type; use @Singleton"
               .formatted(bean, bean.scope().getSimpleName()));
     }
@@ -43,15 +42,16 @@ final class InvalidDefinitions {
 
   private static void checkClass(Class<?> type, Bean bean) {
     if (type.isMemberClass() && !Modifier.isStatic(type.getModifiers())) {
-      throw rejection(bean + " is an inner class, which cannot be a bean; make it static");
+      throw new UserError(bean + " is an inner class, which cannot be a bean; make it static");
     } else if (Stream.of(type.getDeclaredAnnotations()).filter(Annotations::isScope).count() > 1) {
-      throw rejection(bean + " has several scopes; keep only one");
+      throw new UserError(bean + " has several scopes; keep only one");
     } else if (type.getTypeParameters().length > 0 && bean.isShared()) {
-      throw rejection(bean + " is generic, so it cannot be shared; use @Dependent, or a subclass");
+      throw new UserError(
+          bean + " is generic, so it cannot be shared; use @Dependent, or a subclass");
     }
     for (Method method : Members.methods(type)) {
       if (method.isAnnotationPresent(PostConstruct.class) && method.getParameterCount() > 0) {
-        throw rejection(
+        throw new UserError(
             Members.describe(method)
                 + " has @PostConstruct and parameters; inject them into fields");
       }
@@ -89,7 +89,7 @@ final class InvalidDefinitions {
         (name, named) -> {
           List<Bean> preferred = AmbiguityRules.preferred(named);
           if (preferred.size() > 1) {
-            throw rejection(
+            throw new UserError(
                 "%s and %s both have the name %s; change one @Named"
                     .formatted(preferred.get(0), preferred.get(1), name));
           }

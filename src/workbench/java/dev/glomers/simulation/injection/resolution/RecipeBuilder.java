@@ -45,13 +45,13 @@ record RecipeBuilder(Resolver resolver) {
         observer.method().map(method -> callOf(method, ((ClassBean) observer.bean()).beanClass())));
   }
 
-  private static Constructor<?> constructorOf(Class<?> type) {
+  private Constructor<?> constructorOf(Class<?> type) {
     List<Constructor<?>> constructors = Constructors.candidates(type);
     if (constructors.isEmpty()) {
-      throw InjectionException.rejection(
+      throw resolver.rejection(
           "no constructor of " + type.getName() + " has @Inject; put it on one");
     } else if (constructors.size() > 1) {
-      throw InjectionException.rejection(
+      throw resolver.rejection(
           "several constructors of " + type.getName() + " have @Inject; keep it on only one");
     }
     return constructors.get(0);

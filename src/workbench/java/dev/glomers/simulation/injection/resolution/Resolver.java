@@ -1,7 +1,5 @@
 package dev.glomers.simulation.injection.resolution;
 
-import static dev.glomers.simulation.injection.resolution.InjectionException.rejection;
-
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
@@ -24,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Chooses the beans for one injection point. CDI calls this typesafe resolution. */
-record Resolver(BeanCatalog catalog, Conditions conditions) {
+record Resolver(BeanCatalog catalog, Conditions conditions, StartMode mode) {
   Dependency resolve(InjectionPoint point) {
     Class<?> type = point.rawType();
     if (point.has(Observes.class) || type == jakarta.enterprise.inject.spi.InjectionPoint.class) {
@@ -117,7 +115,7 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
       throw rejection(
           requirement + ", but a KvClient needs @Store(\"seq-kv\"), \"lin-kv\" or \"lww-kv\"");
     }
-    if (StartMode.current().isQuickBuild() && !BeanCatalog.mayBeOfQuarkus(point.rawType())) {
+    if (mode.isQuickBuild() && !BeanCatalog.mayBeOfQuarkus(point.rawType())) {
       throw rejection(requirement + ", which is no bean; " + remedyForMissing(point.rawType()));
     }
     return catalog
@@ -141,7 +139,7 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
   }
 
   /** Returns the preferred bean among one or more candidates. */
-  private static Bean unambiguous(String requirement, List<Bean> candidates, String remedy) {
+  private Bean unambiguous(String requirement, List<Bean> candidates, String remedy) {
     List<Bean> preferred = AmbiguityRules.preferred(candidates);
     if (preferred.size() > 1) {
       String names = preferred.stream().map(Bean::toString).collect(Collectors.joining(" and "));
@@ -149,5 +147,13 @@ record Resolver(BeanCatalog catalog, Conditions conditions) {
           "%s, which is ambiguous between %s; %s".formatted(requirement, names, remedy));
     }
     return preferred.get(0);
+  }
+
+  /**
+   * Reports a problem for which Quarkus's build would fail. A quick build takes the place of that
+   * build, so the simulator must not go on without the injection point, as it otherwise may.
+   */
+  RuntimeException rejection(String problem) {
+    return mode.isQuickBuild() ? new UserError(problem) : new InjectionException(problem);
   }
 }
