@@ -125,7 +125,7 @@ public final class Counter implements Challenge {
 
     /** Completes once this node has recovered the adds that it promised to keep across a crash. */
     CompletionStage<Void> recover() {
-      return replication.informed();
+      return replication.recoverAcknowledgedItems();
     }
 
     /**
@@ -134,7 +134,7 @@ public final class Counter implements Challenge {
      */
     CompletionStage<Void> add(BigInteger delta) {
       if (delta.signum() == 0) {
-        return replication.safe();
+        return replication.whenAllReplicated();
       }
       // The gossip engine may switch a running node to a new incarnation, which starts at zero.
       String incarnation = replication.origin();

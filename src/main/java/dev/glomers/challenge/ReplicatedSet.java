@@ -36,7 +36,7 @@ public final class ReplicatedSet implements Items {
   public CompletionStage<Void> add(Json value) {
     // A repeated value adds no item, but it waits for the replication of the earlier items.
     CompletionStage<Void> acknowledged =
-        values.contains(value) ? replication.safe() : replication.add(value);
+        values.contains(value) ? replication.whenAllReplicated() : replication.add(value);
     return acknowledged.thenRun(() -> merge(value));
   }
 

@@ -164,17 +164,22 @@ public final class Replication implements Observed {
    * Returns a stage that completes once all items that this incarnation has added so far are
    * replicated as widely as {@link GossipConfig#acknowledge()} requires.
    */
-  public CompletionStage<Void> safe() {
+  public CompletionStage<Void> whenAllReplicated() {
     return clientAcks.await(origin(), length(origin()));
+  }
+
+  /** Does the same as {@link #whenAllReplicated}, under that method's original name. */
+  public CompletionStage<Void> safe() {
+    return whenAllReplicated();
   }
 
   /**
    * Discards an item that a later item replaces, so that this node no longer stores or forwards it.
    *
-   * @param end the item's position in the log, counted from 1
+   * @param position the item's position in the log, counted from 1
    */
-  public void drop(String log, int end) {
-    replica.drop(log, end);
+  public void drop(String log, int position) {
+    replica.drop(log, position);
   }
 
   /**
@@ -182,13 +187,18 @@ public final class Replication implements Observed {
    * responsive peer holds them. The returned stage is already complete if the node has persistence,
    * or if its {@link Acknowledge} level never guaranteed that a peer holds those items.
    */
-  public CompletionStage<Void> informed() {
+  public CompletionStage<Void> recoverAcknowledgedItems() {
     boolean hasPersistence = config.durability() != Durability.MEMORY;
     boolean acknowledgesWithoutPeers =
         config.acknowledge() == Acknowledge.RECEIVED || config.acknowledge() == Acknowledge.STORED;
     return hasPersistence || acknowledgesWithoutPeers
         ? NonBlockingFuture.done()
         : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
+  }
+
+  /** Does the same as {@link #recoverAcknowledgedItems}, under that method's original name. */
+  public CompletionStage<Void> informed() {
+    return recoverAcknowledgedItems();
   }
 
   /**

@@ -97,7 +97,7 @@ final class KafkaReplica implements Items {
       // discards the preceding poll, although Maelstrom's client has already moved past it.
       throw new RpcException(ErrorCode.CRASH, String.valueOf(diskFull.getMessage()));
     }
-    CompletionStage<Void> acknowledged = commits.isEmpty() ? DONE : replication.safe();
+    CompletionStage<Void> acknowledged = commits.isEmpty() ? DONE : replication.whenAllReplicated();
     return acknowledged.thenRun(() -> commits.forEach(logs::applyCommit));
   }
 

@@ -103,7 +103,8 @@ final class LwwRegisters implements Items {
       }
     }
     // A read-only transaction waits too, because it may have read an unacknowledged local commit.
-    CompletionStage<Void> acknowledged = writeSet.isEmpty() ? replication.safe() : commit(writeSet);
+    CompletionStage<Void> acknowledged =
+        writeSet.isEmpty() ? replication.whenAllReplicated() : commit(writeSet);
     return acknowledged.thenApply(unused -> results);
   }
 
