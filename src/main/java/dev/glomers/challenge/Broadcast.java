@@ -35,9 +35,11 @@ import java.util.concurrent.CompletionStage;
  * </ol>
  *
  * <p>This class therefore only translates requests, and the properties {@code glomers.gossip.*}
- * tune the engine. Its package {@link dev.glomers.gossip.scheduling} decides to whom and when a
- * node sends. {@link dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d and 3e in
- * one file, without the engine, and is the better one to read first.
+ * tune the engine. For example, {@code config/application-3d-broadcast.properties} sets the
+ * batching interval, {@code glomers.gossip.interval}. The package {@link
+ * dev.glomers.gossip.scheduling} decides to whom and when a node sends. {@link
+ * dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d and 3e in one file, without the
+ * engine, and is the better one to read first.
  *
  * <p>In parts 3a to 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
  * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each
@@ -67,6 +69,7 @@ public final class Broadcast implements Challenge {
     this.gossip = gossip;
   }
 
+  /** The node ignores this suggestion, because the engine chooses its own topology. */
   record Topology(Json topology) {}
 
   record TopologyOk() {}
@@ -81,14 +84,16 @@ public final class Broadcast implements Challenge {
 
   @Override
   public void start(Cluster cluster, Handlers on) {
-    CompletionStage<ReplicatedSet> started = gossip.start(cluster, on, ReplicatedSet::new);
+    // The engine registers the handlers for the messages between nodes. The stage completes once
+    // the persisted values are recovered, which is at once if the node persists nothing.
+    CompletionStage<ReplicatedSet> ready = gossip.start(cluster, on, ReplicatedSet::new);
     on.request(Topology.class, unused -> new TopologyOk());
     on.request(
         BroadcastBody.class,
         request ->
-            started
+            ready
                 .thenCompose(set -> set.add(request.message()))
                 .thenApply(unused -> new BroadcastOk()));
-    on.request(Read.class, request -> started.thenApply(set -> new ReadOk(set.values())));
+    on.request(Read.class, request -> ready.thenApply(set -> new ReadOk(set.values())));
   }
 }

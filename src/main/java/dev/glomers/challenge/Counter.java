@@ -166,6 +166,7 @@ public final class Counter implements Challenge {
       }
     }
 
+    /** A newer total replaces the older totals of its log, so batches may omit them. */
     @Override
     public boolean replaceOthers() {
       return true;

@@ -70,6 +70,7 @@ public final class LinKv implements Challenge {
    */
   private record Command(Json key, Optional<Json> value, Optional<Json> from, Optional<Json> to) {}
 
+  /** Maelstrom keeps this workload's clients open after a timeout, so a late reply is harmless. */
   @Override
   public boolean mayReplyLate() {
     return true;

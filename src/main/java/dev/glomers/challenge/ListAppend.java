@@ -58,6 +58,7 @@ public final class ListAppend implements Challenge {
 
   record TxnOk(List<MicroOperation> txn) {}
 
+  /** Maelstrom keeps this workload's clients open after a timeout, so a late reply is harmless. */
   @Override
   public boolean mayReplyLate() {
     return true;

@@ -76,6 +76,7 @@ public final class UniqueIds implements Challenge, Observed {
 
   record GenerateOk(String id) {}
 
+  /** Maelstrom keeps this workload's clients open after a timeout, so a late reply is harmless. */
   @Override
   public boolean mayReplyLate() {
     return true;

@@ -122,7 +122,7 @@ public final class Gossip {
     }
     Supplier<CompletionStage<Recovery>> recover = recoveryProcedure(cluster);
     CompletableFuture<Recovery> recovered = new NonBlockingFuture<>();
-    // Recovery may send requests, and a node must not send anything before it replies to init.
+    // Recovery may send requests. The timer is only there to let the reply to init go first.
     scheduler.after(Duration.ZERO, () -> recover.get().thenAccept(recovered::complete));
     return startAfter(recovered, cluster, on, items);
   }

@@ -53,7 +53,7 @@ final class OffsetReservation {
   CompletionStage<Long> start(String nodeId) {
     ceiling = 0;
     CompletableFuture<Long> firstOffset = new CompletableFuture<>();
-    // The timer defers the request, because a node must reply to init before it sends anything.
+    // The timer is only there to let the reply to init go before the request.
     scheduler.after(
         Duration.ZERO, () -> reserveFirstBlock(nodeId).thenRun(() -> firstOffset.complete(floor)));
     return firstOffset;

@@ -24,7 +24,8 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * hops, and crosses each link only once.
  *
  * <p>A value waits for at most the batch delay at each hop, so that later values can share its
- * message. Part 3d sets no delay, for a low latency. Part 3e sets a delay, for fewer messages.
+ * message. Part 3d sets no delay, for a low latency. The profile of part 3e sets {@code
+ * glomers.textbook.batch-delay}, for fewer messages.
  *
  * <p>Invariant: for each value that a node holds, every neighbor holds the value too, or the value
  * is in the neighbor's outbox, or it is in a batch whose acknowledgement the node still awaits.

@@ -156,6 +156,7 @@ final class LwwRegisters implements Items {
     }
   }
 
+  /** Later writes can overwrite a whole write set, which batches may then omit. */
   @Override
   public boolean replaceOthers() {
     return true;

@@ -136,6 +136,7 @@ public final class Txn implements Challenge, Inspectable {
 
   record TxnOk(List<MicroOperation> txn) {}
 
+  /** Maelstrom keeps this workload's clients open after a timeout, so a late reply is harmless. */
   @Override
   public boolean mayReplyLate() {
     return true;
@@ -167,6 +168,7 @@ public final class Txn implements Challenge, Inspectable {
     return ready;
   }
 
+  /** Only the simulator calls this method and {@link #version}, to compare the replicas. */
   @Override
   public Set<Json> keys() {
     return registers == null ? Set.of() : registers.keys();

@@ -55,7 +55,7 @@ final class Hub extends Role {
     }
     nextRoundAt = now.plus(config.interval());
     if (shortenNextInterval) {
-      nextRoundAt = nextRoundAt.minus(ASSUMED_RTT);
+      nextRoundAt = nextRoundAt.minus(MAX_ASSUMED_RTT);
       shortenNextInterval = false;
     }
   }

@@ -8,7 +8,6 @@ import static dev.glomers.gossip.peers.Durations.scale;
 import dev.glomers.gossip.peers.Batch;
 import dev.glomers.gossip.peers.Peer;
 import java.time.Duration;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +47,8 @@ final class Leaf extends Role {
   Leaf(String self, Peer hub, SchedulingConfig config) {
     super(self, config);
     this.hub = hub;
-    assumedRtt = min(ASSUMED_RTT, scale(config.interval(), 3, 4));
+    // The limit keeps the slot within the interval that precedes its round.
+    assumedRtt = min(MAX_ASSUMED_RTT, scale(config.interval(), 3, 4));
   }
 
   @Override
@@ -65,29 +65,38 @@ final class Leaf extends Role {
     return peer.equals(hub) || peer.follows(self);
   }
 
+  /**
+   * Returns the slot, normally. The exceptions are a batch that is overdue, a hub that has
+   * announced no round, and a slot that has passed.
+   */
   @Override
   Duration sendTime(Duration deadline, Duration now) {
-    Duration latestAcceptable = deadline.plus(config.guard());
-    if (!isAfter(latestAcceptable, now)) {
+    if (!isAfter(deadline.plus(config.guard()), now)) {
       return now;
     }
-    Optional<Duration> measuredRtt = hub.rtt().median();
-    Duration leadTime = measuredRtt.orElse(assumedRtt).plus(config.guard());
+    Duration leadTime = hub.rtt().median().orElse(assumedRtt).plus(config.guard());
     if (nextRoundArrival == null || isHubIdle(nextRoundArrival.plus(leadTime), now)) {
       // There is no round to aim for. An idle hub starts a round as soon as this batch arrives.
       return earliestSendTime(deadline, now);
     }
     Duration slot = nextRoundArrival.minus(leadTime);
-    if (!isAfter(now, slot)) {
-      return regularTimeUnlessTooLate(slot, deadline);
-    }
+    return isAfter(now, slot)
+        ? sendTimeAfterMissedSlot(slot, deadline, now)
+        : regularTimeUnlessTooLate(slot, deadline);
+  }
+
+  /**
+   * Waits for a later slot only if that slot is reliable and soon enough. The hub has not announced
+   * that slot, so it may overrun the deadline by only one guard.
+   */
+  private Duration sendTimeAfterMissedSlot(Duration slot, Duration deadline, Duration now) {
     if (needsRttSample(hub) && unansweredSince != null) {
       // The hub will shorten its next interval, and so announce a slot before the deadline.
       return deadline;
     }
-    // The slot has passed. Wait for a later slot only if that slot is reliable and soon enough.
     Duration laterSlot = firstSlotAfter(slot, now);
-    return measuredRtt.isPresent() && !isAfter(laterSlot, latestAcceptable)
+    boolean isRttMeasured = hub.rtt().median().isPresent();
+    return isRttMeasured && !isAfter(laterSlot, deadline.plus(config.guard()))
         ? laterSlot
         : earliestSendTime(deadline, now);
   }
@@ -111,7 +120,7 @@ final class Leaf extends Role {
     }
     Duration silence = unansweredSince == null ? Duration.ZERO : lastFlushAt.minus(unansweredSince);
     // A short silence is normal while a round trip is in progress, so it causes no backoff.
-    Duration backoff = scale(silence, 2, 1).minus(ASSUMED_RTT);
+    Duration backoff = scale(silence, 2, 1).minus(MAX_ASSUMED_RTT);
     Duration gap = max(scale(config.interval(), 1, 4), backoff);
     return min(deadline, max(now, lastFlushAt.plus(gap)));
   }

@@ -10,6 +10,10 @@ import java.time.Duration;
 /**
  * The rules for which peers a node sends batches to, and when. A node is a {@link MeshNode}, or the
  * {@link Hub} or a {@link Leaf} of a star. In a star, the role changes when the hub changes.
+ *
+ * <p>The <i>deadline</i> of a batch is the time by which its oldest item should leave this node.
+ * That is one interval after a client added the item, or the time that a peer's batch allowed for
+ * forwarding it.
  */
 public abstract class Role {
   /** The limit, in multiples of the ack delay, to which a stream of batches can postpone an ack. */
@@ -21,7 +25,7 @@ public abstract class Role {
   private static final int MAX_LATENESS_IN_GUARDS = 4;
 
   /** The highest round-trip time to the hub that a leaf assumes before it has measured one. */
-  static final Duration ASSUMED_RTT = Duration.ofMillis(500);
+  static final Duration MAX_ASSUMED_RTT = Duration.ofMillis(500);
 
   final SchedulingConfig config;
 
@@ -103,11 +107,12 @@ public abstract class Role {
 
   /**
    * Returns whether the interval is long enough for the hub to shorten one round by {@link
-   * #ASSUMED_RTT}. A leaf that has not measured its round-trip time sends its batch up to that much
-   * too early, so the items that it gets next would wait longer than an interval. Shortening the
-   * following round keeps those items on time without an extra batch.
+   * #MAX_ASSUMED_RTT}. A leaf that has not measured its round-trip time sends its batch up to that
+   * much too early, so the items that it gets next would wait longer than an interval. Shortening
+   * the following round keeps those items on time without an extra batch. The result is true in
+   * part 3e, and false in 3d.
    */
   final boolean compensatesForAssumedRtt() {
-    return config.interval().compareTo(scale(ASSUMED_RTT, 3, 1)) >= 0;
+    return config.interval().compareTo(scale(MAX_ASSUMED_RTT, 3, 1)) >= 0;
   }
 }
