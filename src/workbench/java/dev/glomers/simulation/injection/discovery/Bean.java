@@ -99,6 +99,15 @@ public abstract class Bean {
     return Optional.empty();
   }
 
+  /** Returns whether Glomers declares this bean, as opposed to a user's project. */
+  public boolean isOfGlomers() {
+    return declaringBean()
+        .orElse(this)
+        .implementationType
+        .getPackageName()
+        .startsWith("dev.glomers.");
+  }
+
   /** Returns false for an alternative without a priority, and for its producers. */
   public boolean isEnabled() {
     return declaringBean().map(Bean::isEnabled).orElse(true)

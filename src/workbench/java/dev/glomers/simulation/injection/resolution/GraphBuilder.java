@@ -86,7 +86,7 @@ public final class GraphBuilder {
     InvalidDefinitions.checkNames(beans);
     for (Bean bean : beans) {
       if (bean instanceof BuiltInBean
-          || bean.toString().startsWith("dev.glomers.")
+          || bean.isOfGlomers()
           || InvalidDefinitions.isIgnoredByQuarkus(bean)) {
         continue;
       }

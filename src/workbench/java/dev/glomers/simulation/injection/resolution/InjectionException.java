@@ -1,6 +1,7 @@
 package dev.glomers.simulation.injection.resolution;
 
 import dev.glomers.runtime.NodeStack;
+import dev.glomers.support.error.InvalidSettingException;
 import dev.glomers.support.error.UserFacing;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -64,8 +65,9 @@ public final class InjectionException extends NoSuchElementException implements 
 
   /** Reports a failure. If the cause already names an invalid property, its message is kept. */
   static InjectionException causedBy(Throwable cause, String problem) {
-    String message = String.valueOf(cause.getMessage());
+    boolean namesProperty =
+        cause instanceof InvalidSettingException || cause instanceof InjectionException;
     return new InjectionException(
-        message.startsWith("glomers.") ? message : PREFIX + problem, cause);
+        namesProperty ? String.valueOf(cause.getMessage()) : PREFIX + problem, cause);
   }
 }

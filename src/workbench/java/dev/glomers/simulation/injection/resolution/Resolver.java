@@ -77,7 +77,7 @@ record Resolver(BeanCatalog catalog, Conditions conditions, StartMode mode) {
   private List<String> namesToSuggest() {
     List<String> own =
         enabledBeans(Challenge.class, Set.of()).stream()
-            .filter(bean -> !bean.toString().startsWith("dev.glomers."))
+            .filter(bean -> !bean.isOfGlomers())
             .flatMap(bean -> bean.name().stream())
             .sorted()
             .toList();
