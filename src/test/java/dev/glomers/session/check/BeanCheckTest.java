@@ -119,6 +119,29 @@ class BeanCheckTest {
   }
 
   @Test
+  void passIsForgottenWhenTheEnvFileChangesAPropertyThatTheBeanLooksUp() throws IOException {
+    starter.writeEcho(
+        "",
+        "if (org.eclipse.microprofile.config.ConfigProvider.getConfig()"
+            + ".getOptionalValue(\"wrong\", Boolean.class).orElse(false)) "
+            + WRONG_REPLY);
+    assertThat(check().verdict()).isEqualTo(Verdict.PASSED);
+
+    Files.writeString(directory.resolve(".env"), "WRONG=true\n");
+
+    assertThat(check().verdict()).isEqualTo(Verdict.FAILED);
+  }
+
+  @Test
+  void saveOfTheEnvFileWakesTheWatcher() throws IOException {
+    SaveWatcher.Changes changes = SaveWatcher.ofBeans(directory);
+
+    Files.writeString(directory.resolve(".env"), "WRONG=true\n");
+
+    assertThat(changes.findChange().orElseThrow()).hasFileName(".env");
+  }
+
+  @Test
   void correctBeanWithRandomUuidsPassesWithoutARemark() throws IOException {
     starter.writeEcho("", "UUID.randomUUID();");
 

@@ -21,12 +21,21 @@ import java.util.stream.Stream;
  */
 public record Fingerprint(SortedMap<Path, String> hashes) {
   /** The parent POM copies the same paths into each full build. */
-  private static final List<String> INPUTS = List.of(Pom.NAME, "src/main", "config");
+  private static final List<String> BUILD_INPUTS = List.of(Pom.NAME, "src/main", "config");
 
-  /** Reads the inputs below a project's root, or below a copy of that root. */
-  public static Fingerprint take(Path root) throws IOException {
+  /** Reads the inputs of a build below a project's root, or below a copy of that root. */
+  public static Fingerprint ofBuild(Path root) throws IOException {
+    return take(root, BUILD_INPUTS);
+  }
+
+  /** Also reads {@code .env}. That file may hold secrets, so no build copies it. */
+  public static Fingerprint ofRun(Path root) throws IOException {
+    return take(root, Stream.concat(BUILD_INPUTS.stream(), Stream.of(".env")).toList());
+  }
+
+  private static Fingerprint take(Path root, List<String> inputs) throws IOException {
     SortedMap<Path, String> hashes = new TreeMap<>();
-    for (String input : INPUTS) {
+    for (String input : inputs) {
       for (Path file : BeanProject.listFiles(root.resolve(input))) {
         try {
           hashes.put(root.relativize(file), Sha256.of(Files.readAllBytes(file)));

@@ -39,7 +39,7 @@ public record FullBuild(BeanProject project) {
   boolean isUpToDate() throws IOException {
     Path inputsOfBuild = project.root().resolve("target/quarkus-app/inputs");
     return Files.isExecutable(launcher())
-        && Fingerprint.take(inputsOfBuild).equals(Fingerprint.take(project.root()));
+        && Fingerprint.ofBuild(inputsOfBuild).equals(Fingerprint.ofBuild(project.root()));
   }
 
   /** Runs the built command on this terminal, and returns its exit status. */

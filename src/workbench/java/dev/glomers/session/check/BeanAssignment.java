@@ -12,7 +12,6 @@ import dev.glomers.simulation.injection.resolution.InjectionException;
 import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.ClassIndex;
 import dev.glomers.support.index.StartMode;
-import dev.glomers.support.text.Sha256;
 import io.quarkus.runtime.configuration.ConfigurationException;
 import jakarta.inject.Named;
 import java.io.IOException;
@@ -120,13 +119,11 @@ final class BeanAssignment extends RememberingAssignment {
         }
       }
     }
-    // No build reads this file, which may hold secrets, but a run does.
-    return sources.hashWithout(unused)
-        + Sha256.of(ProjectSources.readStart(project.root().resolve(".env")));
+    return sources.hashWithout(unused);
   }
 
   @Override
   boolean hasChanged(ProgramSettings program) throws IOException {
-    return !Fingerprint.take(project.root()).equals(sources);
+    return !Fingerprint.ofRun(project.root()).equals(sources);
   }
 }

@@ -27,7 +27,7 @@ record BeanCheck(
     List<String> arguments,
     StartMode mode) {
   CheckOutcome run(boolean rerun, Runner runner, Check.Listener listener) throws IOException {
-    Fingerprint sources = Fingerprint.take(project.root());
+    Fingerprint sources = Fingerprint.ofRun(project.root());
     if (new ProjectCommands(project, arguments, mode).hasCurrentClasses()) {
       return Check.runOnBeans(request(rerun), project, sources, mode, runner, listener);
     }

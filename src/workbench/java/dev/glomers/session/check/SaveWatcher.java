@@ -69,9 +69,9 @@ final class SaveWatcher {
 
   /** Takes the first look at the inputs of a Quarkus project. */
   static Changes ofBeans(Path root) throws IOException {
-    AtomicReference<Fingerprint> latest = new AtomicReference<>(Fingerprint.take(root));
+    AtomicReference<Fingerprint> latest = new AtomicReference<>(Fingerprint.ofRun(root));
     return () -> {
-      Fingerprint now = Fingerprint.take(root);
+      Fingerprint now = Fingerprint.ofRun(root);
       return now.findDifference(latest.getAndSet(now))
           .map(file -> ProgramSettings.fromWorkingDirectory(root.resolve(file)).normalize());
     };
