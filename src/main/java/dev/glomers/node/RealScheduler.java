@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Scheduler} of a real node, based on the system clock. It has no thread of its own: the
- * event loop polls it for due timers and runs them. Any thread may set or cancel a timer.
+ * event loop polls it for due timers and runs them. Any thread may call its methods.
  */
 @Singleton
 final class RealScheduler implements Scheduler {
@@ -72,11 +72,16 @@ final class RealScheduler implements Scheduler {
 
   @Override
   public RandomGenerator random() {
+    return this::nextRandomLong;
+  }
+
+  /** Takes the lock, because a {@link SplittableRandom} can give two threads the same number. */
+  private synchronized long nextRandomLong() {
     // The generator is created on first use, because seeding is slow and few challenges need it.
     if (random == null) {
       random = new SplittableRandom(new SecureRandom().nextLong());
     }
-    return random;
+    return random.nextLong();
   }
 
   @Override

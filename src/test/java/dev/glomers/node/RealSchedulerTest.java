@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.runtime.Scheduler.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RealSchedulerTest {
@@ -88,5 +91,15 @@ class RealSchedulerTest {
   void twoSchedulersDrawDifferentRandomNumbers() {
     assertThat(scheduler.random().nextLong())
         .isNotEqualTo(new RealScheduler(new EventLoopExecutor()).random().nextLong());
+  }
+
+  @Test
+  void threadsThatShareTheGeneratorDrawDifferentNumbers() {
+    RandomGenerator shared = scheduler.random();
+
+    long[] numbers =
+        IntStream.range(0, 200_000).parallel().mapToLong(unused -> shared.nextLong()).toArray();
+
+    assertThat(Arrays.stream(numbers).distinct().count()).isEqualTo(numbers.length);
   }
 }
