@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.glomers.runtime.Scheduler.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class RealSchedulerTest {
@@ -94,12 +96,20 @@ class RealSchedulerTest {
   }
 
   @Test
-  void threadsThatShareTheGeneratorDrawDifferentNumbers() {
+  void threadsThatShareTheGeneratorDrawDifferentNumbers() throws Exception {
     RandomGenerator shared = scheduler.random();
+    CyclicBarrier start = new CyclicBarrier(2);
+    Callable<long[]> draw =
+        () -> {
+          start.await();
+          return shared.longs(1_000_000).toArray();
+        };
+    FutureTask<long[]> ofOtherThread = new FutureTask<>(draw);
+    EventLoop.startDaemon("worker", ofOtherThread);
 
     long[] numbers =
-        IntStream.range(0, 200_000).parallel().mapToLong(unused -> shared.nextLong()).toArray();
+        LongStream.concat(LongStream.of(draw.call()), LongStream.of(ofOtherThread.get())).toArray();
 
-    assertThat(Arrays.stream(numbers).distinct().count()).isEqualTo(numbers.length);
+    assertThat(LongStream.of(numbers).sorted().distinct().count()).isEqualTo(numbers.length);
   }
 }
