@@ -121,10 +121,8 @@ class BeanCheckTest {
   @Test
   void passIsForgottenWhenTheEnvFileChangesAPropertyThatTheBeanLooksUp() throws IOException {
     starter.writeEcho(
-        "",
-        "if (org.eclipse.microprofile.config.ConfigProvider.getConfig()"
-            + ".getOptionalValue(\"wrong\", Boolean.class).orElse(false)) "
-            + WRONG_REPLY);
+        "@Inject org.eclipse.microprofile.config.Config config;",
+        "if (config.getOptionalValue(\"wrong\", Boolean.class).orElse(false)) " + WRONG_REPLY);
     assertThat(check().verdict()).isEqualTo(Verdict.PASSED);
 
     Files.writeString(directory.resolve(".env"), "WRONG=true\n");

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -102,5 +103,35 @@ class NetworkTest {
     send(0, "n0", "seq-kv");
     assertThat(network.messageCount()).isEqualTo(3);
     assertThat(network.serverMessageCount()).isEqualTo(2);
+  }
+
+  @Test
+  void jitterKeepsTheOrderOfASenderOnAClockThatMovesBetweenReadings() {
+    Random drift = new Random(1);
+    Clock moving =
+        new Clock() {
+          @Override
+          public long nowNanos() {
+            waitUntil(super.nowNanos() + drift.nextInt(1000));
+            return super.nowNanos();
+          }
+        };
+    Network jittery =
+        new Network(
+            moving,
+            LatencyDistribution.of("constant", 0),
+            faults,
+            new RandomStreams(1),
+            Trace.NONE);
+    jittery.setMaxJitterMillis(10);
+    List<Packet> received = new ArrayList<>();
+    List.of("n0", "n1").forEach(id -> jittery.connect(id, received::add));
+
+    for (int message = 0; message < 100; message++) {
+      jittery.send("n0", "n1", "{}".getBytes(StandardCharsets.UTF_8));
+    }
+    moving.runUntil(1000 * NANOS_PER_MS);
+
+    assertThat(received).extracting(Packet::id).hasSize(100).isSorted();
   }
 }
