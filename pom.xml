@@ -281,7 +281,7 @@
                   <tarfileset prefix="${project.build.finalName}" dir="target" filemode="755" includes="glomers nodes/* textbook/* quarkus-app/quarkus-run"/>
                   <tarfileset prefix="${project.build.finalName}" dir="target" includes="glomers.html quarkus-app/quarkus-run.jar quarkus-app/launcher/** quarkus-app/library/*"/>
                   <!-- The manual, and the files to which it links -->
-                  <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/java/** src/workbench/java/** src/main/resources/application.properties docker/sweep.yaml"/>
+                  <tarfileset prefix="${project.build.finalName}" dir="." includes="config/* README.md src/docs/** src/main/README.md src/main/java/** src/workbench/java/** src/main/resources/application.properties docker/sweep.yaml"/>
                 </tar>
               </target>
             </configuration>
