@@ -30,7 +30,11 @@ public record Fingerprint(SortedMap<Path, String> hashes) {
 
   /** Also reads {@code .env}. That file may hold secrets, so no build copies it. */
   public static Fingerprint ofRun(Path root) throws IOException {
-    return take(root, Stream.concat(BUILD_INPUTS.stream(), Stream.of(".env")).toList());
+    // Python's virtual environment is often a directory of the same name.
+    boolean hasEnvFile = Files.isRegularFile(root.resolve(".env"));
+    return hasEnvFile
+        ? take(root, Stream.concat(BUILD_INPUTS.stream(), Stream.of(".env")).toList())
+        : ofBuild(root);
   }
 
   private static Fingerprint take(Path root, List<String> inputs) throws IOException {

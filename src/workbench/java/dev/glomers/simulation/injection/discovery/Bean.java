@@ -101,11 +101,7 @@ public abstract class Bean {
 
   /** Returns whether Glomers declares this bean, as opposed to a user's project. */
   public boolean isOfGlomers() {
-    return declaringBean()
-        .orElse(this)
-        .implementationType
-        .getPackageName()
-        .startsWith("dev.glomers.");
+    return declaringBean().orElse(this).implementationType.getName().startsWith("dev.glomers.");
   }
 
   /** Returns false for an alternative without a priority, and for its producers. */
