@@ -12,7 +12,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * The solution to challenge 3: a value that a client broadcasts at any node eventually appears in
- * the reads of every node.
+ * the reads of every node. {@link dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d
+ * and 3e in one file, and is the better one to read first.
  *
  * <h2>Problem</h2>
  *
@@ -36,10 +37,16 @@ import java.util.concurrent.CompletionStage;
  *
  * <p>This class therefore only translates requests, and the properties {@code glomers.gossip.*}
  * tune the engine. For example, {@code config/application-3d-broadcast.properties} sets the
- * batching interval, {@code glomers.gossip.interval}. The package {@link
- * dev.glomers.gossip.scheduling} decides to whom and when a node sends. {@link
- * dev.glomers.challenge.textbook.BatchingBroadcast} solves parts 3d and 3e in one file, without the
- * engine, and is the better one to read first.
+ * batching interval, {@code glomers.gossip.interval}. In a star, a value takes this path:
+ *
+ * <ol>
+ *   <li>{@link ReplicatedSet#add} passes the value to {@link dev.glomers.gossip.Replication#add}.
+ *   <li>{@link dev.glomers.gossip.scheduling.Outbox#scheduleBatches()} sets a deadline, one
+ *       interval later.
+ *   <li>{@code Leaf.sendTime} picks the moment at which the outbox sends the batch to the hub.
+ *   <li>The hub forwards the value with its next batches, at {@code Hub.sendTime}.
+ *   <li>At each other node, {@link ReplicatedSet#take} receives the value.
+ * </ol>
  *
  * <p>In parts 3a to 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
  * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each

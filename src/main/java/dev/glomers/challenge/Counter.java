@@ -137,7 +137,7 @@ public final class Counter implements Challenge {
         return replication.whenAllReplicated();
       }
       // The gossip engine may switch a running node to a new incarnation, which starts at zero.
-      String incarnation = replication.origin();
+      String incarnation = replication.incarnation();
       BigInteger previous =
           ownTotal != null && ownTotal.incarnation().equals(incarnation)
               ? ownTotal.value()
@@ -149,6 +149,7 @@ public final class Counter implements Challenge {
       return acknowledged.thenRun(() -> merge(total));
     }
 
+    /** Receives a total from another node's log, or from an earlier run of this node. */
     @Override
     public void take(String incarnation, int position, Json item) {
       if (!item.isNull()) {

@@ -167,8 +167,9 @@ public final class Gossip {
     CompletableFuture<I> state = new CompletableFuture<>();
     Function<Replication, I> createAndKeepItems =
         replication -> {
-          state.complete(createItems.apply(replication));
-          return state.join();
+          I created = createItems.apply(replication);
+          state.complete(created);
+          return created;
         };
     return recovered.thenCompose(
         recovery -> {

@@ -9,11 +9,12 @@ import dev.glomers.runtime.Observed;
  */
 public interface Items extends Observed {
   /**
-   * Delivers one item. Each item is delivered at most once, and the items of one log are delivered
-   * in order. An item is skipped only if it was dropped before it reached this node.
+   * The engine calls this method to deliver one item. Each item is delivered at most once, and the
+   * items of one log are delivered in order. An item is skipped only if it was dropped before it
+   * reached this node.
    *
    * @param incarnation names the run of the node that added the item, and that run's log. It is
-   *     that node's {@link Replication#origin}.
+   *     that node's {@link Replication#incarnation}.
    * @param position the item's position in the log, counted from 1
    * @param item the item, or {@link Json#NULL} for a dropped item or for the placeholder with which
    *     a restarted node announces itself
@@ -21,9 +22,9 @@ public interface Items extends Observed {
   void take(String incarnation, int position, Json item);
 
   /**
-   * Reports that every node holds the first {@code length} items of an incarnation's log, which may
-   * be this node's own log. By then, this node has received everything that each peer held when
-   * that peer acknowledged those items.
+   * The engine calls this method once every node holds the first {@code length} items of an
+   * incarnation's log, which may be this node's own log. By then, this node has received everything
+   * that each peer held when that peer acknowledged those items.
    */
   default void stable(String incarnation, int length) {}
 

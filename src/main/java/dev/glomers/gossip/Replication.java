@@ -70,7 +70,7 @@ public final class Replication implements Observed {
     this.bus = bus;
     this.scheduler = scheduler;
     this.config = config;
-    // The replica must exist first, because createItems may call origin() or length().
+    // The replica must exist first, because createItems may call incarnation() or length().
     replica = new Replica(incarnations, this::dropsItems);
     items = createItems.apply(this);
     membership =
@@ -118,7 +118,7 @@ public final class Replication implements Observed {
    * Returns the name of this node's current incarnation (this run of its process), such as {@code
    * n3.k2f}. The log to which {@link #add} appends has the same name.
    */
-  public String origin() {
+  public String incarnation() {
     return replica.ownLog();
   }
 
@@ -165,12 +165,7 @@ public final class Replication implements Observed {
    * replicated as widely as {@link GossipConfig#acknowledge()} requires.
    */
   public CompletionStage<Void> whenAllReplicated() {
-    return clientAcks.await(origin(), length(origin()));
-  }
-
-  /** Does the same as {@link #whenAllReplicated}, under that method's original name. */
-  public CompletionStage<Void> safe() {
-    return whenAllReplicated();
+    return clientAcks.await(incarnation(), length(incarnation()));
   }
 
   /**
@@ -194,11 +189,6 @@ public final class Replication implements Observed {
     return hasPersistence || acknowledgesWithoutPeers
         ? NonBlockingFuture.done()
         : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
-  }
-
-  /** Does the same as {@link #recoverAcknowledgedItems}, under that method's original name. */
-  public CompletionStage<Void> informed() {
-    return recoverAcknowledgedItems();
   }
 
   /**
@@ -241,12 +231,12 @@ public final class Replication implements Observed {
 
   /** Sends the acks and items that were waiting for the first {@code count} arrivals to persist. */
   private void onDurable(int count) {
-    int ownLengthBefore = replica.durableVersion().length(origin());
+    int ownLengthBefore = replica.durableVersion().length(incarnation());
     if (!replica.markDurable(count)) {
       return;
     }
     membership.knownPeers().forEach(peer -> outbox.scheduleAck(peer, stability.isEnabled()));
-    boolean hasNewOwnItems = replica.durableVersion().length(origin()) > ownLengthBefore;
+    boolean hasNewOwnItems = replica.durableVersion().length(incarnation()) > ownLengthBefore;
     if (hasNewOwnItems || (membership.isStar() && membership.isAnyTargetBehind())) {
       outbox.scheduleBatches();
     }
@@ -280,7 +270,7 @@ public final class Replication implements Observed {
     List<Arrival> arrivals = Encoding.decode(batch.log());
     peer.progress().recordHeld(arrivals);
     membership.role().onBatch(peer, batch);
-    boolean isForThisIncarnation = batch.to().equals(origin()) || batch.to().isEmpty();
+    boolean isForThisIncarnation = batch.to().equals(incarnation()) || batch.to().isEmpty();
     if (!isForThisIncarnation) {
       // The batch omits arrivals that this node held before its restart, so it may have gaps.
       peer.progress().markAhead(scheduler.now());
@@ -336,7 +326,7 @@ public final class Replication implements Observed {
     Map<String, Integer> lengths = new LinkedHashMap<>();
     replica.logNames().forEach(log -> lengths.put(log, length(log)));
     state.put("has", lengths);
-    state.put("added", List.of(origin(), length(origin())));
+    state.put("added", List.of(incarnation(), length(incarnation())));
     return state;
   }
 
@@ -346,5 +336,20 @@ public final class Replication implements Observed {
     items.invariants(always);
     membership.checkInvariants(always);
     persister.coveragePoints(always);
+  }
+
+  /** The original name of {@link #incarnation}, which released programs call. */
+  public String origin() {
+    return incarnation();
+  }
+
+  /** The original name of {@link #whenAllReplicated}, which released programs call. */
+  public CompletionStage<Void> safe() {
+    return whenAllReplicated();
+  }
+
+  /** The original name of {@link #recoverAcknowledgedItems}, which released programs call. */
+  public CompletionStage<Void> informed() {
+    return recoverAcknowledgedItems();
   }
 }

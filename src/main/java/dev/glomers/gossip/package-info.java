@@ -5,8 +5,12 @@
  *
  * <p>An application starts the engine with {@link dev.glomers.gossip.Gossip}, adds items through
  * {@link dev.glomers.gossip.Replication}, and receives other nodes' items through {@link
- * dev.glomers.gossip.Items}. To study the implementation, read this page, then {@code Replication},
- * which connects four internal packages:
+ * dev.glomers.gossip.Items}. For parts 3d and 3e, the sections "Normal operation" and "Cost" are
+ * enough. "Restarts", "Durability" and "Stability" matter only for crashes and for the Kafka-style
+ * log.
+ *
+ * <p>To study the implementation, read this page, then {@code Replication}, which connects four
+ * internal packages:
  *
  * <ul>
  *   <li>{@code logs}: the replicated data that this node holds;
@@ -24,8 +28,9 @@
  * drop an item that a later item replaces; the dropped item keeps its position and reads as null.
  *
  * <p>A node also lists its <i>arrivals</i>, the items and stability notices of all logs, in the
- * order in which they reached that node. A peer can therefore acknowledge any amount of data with
- * one number, the <i>ack</i>: "I hold your first 17 arrivals."
+ * order in which they reached that node. (A stability notice says that all nodes hold a prefix of a
+ * log.) A peer can therefore acknowledge any amount of data with one number, the <i>ack</i>: "I
+ * hold your first 17 arrivals."
  *
  * <p>The protocol is anti-entropy with version vectors (Petersen et al., <i>Flexible Update
  * Propagation for Weakly Consistent Replication</i>, 1997), sent as delta-intervals (Almeida,
@@ -101,7 +106,8 @@
  *       leaf adds that peer to its targets.
  *   <li>A leaf's hub always precedes the leaf in the cluster's node list, so the choices form trees
  *       without cycles. Items flow up and down each tree. A second tree costs extra messages, but
- *       loses no items, because every root has all peers as targets.
+ *       loses no items, because the root of each tree is its own hub, and so has all peers as
+ *       targets.
  *   <li>While a suspected target lacks arrivals, a root keeps probing that target. The root also
  *       probes responsive peers, which may have received items from across the partition.
  * </ol>

@@ -26,6 +26,10 @@
  *
  * <p>{@link Node} dispatches incoming messages to a challenge, and {@link Messenger} sends the
  * outgoing ones through a {@link Transport}. The real process and the simulator both use these
- * classes. They are internal, and a challenge does not need them.
+ * classes, and find a challenge's bugs with {@link Watchdog}, {@link NodeBug}, {@link NodeStack}
+ * and {@link WrongResults}. All of them are internal, and a challenge does not need them.
+ *
+ * <p>{@code TsoClient} and the qualifiers {@code SeqKv}, {@code LinKv} and {@code LwwKv} are
+ * deprecated, and remain for released programs. {@link Store} replaces those qualifiers.
  */
 package dev.glomers.runtime;

@@ -116,11 +116,12 @@ final class KafkaReplica implements Items {
   private CompletionStage<Void> addToGossipLog(Item item) {
     // A full disk must reject the item before the merged logs receive it.
     replication.requireRoom();
-    String incarnation = replication.origin();
+    String incarnation = replication.incarnation();
     logs.add(incarnation, replication.length(incarnation) + 1, item);
     return replication.add(Json.of(item));
   }
 
+  /** Receives a message or a commit that another incarnation has appended to its log. */
   @Override
   public void take(String incarnation, int position, Json json) {
     if (json.isNull()) {
@@ -139,6 +140,7 @@ final class KafkaReplica implements Items {
     return true;
   }
 
+  /** Receives the news that every node holds the first items of a log. */
   @Override
   public void stable(String incarnation, int length) {
     logs.markStable(incarnation, length);

@@ -117,7 +117,7 @@ final class LwwRegisters implements Items {
     List<Write> writes = new ArrayList<>(writeSet.size());
     writeSet.forEach((key, value) -> writes.add(new Write(key, value)));
     CommitItem item = new CommitItem(clock + 1, writes);
-    String incarnation = replication.origin();
+    String incarnation = replication.incarnation();
     CompletionStage<Void> acknowledged = replication.add(Json.of(item));
     apply(incarnation, replication.length(incarnation), item);
     return acknowledged;

@@ -19,6 +19,11 @@ public final class Durations {
     return time.compareTo(other) > 0;
   }
 
+  /** Multiplies a duration, without the {@code BigDecimal} of {@link Duration#multipliedBy}. */
+  public static Duration scale(Duration duration, int factor) {
+    return scale(duration, factor, 1);
+  }
+
   /** Multiplies a duration by a fraction, rounding toward zero to whole nanoseconds. */
   public static Duration scale(Duration duration, int numerator, int denominator) {
     return Duration.ofNanos(duration.toNanos() * numerator / denominator);

@@ -115,7 +115,7 @@ public final class RttEstimator {
    */
   public Duration timeout() {
     Duration limit =
-        retryTimeout == null ? MAX_UNMEASURED_TIMEOUT : scale(retryTimeout, MAX_TIMEOUT_FACTOR, 1);
+        retryTimeout == null ? MAX_UNMEASURED_TIMEOUT : scale(retryTimeout, MAX_TIMEOUT_FACTOR);
     return min(estimate().timeout(), limit);
   }
 

@@ -42,8 +42,10 @@ final class Hub extends Role {
 
   @Override
   public void onBatch(Peer sender, Batch batch) {
-    if (compensatesForAssumedRtt() && batch.echo() > 0 && respondingLeaves.add(sender)) {
-      shortenNextInterval = true;
+    boolean hasReceivedFromHub = batch.echo() > 0;
+    if (compensatesForAssumedRtt() && hasReceivedFromHub) {
+      boolean isFirstResponse = respondingLeaves.add(sender);
+      shortenNextInterval |= isFirstResponse;
     }
   }
 

@@ -71,7 +71,8 @@ final class Leaf extends Role {
    */
   @Override
   Duration sendTime(Duration deadline, Duration now) {
-    if (!isAfter(deadline.plus(config.guard()), now)) {
+    boolean isOverdue = now.compareTo(deadline.plus(config.guard())) >= 0;
+    if (isOverdue) {
       return now;
     }
     Duration leadTime = hub.rtt().median().orElse(assumedRtt).plus(config.guard());
@@ -120,8 +121,9 @@ final class Leaf extends Role {
     }
     Duration silence = unansweredSince == null ? Duration.ZERO : lastFlushAt.minus(unansweredSince);
     // A short silence is normal while a round trip is in progress, so it causes no backoff.
-    Duration backoff = scale(silence, 2, 1).minus(MAX_ASSUMED_RTT);
-    Duration gap = max(scale(config.interval(), 1, 4), backoff);
+    Duration backoff = scale(silence, 2).minus(MAX_ASSUMED_RTT);
+    Duration minGap = scale(config.interval(), 1, 4);
+    Duration gap = max(minGap, backoff);
     return min(deadline, max(now, lastFlushAt.plus(gap)));
   }
 

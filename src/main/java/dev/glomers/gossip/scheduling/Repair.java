@@ -188,7 +188,7 @@ public final class Repair {
     if (aheadSince.isEmpty()) {
       return false;
     }
-    Duration deliveryTime = scale(config.interval(), 2, 1).plus(peer.rtt().timeout());
+    Duration deliveryTime = scale(config.interval(), 2).plus(peer.rtt().timeout());
     boolean isOverdue = isAfter(now, aheadSince.get().plus(deliveryTime));
     if (isOverdue) {
       requestSync(peer, "the peer holds items that have not arrived");

@@ -27,6 +27,9 @@ public abstract class Role {
   /** The highest round-trip time to the hub that a leaf assumes before it has measured one. */
   static final Duration MAX_ASSUMED_RTT = Duration.ofMillis(500);
 
+  /** The shortest interval that the hub may shorten. At least two thirds of it then remain. */
+  private static final Duration MIN_INTERVAL_TO_SHORTEN = MAX_ASSUMED_RTT.multipliedBy(3);
+
   final SchedulingConfig config;
 
   /** This node's ID. */
@@ -93,7 +96,7 @@ public abstract class Role {
 
   /** Returns the longest time for which a node withholds an ack while batches keep arriving. */
   final Duration maxAckDelay() {
-    return scale(config.ackDelay(), MAX_ACK_DELAYS, 1);
+    return scale(config.ackDelay(), MAX_ACK_DELAYS);
   }
 
   /**
@@ -101,7 +104,7 @@ public abstract class Role {
    * guards. In that case an extra batch is worth its cost, and the deadline is returned.
    */
   final Duration regularTimeUnlessTooLate(Duration regularTime, Duration deadline) {
-    Duration maxLateness = scale(config.guard(), MAX_LATENESS_IN_GUARDS, 1);
+    Duration maxLateness = scale(config.guard(), MAX_LATENESS_IN_GUARDS);
     return isAfter(regularTime, deadline.plus(maxLateness)) ? deadline : regularTime;
   }
 
@@ -113,6 +116,6 @@ public abstract class Role {
    * part 3e, and false in 3d.
    */
   final boolean compensatesForAssumedRtt() {
-    return config.interval().compareTo(scale(MAX_ASSUMED_RTT, 3, 1)) >= 0;
+    return config.interval().compareTo(MIN_INTERVAL_TO_SHORTEN) >= 0;
   }
 }
