@@ -6,7 +6,7 @@
  * engines {@code gossip} and {@code consensus}. {@link dev.glomers.Main} starts the stdio loop of
  * {@code node}.
  *
- * <p>All that tests solutions is in {@code src/workbench}. The page {@code
- * src/docs/architecture.md} has the full map.
+ * <p>The package {@code part} defines the official tests, and all that runs them is in {@code
+ * src/workbench}. The page {@code src/docs/architecture.md} has the full map.
  */
 package dev.glomers;

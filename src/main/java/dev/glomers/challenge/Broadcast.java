@@ -48,7 +48,7 @@ import java.util.concurrent.CompletionStage;
  *   <li>At each other node, {@link ReplicatedSet#take} receives the value.
  * </ol>
  *
- * <p>In parts 3a to 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
+ * <p>In parts 3b and 3c, a node sends each value to all other nodes at once (a mesh). In parts 3d
  * and 3e, one node is the hub of a star, and exchanges one batch with each other node in each
  * interval. A value then needs at most two hops. The nodes ignore the topology that Maelstrom
  * suggests.
@@ -58,14 +58,14 @@ import java.util.concurrent.CompletionStage;
  * <p>Set union is commutative and idempotent, so lost, duplicated and reordered batches do no harm,
  * and all nodes converge once the network heals. The node that receives a value from a client
  * includes the value in its reads from the moment of the acknowledgement. Every other node includes
- * the value on receipt. A value that a client has read therefore survives the same crashes as an
- * acknowledged value does ({@code glomers.gossip.acknowledge}).
+ * the value on receipt. The property {@code glomers.gossip.acknowledge} decides which crashes an
+ * acknowledged value survives.
  *
  * <h2>Cost</h2>
  *
- * <p>A star of n nodes sends 2(n - 1) messages in each interval, however many values the clients
- * broadcast. A longer interval therefore trades latency for messages; {@code src/docs/results.md}
- * has the measurements.
+ * <p>A star of n nodes normally sends at most 2(n - 1) messages in each interval, however many
+ * values the clients broadcast, and an idle star sends none. A longer interval therefore trades
+ * latency for messages; {@code src/docs/results.md} has the measurements.
  */
 @Singleton
 @Named("broadcast")

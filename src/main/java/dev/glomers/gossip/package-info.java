@@ -5,9 +5,9 @@
  *
  * <p>An application starts the engine with {@link dev.glomers.gossip.Gossip}, adds items through
  * {@link dev.glomers.gossip.Replication}, and receives other nodes' items through {@link
- * dev.glomers.gossip.Items}. For parts 3d and 3e, the sections "Normal operation" and "Cost" are
- * enough. "Restarts", "Durability" and "Stability" matter only for crashes and for the Kafka-style
- * log.
+ * dev.glomers.gossip.Items}. For parts 3d and 3e, the sections "Data", "Normal operation" and
+ * "Cost" are enough. "Restarts", "Durability" and "Stability" matter only for crashes and for the
+ * Kafka-style log.
  *
  * <p>To study the implementation, read this page, then {@code Replication}, which connects four
  * internal packages:
@@ -54,7 +54,7 @@
  * a <i>star</i>, the first node is the <i>hub</i> and the other nodes are <i>leaves</i>. Once per
  * interval the hub sends a <i>round</i> of batches, one to each leaf. Each of those batches
  * announces the time of the next round, and a leaf times its own batch to arrive just before that
- * round. Time runs downward in the diagrams.
+ * round, by a safety margin that is called the <i>guard</i>. Time runs downward in the diagrams.
  *
  * <pre>{@code
  * leaf n1                hub n0                leaf n2
@@ -172,8 +172,8 @@
  *   <li>A single item in an idle star costs 2(n - 1) messages, including the acks. In an idle mesh
  *       it costs 2(n - 1)<sup>2</sup>, because every receiver also relays the item to the other
  *       receivers, in case a partition kept it from them.
- *   <li>In a star, the last batch with a leaf's item is sent between L and T + L + {@code guard}
- *       after the item was added, and arrives L later.
+ *   <li>In a star, the last batch with a leaf's item is normally sent between L and T + L + {@code
+ *       guard} after the item was added, and arrives L later.
  *   <li>Any algorithm that delivers every item within a delay D needs at least n/(D - L) messages
  *       per second, because each node must learn what was added since the last message to it. Among
  *       algorithms with two hops the star is the cheapest, because the hub must receive a message

@@ -109,9 +109,9 @@ import java.util.function.Function;
  *
  * <h2>Cost</h2>
  *
- * <p>In the star topology, n nodes exchange 2(n - 1) messages in each gossip interval. An entry
- * becomes visible after two intervals plus the round trip between a leaf and the hub. Each write to
- * lin-kv costs two more messages. All appends and commits that arrive within {@code
+ * <p>In the star topology, n busy nodes exchange 2(n - 1) messages in each gossip interval. An
+ * entry becomes visible after two intervals plus the round trip between a leaf and the hub. Each
+ * write to lin-kv costs two more messages. All appends and commits that arrive within {@code
  * glomers.gossip.store-delay}, or during the previous write, share one write.
  */
 @Singleton

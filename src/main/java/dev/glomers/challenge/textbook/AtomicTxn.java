@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * transaction reads an aborted (G1a) or an intermediate (G1b) value. A transaction's timestamp is
  * higher than that of every write which it reads or replaces, so dependencies never form a cycle
  * (G0, G1c). Together these are the guarantees of read committed.
+ *
+ * <p>That level still allows a lost update: two transactions may read a value, and both replace it.
  */
 @Singleton
 @Named("textbook-atomic-txn")
@@ -91,7 +93,7 @@ public final class AtomicTxn implements Challenge, Inspectable {
   private void commit(List<Write> writes, List<String> peers) {
     writes.forEach(this::apply);
     for (String peer : peers) {
-      // This method retries as in challenge 3c. Applying a write twice is harmless.
+      // The bus retries after each timeout. Applying a write twice is harmless.
       bus.requestUntilAnswered(peer, new Replicate(writes), ReplicateOk.class);
     }
   }

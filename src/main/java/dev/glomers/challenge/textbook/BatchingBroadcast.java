@@ -29,6 +29,9 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  *
  * <p>Invariant: for each value that a node holds, every neighbor holds the value too, or the value
  * is in the neighbor's outbox, or it is in a batch whose acknowledgement the node still awaits.
+ *
+ * <p>The weakness is the hub: while it is unreachable, no value spreads. The tuned solution then
+ * chooses another hub.
  */
 @Singleton
 @Named("textbook-batching")

@@ -24,6 +24,8 @@ import java.util.concurrent.CompletionStage;
  * before the reader's own last write. If a write changes a value, Maelstrom's store executes it on
  * its newest state. A read after such a write therefore includes every add that had been
  * acknowledged before.
+ *
+ * <p>The weakness is the cost: all adds compete for one key, and every read needs a write.
  */
 @Singleton
 @Named("textbook-fresh-read-counter")

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Challenge 5c: each key has one owner, which keeps the key's log and committed offset in memory. A
  * node forwards the parts of a request that concern other owners' keys, and merges their replies.
+ * For simplicity, it sends one RPC for each key, and not one for each owner.
  *
  * <p>Invariant: only the owner of a key reads or changes the key's state, so each key behaves as in
  * {@link LocalLog} and needs no compare-and-set. In exchange, a key is unavailable while its owner

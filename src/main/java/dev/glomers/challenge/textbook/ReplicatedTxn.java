@@ -78,7 +78,7 @@ public final class ReplicatedTxn implements Challenge, Inspectable {
         Write write = new Write(key, operation.value(), time, cluster.index(), results.size());
         apply(write);
         for (String peer : cluster.peers()) {
-          // This method retries as in challenge 3c. Applying a write twice is harmless.
+          // The bus retries after each timeout. Applying a write twice is harmless.
           bus.requestUntilAnswered(peer, new Replicate(write), ReplicateOk.class);
         }
         results.add(operation);

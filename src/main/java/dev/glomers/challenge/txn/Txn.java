@@ -107,8 +107,8 @@ import org.jspecify.annotations.Nullable;
  * <h2>Cost</h2>
  *
  * <p>A transaction sends no message of its own. Commits travel in the gossip batches, which in the
- * star topology cost 2(n - 1) messages in each interval for n nodes. A weaker isolation level would
- * not be cheaper, so all parts of the challenge run the same algorithm.
+ * star topology cost 2(n - 1) messages in each interval for n busy nodes. A weaker isolation level
+ * would not be cheaper, so all parts of the challenge run the same algorithm.
  */
 @Singleton
 @Named("txn")

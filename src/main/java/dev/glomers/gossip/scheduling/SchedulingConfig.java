@@ -6,11 +6,11 @@ import java.time.Duration;
 /** The {@code glomers.gossip.*} properties that determine when a node sends its messages. */
 public interface SchedulingConfig {
   /**
-   * The batching interval: the longest time that a new item waits so that later items can share its
-   * batch. A longer interval saves messages and adds latency, and zero turns batching off. In a
-   * mesh, an item reaches all nodes within this interval plus one network latency. In a star, it
-   * normally takes at most this interval plus the {@link #guard} plus two latencies. An item that
-   * has just missed a round may wait up to four guards longer, if that saves an extra batch.
+   * The batching interval: how long a new item waits so that later items can share its batch. A
+   * longer interval saves messages and adds latency, and zero turns batching off. In a mesh, an
+   * item reaches all nodes within this interval plus one network latency. In a star, it normally
+   * takes at most this interval plus the {@link #guard} plus two latencies. An item that has just
+   * missed a round may wait up to four guards longer, if that saves an extra batch.
    */
   @WithDefault("0s")
   Duration interval();
