@@ -2,7 +2,8 @@
 FROM eclipse-temurin:25-jdk-noble AS build
 WORKDIR /opt/glomers
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 ./mvnw -q package -Dquickly
+RUN --mount=type=cache,target=/root/.m2 ./mvnw -q package -Dquickly \
+  && rm target/quarkus-app/glomers.jsa
 
 FROM eclipse-temurin:25-jdk-noble
 SHELL ["/bin/bash", "-o", "pipefail", "-c"]
@@ -19,12 +20,14 @@ RUN curl --fail --location --silent --show-error \
     "https://github.com/jepsen-io/maelstrom/releases/download/v$MAELSTROM_VERSION/maelstrom.tar.bz2" \
   | tar --extract --bzip2 --directory /opt
 ENV MAELSTROM=/opt/maelstrom PATH=$PATH:/opt/maelstrom:/opt/glomers/target
-# The class archive fits only the path and the JDK of the build
 COPY --from=build /opt/glomers/config /opt/glomers/config
 COPY --from=build /opt/glomers/target/glomers /opt/glomers/target/glomers
 COPY --from=build /opt/glomers/target/nodes /opt/glomers/target/nodes
 COPY --from=build /opt/glomers/target/textbook /opt/glomers/target/textbook
 COPY --from=build /opt/glomers/target/quarkus-app /opt/glomers/target/quarkus-app
+# The class archive is made here, because it fits only one modification time of the jar, and COPY
+# may round that time. Without the archive, 25 nodes can miss Maelstrom's limit for their start.
+RUN sh /opt/glomers/target/quarkus-app/launcher/train.sh java /opt/glomers/target/quarkus-app
 # Any user may write here: docker run --user chooses one
 RUN useradd --no-create-home --home-dir /results glomers \
   && install --directory --owner=glomers --group=glomers --mode=1777 /results
