@@ -1,33 +1,57 @@
 package dev.glomers.node;
 
-import dev.glomers.node.LineReader.MessageBatch;
 import dev.glomers.protocol.Message;
 import dev.glomers.runtime.Node;
 import dev.glomers.runtime.NodeBug;
 import dev.glomers.runtime.NodeStack;
 import dev.glomers.runtime.StorageException;
+import dev.glomers.runtime.SwallowedErrors;
 import dev.glomers.runtime.Watchdog;
-import dev.glomers.runtime.Watchdog.Stall;
 import dev.glomers.support.concurrent.Tasks;
-import dev.glomers.support.error.BrokenPipe;
-import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
- * The main loop of a real node. It runs all message handlers, timers and storage callbacks on a
- * single thread, one at a time.
+ * The main loop of a real node. It runs all message handlers and timers on a single thread, one at
+ * a time. Other threads hand it their tasks as timers without a delay.
+ *
+ * <p>The loop is fair. Each turn handles messages for one time slice, runs due timers for another,
+ * and then flushes the output. Neither kind of event can starve the other, however slow it is.
  */
 final class EventLoop {
+  /** The time after which events of one kind yield to the other kind. */
+  private static final long SLICE_NANOS = 50_000_000;
+
+  /** How often a draining loop looks whether another thread has finished the pending work. */
+  private static final long DRAIN_POLL_NANOS = 10_000_000;
+
+  /** Waits like {@link Semaphore#tryAcquire}. A test supplies a wait on its own clock. */
+  interface Wait {
+    void forPermit(Semaphore wakeUps, long timeoutNanos) throws InterruptedException;
+  }
+
   private final Node node;
   private final RealScheduler scheduler;
   private final Inbox inbox;
   private final LineWriter writer;
   private final Consumer<String> log;
   private final Consumer<String> onNewTest;
-  private final StallDetector stallDetector;
   private final Watchdog watchdog;
+
+  /** Has a permit if the loop may have work that it has not seen yet. */
+  private final Semaphore wakeUps = new Semaphore(1);
+
+  /** The rest of the batch that the loop has last taken from the inbox. */
+  private Iterator<Message> batch = Collections.emptyIterator();
+
+  private long batchArrivalNanos;
+
+  /** The time that the timers of the previous turn took. */
+  private long lastTimersNanos;
 
   /**
    * The earliest time at which any client can have sent a request, on the scheduler's clock. It is
@@ -55,107 +79,101 @@ final class EventLoop {
     this.writer = writer;
     this.log = log;
     this.onNewTest = onNewTest;
-    stallDetector = new StallDetector(scheduler.now().toNanos());
     watchdog = Watchdog.attach();
+    Runnable wake = wakeUps::release;
+    inbox.onInput(wake);
+    scheduler.onEarlierDeadline(wake);
   }
 
   /**
    * Runs the node on the calling thread until the input ends or the output is closed. After the end
-   * of the input, the loop finishes the pending requests and writes all remaining output.
+   * of the input, the loop finishes the node's pending work and writes all remaining output.
    *
-   * @param drainTimeout how long to wait for pending requests after the end of the input
-   * @throws StorageException if the journal fails. Buffered output is not flushed in that case.
+   * @param drainTimeout how long to wait for pending work after the end of the input
+   * @throws StorageException if the journal fails
    */
   void run(Duration drainTimeout) {
+    startDaemon("monitor", newMonitor()::runUntilClosed);
     Thread writerThread =
         startDaemon(
-            "writer", () -> writer.writeUntilEnd(this::onOutputClosed, this::warnIfStalled));
+            "writer",
+            () -> {
+              writer.writeUntilClosed();
+              wakeUps.release();
+            });
     try {
-      while (!writer.isOutputClosed() && !inbox.isInputExhausted()) {
-        runOnce();
-      }
-      drainPendingRequests(drainTimeout);
-      writer.endOutput();
+      runTurns(drainTimeout, (permits, nanos) -> permits.tryAcquire(nanos, TimeUnit.NANOSECONDS));
       writerThread.join();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
+    }
+  }
+
+  Monitor newMonitor() {
+    return new Monitor(inbox, writer, watchdog, log);
+  }
+
+  /** Does the calling thread's share of {@link #run}, and starts no other thread. */
+  void runTurns(Duration drainTimeout, Wait wait) throws InterruptedException {
+    try {
+      while (!writer.isClosed() && (batch.hasNext() || !inbox.isExhausted())) {
+        runTurn(wait, Long.MAX_VALUE);
+      }
+      Duration deadline = scheduler.now().plus(drainTimeout);
+      node.beginExit();
+      runTurn(wait, 0);
+      while (!writer.isClosed()
+          && node.hasPendingWork()
+          && scheduler.now().compareTo(deadline) < 0) {
+        runTurn(wait, DRAIN_POLL_NANOS);
+      }
+      node.logPendingWork();
     } finally {
+      writer.close();
       watchdog.detach();
     }
   }
 
-  /**
-   * Logs the line in which the event loop is stuck, if it is. The idle writer thread calls this.
-   */
-  void warnIfStalled() {
-    Stall stall = watchdog.sample().orElse(null);
-    if (stall != null && stall.deservesWarning()) {
-      log.accept(stall.bug().toString());
-    }
+  private void runTurn(Wait wait, long maxWaitNanos) throws InterruptedException {
+    wait.forPermit(wakeUps, scheduler.nanosUntilNextTimer(maxWaitNanos));
+    wakeUps.drainPermits();
+    writer.setBuffering(true);
+    // Messages go first, so that a timeout does not fire while its reply is already queued.
+    deliverMessages();
+    runDueTimers();
+    writer.setBuffering(false);
   }
 
-  /** Logs a blocking call of the event that has just ended, since a stage may have swallowed it. */
-  private void endEvent() {
-    NodeBug blockingCall = watchdog.endEvent();
-    if (blockingCall != null) {
-      log.accept(blockingCall.toString());
-    }
-  }
-
-  private void drainPendingRequests(Duration timeout) throws InterruptedException {
-    Duration deadline = scheduler.now().plus(timeout);
-    // This empty timer wakes the loop at the deadline, which it would otherwise sleep past.
-    scheduler.after(timeout, () -> {});
-    while (!writer.isOutputClosed()
-        && node.pendingRequestCount() > 0
-        && scheduler.now().compareTo(deadline) < 0) {
-      runOnce();
-    }
-  }
-
-  private void onOutputClosed(IOException cause) {
-    // A broken pipe is not worth logging: Maelstrom simply closes the pipe when a test ends.
-    if (!BrokenPipe.hasCaused(cause)) {
-      log.accept("cannot write: " + cause.getMessage());
-    }
-    inbox.wakeEventLoop();
-  }
-
-  /**
-   * Handles the available messages and then runs the tasks that are due. If no message is
-   * available, first flushes the output and waits for a message, a task or the next timer.
-   */
-  private void runOnce() throws InterruptedException {
-    MessageBatch batch = inbox.pollBatch(0);
-    if (batch == null) {
-      writer.flush();
-      long waitNanos = scheduler.nanosUntilNextTimer(StallDetector.HEARTBEAT_INTERVAL_NANOS);
-      batch = inbox.pollBatch(waitNanos);
-      stallDetector.recordHeartbeat(scheduler.now().toNanos());
-    }
-    // Handles a full inbox before any timer, so that a timeout does not fire while the reply is
-    // already queued. The limit keeps a steady stream of messages from starving the timers.
-    for (int batchCount = 1; batch != null; batchCount++) {
-      deliver(batch);
-      batch = batchCount <= Inbox.MAX_BATCHES ? inbox.pollBatch(0) : null;
-    }
-    runDueTasks();
-  }
-
-  private void deliver(MessageBatch batch) {
-    stallDetector.recordHeartbeat(scheduler.now().toNanos());
-    long readNanos = scheduler.toSchedulerNanos(batch.arrivalNanos());
-    long arrivalNanos = stallDetector.earliestArrivalNanos(readNanos);
-    for (Message message : batch.messages()) {
-      Duration arrival = Duration.ofNanos(Math.max(arrivalNanos, clientsStartNanos));
-      watchdog.beginEvent();
-      if (!node.isInitialized() && "init".equals(message.type())) {
-        deliverInit(message, arrival);
-      } else {
-        node.receive(message, arrival);
+  /** Delivers messages for one slice, or for as long as the timers took if that is longer. */
+  private void deliverMessages() {
+    long endNanos = scheduler.nowNanos() + Math.max(SLICE_NANOS, lastTimersNanos);
+    while (batch.hasNext() || takeNextBatch()) {
+      deliver(batch.next());
+      if (scheduler.nowNanos() >= endNanos) {
+        wakeUps.release(); // The next turn must not wait, because messages may remain.
+        return;
       }
-      endEvent();
     }
+  }
+
+  private boolean takeNextBatch() {
+    Inbox.Batch next = inbox.poll();
+    if (next != null) {
+      batch = next.messages().iterator();
+      batchArrivalNanos = scheduler.toSchedulerNanos(next.arrivalNanos());
+    }
+    return batch.hasNext();
+  }
+
+  private void deliver(Message message) {
+    Duration arrival = Duration.ofNanos(Math.max(batchArrivalNanos, clientsStartNanos));
+    watchdog.beginEvent();
+    if (!node.isInitialized() && "init".equals(message.type())) {
+      deliverInit(message, arrival);
+    } else {
+      node.receive(message, arrival);
+    }
+    endEvent();
   }
 
   private void deliverInit(Message init, Duration arrival) {
@@ -166,29 +184,44 @@ final class EventLoop {
     node.receive(init, arrival);
     // Clients send requests only after init_ok, unless the node is restarting during a test.
     if (start == null || start.reason() != NodeStart.Reason.RESTART) {
-      clientsStartNanos = scheduler.now().toNanos();
+      clientsStartNanos = scheduler.nowNanos();
     }
   }
 
-  /** Runs tasks until none is due. A task's exception is logged, unless the journal has failed. */
-  private void runDueTasks() {
-    for (Runnable task = pollDueTask(); task != null; task = pollDueTask()) {
-      watchdog.beginEvent();
-      try {
-        task.run();
-      } catch (StorageException e) {
-        throw e;
-      } catch (RuntimeException e) {
-        log.accept("timer failed: " + e + NodeStack.of(e).atUserLine());
+  /** Runs the timers that are due now, for one slice. Later timers wait for the next turn. */
+  private void runDueTimers() {
+    long startNanos = scheduler.nowNanos();
+    lastTimersNanos = 0;
+    while (lastTimersNanos < SLICE_NANOS) {
+      Runnable task = scheduler.pollTimerDueBy(startNanos);
+      if (task == null) {
+        return;
       }
-      endEvent();
+      runTask(task);
+      lastTimersNanos = scheduler.nowNanos() - startNanos;
     }
   }
 
-  /** Removes and returns the next task to run. Tasks from other threads go before due timers. */
-  private @Nullable Runnable pollDueTask() {
-    Runnable posted = inbox.pollTask();
-    return posted != null ? posted : scheduler.pollDueTimer();
+  /** Runs a task as one event. The task's exception is logged, unless the journal has failed. */
+  private void runTask(Runnable task) {
+    watchdog.beginEvent();
+    try {
+      task.run();
+    } catch (StorageException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      log.accept("timer failed: " + e + NodeStack.of(e).atUserLine());
+    }
+    endEvent();
+  }
+
+  /** Ends an event, and reports an error or a blocking call that a stage may have swallowed. */
+  private void endEvent() {
+    SwallowedErrors.rethrow();
+    NodeBug blockingCall = watchdog.endEvent();
+    if (blockingCall != null) {
+      log.accept(blockingCall.toString());
+    }
   }
 
   /**

@@ -1,95 +1,117 @@
 package dev.glomers.node;
 
-import dev.glomers.node.LineReader.MessageBatch;
+import dev.glomers.protocol.Message;
 import java.io.IOException;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The thread-safe queues through which the event loop receives its work: batches of messages from
- * the reader thread, and tasks from any thread.
- */
+/** The bounded queue in which the reader thread passes messages to the event loop. */
 final class Inbox {
   /**
-   * The capacity of the message queue, in batches. A few batches let the reader thread and the
-   * event loop work in parallel. More would only give the garbage collector more to copy.
+   * The capacity lets the reader thread and the event loop work in parallel. A larger queue would
+   * only give the garbage collector more to copy.
    */
-  static final int MAX_BATCHES = 8;
+  private static final int CAPACITY_BYTES = 512 * 1024;
+
+  /**
+   * Messages that were read together.
+   *
+   * @param arrivalNanos the earliest time at which the messages may have reached this process
+   */
+  record Batch(List<Message> messages, long arrivalNanos, int reservedBytes) {}
 
   private final LineReader reader;
   private final Consumer<String> log;
   private final LongSupplier processStartNanos;
-  private final BlockingQueue<MessageBatch> batches = new ArrayBlockingQueue<>(MAX_BATCHES);
-  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+  private final StallDetector stallDetector;
+  private final Queue<Batch> batches = new ConcurrentLinkedQueue<>();
+  private final Semaphore freeBytes = new Semaphore(CAPACITY_BYTES);
+  private boolean isFirstBatch = true;
   private volatile boolean inputEnded;
+  private volatile Runnable wakeEventLoop = () -> {};
 
   /**
    * Creates an empty inbox. Some thread must call {@link #readUntilEnd} to fill it.
    *
-   * @param processStartNanos returns when this process was created, on the {@link System#nanoTime}
-   *     scale
+   * @param processStartNanos returns the reading of the clock at which this process was created
    */
-  Inbox(LineReader reader, Consumer<String> log, LongSupplier processStartNanos) {
+  Inbox(
+      LineReader reader,
+      Consumer<String> log,
+      LongSupplier nanoClock,
+      LongSupplier processStartNanos) {
     this.reader = reader;
     this.log = log;
     this.processStartNanos = processStartNanos;
+    stallDetector = new StallDetector(nanoClock);
+  }
+
+  /** Sets the callback that announces a new batch or the end of the input. */
+  void onInput(Runnable wakeEventLoop) {
+    this.wakeEventLoop = wakeEventLoop;
   }
 
   /** Reads messages into the queue until the input ends or fails. The reader thread runs this. */
   void readUntilEnd() {
+    while (!inputEnded) {
+      readBatch();
+    }
+  }
+
+  /** Waits for input and for room in the queue, and then queues one batch or ends the input. */
+  void readBatch() {
     try {
-      MessageBatch batch = reader.readBatch();
-      // The first batch may have been waiting in the pipe since the process was created. Usually it
-      // holds only init, whose age does not matter, so the slow query for that time is skipped.
-      if (batch != null && batch.messages().size() > 1) {
-        batch = new MessageBatch(batch.messages(), processStartNanos.getAsLong());
-      }
-      while (batch != null) {
-        batches.put(batch);
-        batch = reader.readBatch();
+      LineReader.Lines lines = reader.readLines();
+      if (lines == null) {
+        inputEnded = true;
+      } else {
+        enqueue(lines);
       }
     } catch (IOException e) {
       log.accept("cannot read: " + e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+      inputEnded = true;
     }
-    inputEnded = true;
-    wakeEventLoop();
+    wakeEventLoop.run();
+  }
+
+  private void enqueue(LineReader.Lines lines) {
+    long arrivalNanos = stallDetector.recordHeartbeat();
+    // The first batch may have been waiting in the pipe since the process was created. Usually it
+    // holds only init, whose age does not matter, so the slow query for that time is skipped.
+    if (isFirstBatch && lines.messages().size() > 1) {
+      arrivalNanos = processStartNanos.getAsLong();
+    }
+    isFirstBatch = false;
+    int reservedBytes = Math.min(lines.byteCount(), CAPACITY_BYTES);
+    freeBytes.acquireUninterruptibly(reservedBytes);
+    batches.add(new Batch(lines.messages(), arrivalNanos, reservedBytes));
+  }
+
+  /** Records that the process is running, and returns whether it is catching up after a stall. */
+  boolean recordHeartbeat() {
+    // While the reader thread waits for room, lines pile up as they do in any other stall.
+    if (!freeBytes.hasQueuedThreads()) {
+      stallDetector.recordHeartbeat();
+    }
+    return stallDetector.isCatchingUp();
   }
 
   /** Returns whether the input has ended and the event loop has taken every batch. */
-  boolean isInputExhausted() {
+  boolean isExhausted() {
     return inputEnded && batches.isEmpty();
   }
 
-  /** Queues a task for the event loop to run. */
-  void post(Runnable task) {
-    tasks.add(task);
-    wakeEventLoop();
-  }
-
-  /**
-   * Makes a blocked {@link #pollBatch} return, by queuing an empty batch. If the queue is full, the
-   * event loop is not blocked and needs no empty batch.
-   */
-  void wakeEventLoop() {
-    batches.offer(new MessageBatch(List.of(), System.nanoTime()));
-  }
-
-  /** Removes and returns the oldest posted task, or returns null if there is none. */
-  @Nullable Runnable pollTask() {
-    return tasks.poll();
-  }
-
-  /** Removes and returns the oldest batch, or returns null if none arrives within the timeout. */
-  @Nullable MessageBatch pollBatch(long timeoutNanos) throws InterruptedException {
-    return batches.poll(timeoutNanos, TimeUnit.NANOSECONDS);
+  /** Removes and returns the oldest batch, or returns null if there is none. */
+  @Nullable Batch poll() {
+    Batch batch = batches.poll();
+    if (batch != null) {
+      freeBytes.release(batch.reservedBytes());
+    }
+    return batch;
   }
 }

@@ -28,13 +28,8 @@ final class LineReader {
   /** True while the reader skips the rest of a line that exceeded the maximum length. */
   private boolean discardingLine;
 
-  /**
-   * Messages that were read together.
-   *
-   * @param arrivalNanos the time at which the messages are taken to have reached this process, on
-   *     the {@link System#nanoTime} scale
-   */
-  record MessageBatch(List<Message> messages, long arrivalNanos) {}
+  /** The messages of at least one line, and the number of bytes that they occupied. */
+  record Lines(List<Message> messages, int byteCount) {}
 
   /**
    * Creates a reader for a stream.
@@ -52,14 +47,14 @@ final class LineReader {
    * Blocks until at least one line is complete, and returns the decoded lines. Returns null at the
    * end of the input. The last line of the input needs no line break.
    */
-  @Nullable MessageBatch readBatch() throws IOException {
+  @Nullable Lines readLines() throws IOException {
     while (true) {
       if (bufferedLength > maxLineLength) {
         bufferedLength = 0;
         if (!discardingLine) {
           discardingLine = true;
           String problem = "a line of more than " + maxLineLength + " bytes";
-          return new MessageBatch(List.of(Message.unreadable(problem)), System.nanoTime());
+          return new Lines(List.of(Message.unreadable(problem)), problem.length());
         }
       } else if (bufferedLength == buffer.length) {
         // The buffer grows until it can hold the longest allowed line and its line break.
@@ -122,8 +117,7 @@ final class LineReader {
     System.arraycopy(source, byteCount, buffer, 0, bufferedLength);
   }
 
-  private static MessageBatch decode(byte[] lines) {
-    long arrivalNanos = System.nanoTime();
+  private static Lines decode(byte[] lines) {
     List<Message> messages = new ArrayList<>();
     int start = 0;
     while (start < lines.length) {
@@ -131,7 +125,7 @@ final class LineReader {
       messages.add(Codec.decode(lines, start, end - start));
       start = end + 1;
     }
-    return new MessageBatch(messages, arrivalNanos);
+    return new Lines(messages, lines.length);
   }
 
   /**

@@ -1,147 +1,162 @@
 package dev.glomers.node;
 
+import dev.glomers.runtime.ReplyDeadline;
 import dev.glomers.runtime.Transport;
-import dev.glomers.runtime.Watchdog;
-import java.io.ByteArrayOutputStream;
+import dev.glomers.support.error.BrokenPipe;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link Transport} of a real node. The event loop collects outgoing lines into batches, and a
- * separate writer thread writes the batches to the output stream.
+ * The {@link Transport} of a real node. Any thread may queue lines, and the writer thread writes
+ * them in that order, in batches. A slow reader delays a sender only once the queue is full.
  */
 final class LineWriter implements Transport {
-  /** The size at which a batch is queued for writing without a call of {@link #flush}. */
-  private static final int AUTO_FLUSH_BYTES = 64 * 1024;
+  private static final int FULL_BATCH_BYTES = 64 * 1024;
+  private static final int MAX_FULL_BATCHES = 16;
 
-  private static final int MAX_QUEUED_BATCHES = 16;
+  @SuppressWarnings("ArrayRecordComponent") // The array is a private copy, and is never compared.
+  private record Line(byte[] bytes, @Nullable ReplyDeadline deadline) {}
 
-  /**
-   * A batch is dropped if a stall of the process has delayed it by more than this time. The limit
-   * is slightly below the five seconds after which Maelstrom's clients time out.
-   */
-  private static final long MAX_STALL_NANOS = 4_000_000_000L;
-
-  /** The marker in the queue that makes the writer thread exit. */
-  private static final Batch END_OF_OUTPUT = new Batch(new byte[0], 0);
-
-  private final OutputStream out;
-  private final LongSupplier nanoClock;
-  private final BlockingQueue<Batch> queue = new ArrayBlockingQueue<>(MAX_QUEUED_BATCHES);
-
-  /** The lines that were sent since the last flush. Only the event loop accesses this buffer. */
-  private final ByteArrayOutputStream unflushed = new ByteArrayOutputStream();
-
-  /** The time at which the oldest line in {@link #unflushed} was sent. */
-  private long oldestUnflushedNanos;
-
-  private volatile boolean outputClosed;
-
-  /** Lines that are written together, with the time at which the first of them was sent. */
   private static final class Batch {
-    final byte[] lines;
-    final long sentNanos;
-
-    Batch(byte[] lines, long sentNanos) {
-      this.lines = lines;
-      this.sentNanos = sentNanos;
-    }
+    final List<Line> lines = new ArrayList<>();
+    int byteCount;
+    boolean flushed;
   }
 
-  LineWriter(OutputStream out, LongSupplier nanoClock) {
+  private final OutputStream out;
+  private final Supplier<Duration> clock;
+  private final Consumer<String> log;
+
+  /** All batches but the last are full and flushed. */
+  private final Deque<Batch> queue = new ArrayDeque<>();
+
+  private boolean buffering;
+  private volatile boolean closed;
+
+  LineWriter(OutputStream out, Supplier<Duration> clock, Consumer<String> log) {
     this.out = out;
-    this.nanoClock = nanoClock;
+    this.clock = clock;
+    this.log = log;
   }
 
   @Override
   public void send(String dest, byte[] line, int length) {
-    if (unflushed.size() == 0) {
-      oldestUnflushedNanos = nanoClock.getAsLong();
+    send(dest, line, length, null);
+  }
+
+  @Override
+  public synchronized void send(
+      String dest, byte[] line, int length, @Nullable ReplyDeadline deadline) {
+    // An interrupted sender exceeds the limit, so that its message is not lost.
+    while (!closed && isFull() && !Thread.currentThread().isInterrupted()) {
+      awaitChange();
     }
-    unflushed.write(line, 0, length);
-    if (unflushed.size() >= AUTO_FLUSH_BYTES) {
+    if (closed) {
+      return;
+    }
+    if (queue.isEmpty() || queue.getLast().byteCount >= FULL_BATCH_BYTES) {
+      queue.add(new Batch());
+    }
+    Batch batch = queue.getLast();
+    batch.lines.add(new Line(Arrays.copyOf(line, length), deadline));
+    batch.byteCount += length;
+    if (!buffering || batch.byteCount >= FULL_BATCH_BYTES) {
       flush();
     }
   }
 
-  /** Queues the collected lines for the writer thread. Blocks while the queue is full. */
-  void flush() {
-    if (unflushed.size() > 0) {
-      enqueue(new Batch(unflushed.toByteArray(), oldestUnflushedNanos));
-      unflushed.reset();
-    }
-  }
-
-  /** Flushes, and makes {@link #writeUntilEnd} return once it has written all queued lines. */
-  void endOutput() {
+  /** Flushes, and sets whether later lines wait for a flush, which saves system calls. */
+  synchronized void setBuffering(boolean buffering) {
+    this.buffering = buffering;
     flush();
-    enqueue(END_OF_OUTPUT);
   }
 
-  /** Returns whether a write has failed, which usually means that the pipe's reader has gone. */
-  boolean isOutputClosed() {
-    return outputClosed;
-  }
-
-  private void enqueue(Batch batch) {
-    try {
-      queue.put(batch);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  /** Releases all queued lines to the writer thread, without waiting for it. */
+  synchronized void flush() {
+    if (!queue.isEmpty()) {
+      queue.getLast().flushed = true;
+      notifyAll();
     }
   }
 
-  /**
-   * Writes the queued batches until {@link #endOutput} is called. The writer thread runs this.
-   *
-   * <p>If a long stall of the process has delayed a batch, the batch may contain replies to clients
-   * that have timed out since. Such a batch is dropped, as a network might drop it. A batch that
-   * was delayed by a slow reader of the output is still written.
-   *
-   * @param onOutputClosed is called when a write fails. All later batches are then discarded, so
-   *     that the event loop never blocks on a full queue.
-   * @param onIdle is called after each {@link Watchdog#SAMPLE_INTERVAL} without output. A blocked
-   *     event loop produces no output, so the writer thread can watch it and saves another thread.
-   */
-  void writeUntilEnd(Consumer<IOException> onOutputClosed, Runnable onIdle) {
+  /** Discards all later lines. {@link #writeUntilClosed} still writes the queued ones. */
+  synchronized void close() {
+    closed = true;
+    flush();
+    notifyAll();
+  }
+
+  /** Returns whether the writer has been closed, which a failed write does too. */
+  boolean isClosed() {
+    return closed;
+  }
+
+  synchronized boolean isFull() {
+    return queue.size() > MAX_FULL_BATCHES;
+  }
+
+  synchronized boolean hasFlushedBatch() {
+    return !queue.isEmpty() && queue.getFirst().flushed;
+  }
+
+  /** Writes batches until the writer is closed or a write fails. The writer thread runs this. */
+  void writeUntilClosed() {
     try {
-      long lastWriteEndNanos = nanoClock.getAsLong();
-      for (Batch batch = nextBatch(onIdle); batch != END_OF_OUTPUT; batch = nextBatch(onIdle)) {
-        boolean waitedForEarlierWrite = batch.sentNanos - lastWriteEndNanos < 0;
-        boolean isOld = nanoClock.getAsLong() - batch.sentNanos > MAX_STALL_NANOS;
-        boolean delayedByStall = isOld && !waitedForEarlierWrite;
-        if (!outputClosed && !delayedByStall) {
-          write(batch, onOutputClosed);
-          lastWriteEndNanos = nanoClock.getAsLong();
-        }
+      while (awaitFlushedBatch()) {
+        writeBatch();
       }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private Batch nextBatch(Runnable onIdle) throws InterruptedException {
-    while (true) {
-      Batch batch = queue.poll(Watchdog.SAMPLE_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
-      if (batch != null) {
-        return batch;
-      }
-      onIdle.run();
-    }
-  }
-
-  private void write(Batch batch, Consumer<IOException> onOutputClosed) {
-    try {
-      out.write(batch.lines);
-      out.flush();
     } catch (IOException e) {
-      outputClosed = true;
-      onOutputClosed.accept(e);
+      // A broken pipe is not worth logging: Maelstrom simply closes the pipe when a test ends.
+      if (!BrokenPipe.hasCaused(e)) {
+        log.accept("cannot write: " + e.getMessage());
+      }
+    } finally {
+      close();
+    }
+  }
+
+  /** Writes the oldest batch, without the replies that have become late in the queue. */
+  void writeBatch() throws IOException {
+    Batch batch = removeBatch();
+    ByteBuffer bytes = ByteBuffer.allocate(batch.byteCount);
+    Duration now = clock.get();
+    for (Line line : batch.lines) {
+      if (line.deadline() == null || !line.deadline().withholdIfLate(now)) {
+        bytes.put(line.bytes());
+      }
+    }
+    out.write(bytes.array(), 0, bytes.position());
+    out.flush();
+  }
+
+  private synchronized Batch removeBatch() {
+    notifyAll();
+    return queue.remove();
+  }
+
+  private synchronized boolean awaitFlushedBatch() {
+    while (!closed && !hasFlushedBatch() && !Thread.currentThread().isInterrupted()) {
+      awaitChange();
+    }
+    return hasFlushedBatch();
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // Each caller has the loop.
+  private synchronized void awaitChange() {
+    try {
+      wait();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }

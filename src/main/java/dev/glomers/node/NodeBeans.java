@@ -22,15 +22,15 @@ import java.time.Duration;
 final class NodeBeans {
   @Produces
   @Singleton
-  LineWriter writer() {
-    return new LineWriter(StdioNode.output(), System::nanoTime);
+  LineWriter writer(RealScheduler scheduler) {
+    return new LineWriter(StdioNode.output(), scheduler::now, line -> System.err.println(line));
   }
 
   /** Produces the messenger, which a challenge injects as its {@link MessageBus}. */
   @Produces
   @Singleton
-  Messenger messenger(RealScheduler scheduler, LineWriter writer, EventLoopExecutor eventLoop) {
-    return new Messenger(scheduler, writer, eventLoop::execute);
+  Messenger messenger(RealScheduler scheduler, LineWriter writer) {
+    return new Messenger(scheduler, writer);
   }
 
   @Produces
@@ -65,8 +65,11 @@ final class NodeBeans {
 
   @Produces
   @Singleton
-  Storage storage(NodeConfig config) {
+  Storage storage(NodeConfig config, RealScheduler scheduler) {
     return new FileStorage(
-        config.dataDir(), config.challenge(), new Disk(), StdioNode.inbox()::post);
+        config.dataDir(),
+        config.challenge(),
+        new Disk(),
+        task -> scheduler.after(Duration.ZERO, task));
   }
 }

@@ -6,6 +6,7 @@ import jakarta.inject.Singleton;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.Timer;
 import java.util.TreeMap;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link Scheduler} of a real node, based on the system clock. It has no thread of its own: the
- * event loop polls it for due timers and runs them. Any thread may call its methods.
+ * event loop polls it for due timers and runs them.
  */
 @Singleton
 final class RealScheduler implements Scheduler {
-  private final EventLoopExecutor eventLoop;
+  /** Longer delays are shortened to this one, so that no deadline overflows. */
+  private static final Duration MAX_DELAY = Duration.ofNanos(Long.MAX_VALUE / 2);
+
   private final LongSupplier nanoClock;
 
   /** The reading of {@link #nanoClock} at which {@link #now} is zero. */
@@ -27,6 +30,7 @@ final class RealScheduler implements Scheduler {
 
   private final TreeMap<Deadline, Runnable> timers = new TreeMap<>();
   private long nextSequenceNumber;
+  private @Nullable Runnable wakeEventLoop;
   private @Nullable RandomGenerator random;
 
   /**
@@ -45,19 +49,22 @@ final class RealScheduler implements Scheduler {
   }
 
   @Inject
-  RealScheduler(EventLoopExecutor eventLoop) {
-    this(eventLoop, System::nanoTime);
+  RealScheduler() {
+    this(System::nanoTime);
   }
 
-  RealScheduler(EventLoopExecutor eventLoop, LongSupplier nanoClock) {
-    this.eventLoop = eventLoop;
+  RealScheduler(LongSupplier nanoClock) {
     this.nanoClock = nanoClock;
     this.originNanos = nanoClock.getAsLong();
   }
 
   @Override
   public Duration now() {
-    return Duration.ofNanos(toSchedulerNanos(nanoClock.getAsLong()));
+    return Duration.ofNanos(nowNanos());
+  }
+
+  long nowNanos() {
+    return toSchedulerNanos(nanoClock.getAsLong());
   }
 
   /** Converts a reading of {@link System#nanoTime} to nanoseconds on the scale of {@link #now}. */
@@ -86,10 +93,20 @@ final class RealScheduler implements Scheduler {
 
   @Override
   public synchronized Timer after(Duration delay, Runnable task) {
-    Deadline deadline = new Deadline(now().plus(delay).toNanos(), nextSequenceNumber++);
+    Objects.requireNonNull(task, "task");
+    Duration bounded = delay.compareTo(MAX_DELAY) > 0 ? MAX_DELAY : delay;
+    long delayNanos = bounded.isNegative() ? 0 : bounded.toNanos();
+    Deadline deadline = new Deadline(nowNanos() + delayNanos, nextSequenceNumber++);
+    if (wakeEventLoop != null && timers.lowerKey(deadline) == null) {
+      wakeEventLoop.run();
+    }
     timers.put(deadline, task);
-    eventLoop.execute(() -> {}); // Wakes a loop that is waiting for a later timer.
     return () -> cancel(deadline);
+  }
+
+  /** Sets the callback that announces a timer which is due before all others. */
+  synchronized void onEarlierDeadline(Runnable wakeEventLoop) {
+    this.wakeEventLoop = wakeEventLoop;
   }
 
   private synchronized void cancel(Deadline deadline) {
@@ -104,12 +121,12 @@ final class RealScheduler implements Scheduler {
     if (timers.isEmpty()) {
       return maxNanos;
     }
-    return Math.min(maxNanos, timers.firstKey().dueNanos() - now().toNanos());
+    return Math.min(maxNanos, timers.firstKey().dueNanos() - nowNanos());
   }
 
-  /** Removes the earliest timer and returns its task, or returns null if no timer is due yet. */
-  synchronized @Nullable Runnable pollDueTimer() {
-    boolean isDue = nanosUntilNextTimer(Long.MAX_VALUE) <= 0;
+  /** Removes the earliest timer and returns its task, or returns null if none was due by then. */
+  synchronized @Nullable Runnable pollTimerDueBy(long nanos) {
+    boolean isDue = !timers.isEmpty() && timers.firstKey().dueNanos() <= nanos;
     return isDue ? timers.pollFirstEntry().getValue() : null;
   }
 }

@@ -40,7 +40,6 @@ public final class StdioNode {
   private final Messenger messenger;
   private final RealScheduler scheduler;
   private final LineWriter writer;
-  private final EventLoopExecutor executor;
 
   @Inject
   StdioNode(
@@ -48,14 +47,12 @@ public final class StdioNode {
       @Any Instance<Challenge> challenges,
       Messenger messenger,
       RealScheduler scheduler,
-      LineWriter writer,
-      EventLoopExecutor executor) {
+      LineWriter writer) {
     this.config = config;
     this.challenges = challenges;
     this.messenger = messenger;
     this.scheduler = scheduler;
     this.writer = writer;
-    this.executor = executor;
   }
 
   /**
@@ -73,7 +70,8 @@ public final class StdioNode {
     // Stdout must carry only messages, so anything that other code prints or logs goes to stderr.
     System.setOut(System.err);
     LineReader reader = new LineReader(in, MAX_LINE_BYTES);
-    Inbox newInbox = new Inbox(reader, System.err::println, StdioNode::processStartNanos);
+    Inbox newInbox =
+        new Inbox(reader, System.err::println, System::nanoTime, StdioNode::processStartNanos);
     inbox = newInbox;
     EventLoop.startDaemon("reader", newInbox::readUntilEnd);
   }
@@ -98,7 +96,6 @@ public final class StdioNode {
     }
     // The node logs to stderr, which Maelstrom saves in one file per node.
     Node node = new Node(selected.get(), messenger, System.err::println);
-    executor.attach(inbox());
     new EventLoop(node, scheduler, inbox(), writer, System.err::println, this::deleteStaleJournal)
         .run(config.drainTimeout());
   }
@@ -138,7 +135,7 @@ public final class StdioNode {
     };
   }
 
-  static Inbox inbox() {
+  private static Inbox inbox() {
     return Objects.requireNonNull(inbox, "the node has not started to read stdin");
   }
 }

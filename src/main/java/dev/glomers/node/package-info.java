@@ -7,19 +7,20 @@
  * <pre>{@code
  *          reader thread              event loop     writer thread
  * stdin --> LineReader --> Inbox ---> EventLoop ---> LineWriter --> stdout
- *                            ^            |
- *                completions |            | writes
- *                            |            v
- *                            +------ FileStorage --> JournalFile --> Disk
- *                                   storage thread
+ *                                      ^     |
+ *                          completions |     | writes
+ *                                      |     v
+ *                                    FileStorage --> JournalFile --> Disk
+ *                                    storage thread
  * }</pre>
  *
  * <p>The reader thread reads lines, checks their syntax and decodes only their headers: the
  * addresses, the type and the message IDs. The event loop converts each body to a record, runs
  * every handler and timer, and encodes the messages that they send. The writer thread writes those
  * messages. The threads exchange batches, so a busy node passes on many messages together, while an
- * idle node passes on each message immediately. The storage thread exists only if the challenge
- * opens a journal, whose layout {@link JournalFormat} describes.
+ * idle node passes on each message immediately. The {@link Monitor} has a thread that watches the
+ * event loop. The storage thread exists only if the challenge opens a journal, whose layout {@link
+ * JournalFormat} describes.
  *
  * <h2>Startup time</h2>
  *
@@ -28,8 +29,7 @@
  * start:
  *
  * <ul>
- *   <li>A node bypasses the command-line parser, and looks for its configuration only in {@code
- *       config/}.
+ *   <li>A node bypasses the command-line parser, and loads no class of the workbench.
  *   <li>The JVM loads classes from an AppCDS archive that the build records in a training run. The
  *       archive is valid only for the JDK and the path of that build, and on JDK 17 the path must
  *       contain no spaces. Without the archive, a node still works but starts more slowly.

@@ -4,13 +4,16 @@ import dev.glomers.protocol.MapperFallback;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
 import dev.glomers.protocol.RpcException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -18,18 +21,27 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds everything that a challenge registers when it starts: its message handlers, its invariants
- * and the suppliers of the state that the visualizer displays.
+ * Holds everything that a challenge registers when it starts: its message handlers, its exit tasks,
+ * its invariants and the suppliers of the state that the visualizer displays.
  */
 final class HandlerRegistry implements Handlers {
   /**
    * The handlers, by the {@code type} field of their messages. The map is concurrent because the
-   * thread that decodes stdin looks up body types in it.
+   * thread that completes a handler's stage may look up that handler.
    */
   private final Map<String, Handler<?>> handlers = new ConcurrentHashMap<>();
 
   private final List<Consumer<Invariants>> invariantChecks = new ArrayList<>();
   private final List<Supplier<Map<String, ?>>> stateSuppliers = new ArrayList<>();
+  private final List<ExitTask> exitTasks = new ArrayList<>();
+  private final Scheduler scheduler;
+
+  private record ExitTask(
+      String purpose, Supplier<CompletionStage<?>> work, AtomicBoolean succeeded) {}
+
+  HandlerRegistry(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
 
   /**
    * A challenge's handler function, with the record type to which it expects bodies converted.
@@ -69,7 +81,7 @@ final class HandlerRegistry implements Handlers {
     MapperFallback.requireReadable(bodyType);
     String type = MessageType.of(bodyType);
     Handler<Q> registered = new Handler<>(bodyType, handler, /* oneWay= */ false, new Throwable());
-    if (handlers.put(type, registered) != null) {
+    if (handlers.putIfAbsent(type, registered) != null) {
       throw new IllegalStateException("two handlers for the message type " + type);
     }
   }
@@ -83,8 +95,48 @@ final class HandlerRegistry implements Handlers {
   @Override
   public <T, M extends Record> void message(
       Class<M> bodyType, CompletableFuture<T> receiver, Receipt<T, M> handler) {
-    Handlers.super.message(bodyType, receiver, handler);
+    Handlers.super.message(bodyType, completingOnEventLoop(receiver), handler);
     markOneWay(bodyType);
+  }
+
+  /** Returns a future with the same outcome, whose callbacks run on the calling event loop. */
+  private <T> CompletableFuture<T> completingOnEventLoop(CompletionStage<T> stage) {
+    Thread eventLoop = Thread.currentThread();
+    CompletableFuture<T> onLoop = new NonBlockingFuture<>();
+    stage.whenComplete(
+        (result, failure) -> {
+          Runnable complete =
+              failure == null
+                  ? () -> onLoop.complete(result)
+                  : () -> onLoop.completeExceptionally(failure);
+          if (eventLoop.equals(Thread.currentThread())) {
+            complete.run();
+          } else {
+            scheduler.after(Duration.ZERO, complete);
+          }
+        });
+    return onLoop;
+  }
+
+  @Override
+  public void beforeExit(String purpose, Supplier<CompletionStage<?>> task) {
+    exitTasks.add(new ExitTask(purpose, task, new AtomicBoolean()));
+  }
+
+  void startExitTasks() {
+    for (ExitTask task : exitTasks) {
+      // Each task is an event of its own, so that its exception stops no other task.
+      scheduler.after(
+          Duration.ZERO, () -> task.work().get().thenRun(() -> task.succeeded().set(true)));
+    }
+  }
+
+  /** Returns the purposes of the exit tasks that have not succeeded. */
+  List<String> unfinishedExitTasks() {
+    return exitTasks.stream()
+        .filter(task -> !task.succeeded().get())
+        .map(ExitTask::purpose)
+        .toList();
   }
 
   private void markOneWay(Class<?> bodyType) {
@@ -126,6 +178,7 @@ final class HandlerRegistry implements Handlers {
 
   void clear() {
     handlers.clear();
+    exitTasks.clear();
     invariantChecks.clear();
     stateSuppliers.clear();
   }

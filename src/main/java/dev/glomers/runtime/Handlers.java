@@ -12,6 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The registry in which a {@link Challenge} declares one handler for each type of message that it
@@ -112,12 +113,12 @@ public interface Handlers {
       Class<M> bodyType, CompletableFuture<T> receiver, Receipt<T, M> handler) {
     // Each buffered message has a future of its own, and completing that future handles the
     // message. The callbacks of a single future would run in no guaranteed order.
-    Queue<CompletableFuture<T>> buffered = new ArrayDeque<>();
+    Queue<CompletableFuture<@Nullable Void>> buffered = new ArrayDeque<>();
     // The callback cannot fail, because each trigger captures the exception of its own handler.
     var unused =
-        receiver.thenAccept(
-            target -> {
-              buffered.forEach(trigger -> trigger.complete(target));
+        receiver.whenComplete(
+            (target, failure) -> {
+              buffered.forEach(trigger -> trigger.complete(null));
               buffered.clear();
             });
     // A request handler can return a stage, which lets the node log a buffered message's failure.
@@ -128,10 +129,10 @@ public interface Handlers {
           if (receiver.isDone()) {
             handler.accept(receiver.join(), src, message);
           } else if (buffered.size() < MAX_BUFFERED_MESSAGES) {
-            CompletableFuture<T> trigger = new CompletableFuture<>();
+            CompletableFuture<@Nullable Void> trigger = new CompletableFuture<>();
             buffered.add(trigger);
             CompletionStage<Void> handled =
-                trigger.thenAccept(target -> handler.accept(target, src, message));
+                trigger.thenRun(() -> handler.accept(receiver.join(), src, message));
             return handled;
           }
           return null;
@@ -149,6 +150,15 @@ public interface Handlers {
     /** Lets {@code receiver} handle a message from the sender whose id is {@code src}. */
     void accept(T receiver, String src, M message);
   }
+
+  /**
+   * Registers a task that starts when the input of a real node ends. The node waits for the task's
+   * stage for up to {@code glomers.drain-timeout}, and can still send messages but receives none. A
+   * node that is killed, as Maelstrom's and the simulator's are, does not run the task.
+   *
+   * @param purpose completes the log line "exits before it could ...", unless the stage succeeds
+   */
+  default void beforeExit(String purpose, Supplier<CompletionStage<?>> task) {}
 
   /**
    * Lets the simulator check the invariants and display the state of a component that the challenge

@@ -12,13 +12,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The implementation of {@link MessageBus}. It encodes a node's outgoing messages, matches replies
- * to the node's requests, and times out the requests that get no reply. Only the node's event loop
- * changes its state, so a real node hands the calls of other threads over to that loop.
+ * to the node's requests, and times out the requests that get no reply.
+ *
+ * <p>A message is encoded and passed to the transport on the thread that sends it. The messenger's
+ * lock guards the state of the requests. It is never held while a body is encoded or a stage
+ * completes, because both run the challenge's code, which may take locks of its own.
  */
 public final class Messenger implements MessageBus {
   /**
@@ -32,14 +35,10 @@ public final class Messenger implements MessageBus {
 
   private final Scheduler scheduler;
   private final Transport transport;
-
-  /** Runs a task on the event loop, or is null if the node has no other threads. */
-  private final @Nullable Consumer<Runnable> eventLoop;
-
   private final RequestAgeEstimator requestAges = new RequestAgeEstimator();
 
-  /** The buffer into which every outgoing message is encoded. */
-  private final JsonWriter lineBuffer = new JsonWriter();
+  /** A buffer to reuse for encoding, or null while a sender has borrowed it. */
+  private final AtomicReference<@Nullable JsonWriter> spareBuffer = new AtomicReference<>();
 
   /** The sent requests for which a reply is still accepted, by {@code msg_id}. */
   private final Map<Long, Attempt> attempts = new HashMap<>();
@@ -47,58 +46,20 @@ public final class Messenger implements MessageBus {
   private final Map<String, AdaptiveTimeout> timeoutsByDest = new HashMap<>();
 
   /** The id of this node, or null until the {@code init} message provides it. */
-  private @Nullable String nodeId;
+  private volatile @Nullable String nodeId;
 
   /** The {@code msg_id} of the most recent request, or 0 before the first request. */
   private long lastMsgId;
 
-  /** Creates a messenger that only the event loop may call. */
+  /** Creates a messenger, which is thread-safe if the scheduler and the transport are. */
   public Messenger(Scheduler scheduler, Transport transport) {
-    this(scheduler, transport, null);
-  }
-
-  /**
-   * Creates a messenger that any thread may call.
-   *
-   * @param eventLoop runs a task on the event loop, and at once if that is the calling thread
-   */
-  public Messenger(
-      Scheduler scheduler, Transport transport, @Nullable Consumer<Runnable> eventLoop) {
     this.scheduler = scheduler;
     this.transport = transport;
-    this.eventLoop = eventLoop;
-  }
-
-  private void runOnEventLoop(Runnable task) {
-    if (eventLoop == null) {
-      task.run();
-    } else {
-      eventLoop.accept(task);
-    }
-  }
-
-  /** Returns a stage with the same outcome, which completes on the event loop. */
-  <T> CompletionStage<T> completeOnEventLoop(CompletionStage<T> stage) {
-    if (eventLoop == null) {
-      return stage;
-    }
-    CompletableFuture<T> onLoop = new CompletableFuture<>();
-    stage.whenComplete(
-        (result, failure) ->
-            runOnEventLoop(
-                () -> {
-                  if (failure == null) {
-                    onLoop.complete(result);
-                  } else {
-                    onLoop.completeExceptionally(failure);
-                  }
-                }));
-    return onLoop;
   }
 
   @Override
   public void send(String dest, Record body) {
-    runOnEventLoop(() -> transmit(requireNodeId(), dest, null, null, body));
+    transmit(requireNodeId(), dest, null, null, body, null);
   }
 
   @Override
@@ -131,12 +92,18 @@ public final class Messenger implements MessageBus {
   }
 
   private <R> CompletionStage<R> call(Rpc<R> rpc, @Nullable Duration fixedTimeout) {
-    runOnEventLoop(() -> sendAttempt(rpc, fixedTimeout));
+    sendAttempt(rpc, fixedTimeout);
     return rpc.result();
   }
 
-  /** Sends the RPC's request under a new {@code msg_id}, and starts the timer for its timeout. */
   private void sendAttempt(Rpc<?> rpc, @Nullable Duration fixedTimeout) {
+    String self = requireNodeId();
+    long msgId = registerAttempt(rpc, fixedTimeout);
+    transmit(self, rpc.dest(), msgId, null, rpc.body(), null);
+  }
+
+  /** Starts the timer for the timeout of a new attempt, and returns the attempt's message ID. */
+  private synchronized long registerAttempt(Rpc<?> rpc, @Nullable Duration fixedTimeout) {
     long msgId = allocateMsgId();
     Duration sentAt = scheduler.now();
     AdaptiveTimeout destTimeout =
@@ -146,7 +113,7 @@ public final class Messenger implements MessageBus {
         scheduler.after(
             timeout,
             () -> {
-              scheduler.after(LATE_REPLY_WINDOW, () -> attempts.remove(msgId));
+              scheduler.after(LATE_REPLY_WINDOW, () -> removeAttempt(msgId));
               destTimeout.backOff(sentAt, scheduler.now());
               if (rpc.onTimeout() == OnTimeout.FAIL) {
                 rpc.failWithTimeout(timeout);
@@ -155,15 +122,11 @@ public final class Messenger implements MessageBus {
               }
             });
     attempts.put(msgId, new Attempt(rpc, sentAt, destTimeout, timer));
-    try {
-      transmit(requireNodeId(), rpc.dest(), msgId, null, rpc.body());
-    } catch (RuntimeException unsendable) {
-      // The exception reaches only a caller on the event loop, so the request's stage fails too.
-      attempts.remove(msgId);
-      timer.cancel();
-      rpc.result().completeExceptionally(unsendable);
-      throw unsendable;
-    }
+    return msgId;
+  }
+
+  private synchronized @Nullable Attempt removeAttempt(long msgId) {
+    return attempts.remove(msgId);
   }
 
   private long allocateMsgId() {
@@ -177,7 +140,7 @@ public final class Messenger implements MessageBus {
 
   /** Completes the RPC that a reply belongs to. A reply to an unknown request is discarded. */
   void receiveReply(Message reply, long inReplyTo) {
-    Attempt attempt = attempts.remove(inReplyTo);
+    Attempt attempt = removeAttempt(inReplyTo);
     if (attempt == null) {
       // The request may date from before a restart, so the reply's latency is unknown.
       assumeWorstCaseLatency();
@@ -199,14 +162,22 @@ public final class Messenger implements MessageBus {
 
   /** Encodes one message and passes it to the transport. */
   void transmit(
-      String src, String dest, @Nullable Long msgId, @Nullable Long inReplyTo, Object body) {
-    lineBuffer.clear();
-    Codec.encode(lineBuffer, src, dest, msgId, inReplyTo, body);
-    transport.send(dest, lineBuffer.bytes(), lineBuffer.length());
+      String src,
+      String dest,
+      @Nullable Long msgId,
+      @Nullable Long inReplyTo,
+      Object body,
+      @Nullable ReplyDeadline deadline) {
+    JsonWriter spare = spareBuffer.getAndSet(null);
+    JsonWriter buffer = spare != null ? spare : new JsonWriter();
+    buffer.clear();
+    Codec.encode(buffer, src, dest, msgId, inReplyTo, body);
+    transport.send(dest, buffer.bytes(), buffer.length(), deadline);
+    spareBuffer.lazySet(buffer);
   }
 
-  Duration now() {
-    return scheduler.now();
+  Scheduler scheduler() {
+    return scheduler;
   }
 
   RequestAgeEstimator requestAges() {
@@ -253,11 +224,11 @@ public final class Messenger implements MessageBus {
       lastBackoffAt = now;
     }
 
-    Duration current() {
+    synchronized Duration current() {
       return estimator.timeout();
     }
 
-    void addSample(Duration rtt) {
+    synchronized void addSample(Duration rtt) {
       estimator.addSample(rtt);
     }
 
@@ -265,7 +236,7 @@ public final class Messenger implements MessageBus {
      * Doubles the timeout because a request got no reply. Requests that were sent before the last
      * backoff do not count, so many requests that time out together double the timeout only once.
      */
-    void backOff(Duration requestSentAt, Duration now) {
+    synchronized void backOff(Duration requestSentAt, Duration now) {
       if (requestSentAt.compareTo(lastBackoffAt) >= 0) {
         lastBackoffAt = now;
         estimator.backOff();
@@ -288,12 +259,17 @@ public final class Messenger implements MessageBus {
   /** A request that this node makes, with the future that receives the reply. */
   private record Rpc<R>(
       String dest,
-      Record body,
+      Codec.EncodedBody body,
       Class<R> replyType,
       OnTimeout onTimeout,
       CompletableFuture<R> result) {
     Rpc(String dest, Record body, Class<R> replyType, OnTimeout onTimeout) {
-      this(dest, body, replyType, onTimeout, new NonBlockingFuture<>());
+      this(
+          Objects.requireNonNull(dest, "dest"),
+          new Codec.EncodedBody(body),
+          replyType,
+          onTimeout,
+          new NonBlockingFuture<>());
     }
 
     /** Completes the result from a reply, unless a timeout or an earlier reply has completed it. */
@@ -308,7 +284,7 @@ public final class Messenger implements MessageBus {
         } else {
           fail(ErrorCode.CRASH.code(), "expected " + MessageType.of(replyType) + ", not " + reply);
         }
-      } catch (RpcException | IllegalArgumentException malformed) {
+      } catch (RuntimeException malformed) {
         // The receiver may have executed the request, so the error code must be an indefinite one.
         fail(ErrorCode.CRASH.code(), malformed.getMessage() + ": " + reply);
       }

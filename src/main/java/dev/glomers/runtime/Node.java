@@ -13,13 +13,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts a {@link Challenge}: starts it when the {@code init} message arrives, dispatches incoming
  * messages to its handlers, and turns the handlers' results and exceptions into replies. All calls
- * must come from the node's event loop, unless a method says otherwise.
+ * must come from the node's event loop, but the thread that completes a handler's stage sends the
+ * reply.
  *
  * <p>Other messages can overtake {@code init}. Until the node is initialized, it buffers messages
  * from peers, and rejects client requests with {@link ErrorCode#TEMPORARILY_UNAVAILABLE}.
@@ -38,13 +40,14 @@ public final class Node {
   private final Messenger messenger;
   private final Consumer<String> logSink;
   private final @Nullable HandlerListener listener;
-  private final HandlerRegistry handlers = new HandlerRegistry();
+  private final Consumer<String> nodeLog = this::log;
+  private final HandlerRegistry handlers;
   private final Queue<Request> receivedBeforeInit = new ArrayDeque<>();
 
   /** The cluster's membership, or null until the challenge has started successfully. */
   private @Nullable Cluster cluster;
 
-  private int pendingRequestCount;
+  private final AtomicInteger pendingRequestCount = new AtomicInteger();
 
   /**
    * An incoming message that is being handled.
@@ -80,6 +83,7 @@ public final class Node {
     this.challenge = challenge;
     this.messenger = messenger;
     this.logSink = logSink;
+    handlers = new HandlerRegistry(messenger.scheduler());
   }
 
   /** Passes the challenge's invariants to a checker. Does nothing before the challenge starts. */
@@ -102,7 +106,27 @@ public final class Node {
 
   /** Returns the number of messages whose handler returned a stage that has not completed yet. */
   public int pendingRequestCount() {
-    return pendingRequestCount;
+    return pendingRequestCount.get();
+  }
+
+  /** Starts the tasks that the challenge has registered with {@link Handlers#beforeExit}. */
+  public void beginExit() {
+    handlers.startExitTasks();
+  }
+
+  /** Returns whether a handler or a task of {@link #beginExit} has not succeeded yet. */
+  public boolean hasPendingWork() {
+    return pendingRequestCount() > 0 || !handlers.unfinishedExitTasks().isEmpty();
+  }
+
+  /** Logs the work that is lost if the process exits now. */
+  public void logPendingWork() {
+    if (pendingRequestCount() > 0) {
+      log("exits before it has finished handling " + pendingRequestCount() + " of its messages");
+    }
+    for (String purpose : handlers.unfinishedExitTasks()) {
+      log("exits before it could " + purpose);
+    }
   }
 
   /**
@@ -127,9 +151,7 @@ public final class Node {
     } else if (message.inReplyTo() != null) {
       messenger.receiveReply(message, message.inReplyTo());
     } else if ("init".equals(message.type())) {
-      // The node replies to init however old it is. Maelstrom waits longer for this reply than for
-      // others, and aborts the whole test without it.
-      initialize(new Request(message, messenger.now()));
+      initialize(request);
     } else if (isInitialized()) {
       dispatch(request);
     } else if (fromServer) {
@@ -230,19 +252,18 @@ public final class Node {
       // exists. The receiver will run too late to report this message's latency.
       messenger.assumeWorstCaseLatency();
     }
-    pendingRequestCount++;
+    pendingRequestCount.incrementAndGet();
     if (listener != null) {
       listener.onStageReturned(request.message(), stage, handler.registration());
     }
-    messenger
-        .completeOnEventLoop(stage)
+    stage
         .thenAccept(result -> replyWithResult(request, handler, result, /* fromStage= */ true))
         .whenComplete(
             (unused, failure) -> {
-              pendingRequestCount--;
               if (failure != null) {
                 replyWithFailure(request, failure);
               }
+              pendingRequestCount.decrementAndGet();
               if (listener != null) {
                 listener.onStageCompleted(request.message());
               }
@@ -277,6 +298,10 @@ public final class Node {
     RpcException error = RpcException.from(failure);
     String text = String.valueOf(error.getMessage());
     Throwable bug = error.getCause();
+    if (bug instanceof Error fatal) {
+      SwallowedErrors.report(fatal);
+      return;
+    }
     sendReply(request, new ErrorBody(error.code(), text), error);
     if (bug != null) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
@@ -311,25 +336,22 @@ public final class Node {
     if (!expectsReply || sender == null || self == null) {
       return;
     }
-    if (!isClient(sender)
-        || RequestAgeEstimator.isClientWaiting(request.earliestSendTime(), messenger.now())
-        || challenge.mayReplyLate()) {
-      if (listener != null) {
-        Handler<?> handler = message.type() == null ? null : handlers.find(message.type());
-        listener.beforeReply(
-            message,
-            exception == null ? body : exception,
-            handler == null ? null : handler.registration());
-      }
-      messenger.transmit(self, sender, null, message.msgId(), body);
-    } else {
-      long waitedMillis = messenger.now().minus(request.earliestSendTime()).toMillis();
-      log(
-          "withheld a reply, because the client may have timed out after waiting up to "
-              + waitedMillis
-              + " ms: "
-              + quote(message));
+    // Maelstrom waits longer for the reply to init, and aborts the whole test without it.
+    boolean hasDeadline =
+        isClient(sender) && !"init".equals(message.type()) && !challenge.mayReplyLate();
+    ReplyDeadline deadline =
+        hasDeadline ? new ReplyDeadline(message, request.earliestSendTime(), nodeLog) : null;
+    if (deadline != null && deadline.withholdIfLate(messenger.scheduler().now())) {
+      return;
     }
+    if (listener != null) {
+      Handler<?> handler = message.type() == null ? null : handlers.find(message.type());
+      listener.beforeReply(
+          message,
+          exception == null ? body : exception,
+          handler == null ? null : handler.registration());
+    }
+    messenger.transmit(self, sender, null, message.msgId(), body, deadline);
   }
 
   /**

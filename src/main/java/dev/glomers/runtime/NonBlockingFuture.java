@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * While the future is incomplete, {@code join} and {@code get} throw a {@link NodeBug} on the event
  * loop. They behave as usual on a completed future, and on any other thread.
  *
- * <p>The runtime hands out futures of this class, and all stages derived from them inherit it.
+ * <p>The runtime hands out futures of this class, and all stages derived from them inherit it. An
+ * {@link Error} in one of their callbacks {@linkplain SwallowedErrors ends the node}.
  */
 public final class NonBlockingFuture<T> extends CompletableFuture<T> {
   /** Returns a completed stage whose derived stages refuse to block the event loop. */
@@ -24,7 +25,9 @@ public final class NonBlockingFuture<T> extends CompletableFuture<T> {
 
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {
-    return new NonBlockingFuture<>();
+    CompletableFuture<U> derived = new NonBlockingFuture<>();
+    SwallowedErrors.watch(derived);
+    return derived;
   }
 
   @Override

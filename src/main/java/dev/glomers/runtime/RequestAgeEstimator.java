@@ -3,12 +3,8 @@ package dev.glomers.runtime;
 import java.time.Duration;
 
 /**
- * Estimates how long a client has been waiting for a reply, so that the node never replies to a
- * client that has timed out. All times are readings of {@link Scheduler#now}.
- *
- * <p>A Maelstrom client times out after 5 s. If a node replies to it later, even with an error,
- * Maelstrom stops reading that node's output. The node therefore replies only to requests that are
- * certainly younger than 4.5 s.
+ * Estimates when a client sent its request, which is the time from which a {@link ReplyDeadline}
+ * counts. All times are readings of {@link Scheduler#now}.
  *
  * <p>A request can already be old when it arrives, because of head-of-line blocking in Maelstrom:
  *
@@ -34,16 +30,6 @@ import java.time.Duration;
  * this class assumes that the sleep was negligibly short.
  */
 final class RequestAgeEstimator {
-  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
-
-  /**
-   * An allowance for delays that the node cannot measure: a stall of its process that is too short
-   * to detect, and the time that the reply takes to reach the client.
-   */
-  private static final Duration SAFETY_MARGIN = Duration.ofMillis(500);
-
-  private static final Duration MAX_REQUEST_AGE = CLIENT_TIMEOUT.minus(SAFETY_MARGIN);
-
   /**
    * Messages that arrive within this time count as one burst. The window is generous because a busy
    * machine delivers a burst slowly.
@@ -104,12 +90,5 @@ final class RequestAgeEstimator {
   Duration earliestSendTime(Duration arrival) {
     boolean inBurst = arrival.toNanos() - sleepEnd.toNanos() <= BURST_WINDOW.toNanos();
     return inBurst && sleepStart.compareTo(arrival) < 0 ? sleepStart : arrival;
-  }
-
-  /**
-   * Returns whether a client that sent its request at the given time is certainly still waiting.
-   */
-  static boolean isClientWaiting(Duration sendTime, Duration now) {
-    return now.toNanos() - sendTime.toNanos() < MAX_REQUEST_AGE.toNanos();
   }
 }

@@ -47,10 +47,16 @@ public interface Scheduler {
       throw new IllegalArgumentException("the interval must be positive, but is " + interval);
     }
     class RepeatingTimer implements Runnable, Timer {
-      private Timer nextRun = after(interval, this);
+      // Another thread may cancel the timer while the event loop replaces nextRun. The flag then
+      // stops the run that the cancellation has missed.
+      private volatile boolean canceled;
+      private volatile Timer nextRun = after(interval, this);
 
       @Override
       public void run() {
+        if (canceled) {
+          return;
+        }
         // Schedules the next run first, because the task may throw or cancel this timer.
         nextRun = after(interval, this);
         task.run();
@@ -58,6 +64,7 @@ public interface Scheduler {
 
       @Override
       public void cancel() {
+        canceled = true;
         nextRun.cancel();
       }
     }
@@ -66,7 +73,7 @@ public interface Scheduler {
 
   /** A handle with which to cancel a scheduled task. */
   interface Timer {
-    /** Prevents all future runs of the task. Does nothing if a one-time task has already run. */
+    /** Prevents all runs of the task that the event loop has not begun yet. */
     void cancel();
   }
 }

@@ -1,5 +1,7 @@
 package dev.glomers.runtime;
 
+import org.jspecify.annotations.Nullable;
+
 /** Carries a node's encoded messages to stdout or to the simulated network. */
 public interface Transport {
   /**
@@ -10,6 +12,14 @@ public interface Transport {
    * @param length the number of bytes to send from the start of the buffer
    */
   void send(String dest, byte[] line, int length);
+
+  /**
+   * Sends a message that may have a deadline, which has not passed yet. A transport that queues
+   * messages must consult the deadline again when the message leaves the queue.
+   */
+  default void send(String dest, byte[] line, int length, @Nullable ReplyDeadline deadline) {
+    send(dest, line, length);
+  }
 
   /** Records the reason that the challenge passed to {@link MessageBus#because}. */
   default void recordSendReason(String reason) {}

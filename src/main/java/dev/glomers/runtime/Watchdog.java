@@ -38,6 +38,8 @@ public final class Watchdog {
   /** Counts the beginnings and ends of events, so it is odd exactly while an event is running. */
   private final AtomicLong progress = new AtomicLong();
 
+  private final SwallowedErrors swallowedErrors = new SwallowedErrors();
+
   /** The first blocking call that was rejected during the current event. */
   private @Nullable NodeBug rejectedCall;
 
@@ -133,6 +135,12 @@ public final class Watchdog {
       watchdog.rejectedCall = bug;
     }
     return bug;
+  }
+
+  /** Returns null unless the calling thread is handling an event. */
+  static @Nullable SwallowedErrors swallowedErrorsOfCurrentEvent() {
+    Watchdog watchdog = ofCurrentEvent();
+    return watchdog == null ? null : watchdog.swallowedErrors;
   }
 
   private static @Nullable Watchdog ofCurrentEvent() {

@@ -22,12 +22,34 @@
  *       internal state.
  * </ul>
  *
+ * <h2>Threads</h2>
+ *
+ * <p>All handlers and timers of a node run on its event loop, one at a time, and the stages of
+ * requests and writes complete there. A challenge without threads of its own therefore needs no
+ * locks. A challenge with threads cannot be simulated, but a real process gives it this contract:
+ *
+ * <ul>
+ *   <li>Any thread may call {@link MessageBus}, {@link KvClient}, {@link Scheduler}, {@link
+ *       Storage} and {@link Stages}, cancel a timer, and complete a handler's stage.
+ *   <li>A message or a journal record has the content that it had at the time of the call, in every
+ *       retry too. Messages leave the node in the order of the calls.
+ *   <li>Only the event loop may call {@link Handlers}, {@link GroupCommit}, {@link Invariants} and
+ *       {@link MessageBus#tookAtMost}, which work on the loop's own state. Another thread passes
+ *       such a call to {@code scheduler.after(Duration.ZERO, task)}.
+ * </ul>
+ *
+ * <h2>Failures</h2>
+ *
+ * <p>The node logs the exception of a handler or a timer, and continues. An {@link Error} ends the
+ * node with status 2, even if a handler's stage or a stage of the runtime has caught that error.
+ *
  * <h2>Hosting a challenge</h2>
  *
  * <p>{@link Node} dispatches incoming messages to a challenge, and {@link Messenger} sends the
- * outgoing ones through a {@link Transport}. The real process and the simulator both use these
- * classes, and find a challenge's bugs with {@link Watchdog}, {@link NodeBug}, {@link NodeStack}
- * and {@link WrongResults}. All of them are internal, and a challenge does not need them.
+ * outgoing ones through a {@link Transport}, unless a {@link ReplyDeadline} has passed. The real
+ * process and the simulator both use these classes, and find a challenge's bugs with {@link
+ * Watchdog}, {@link SwallowedErrors}, {@link NodeBug}, {@link NodeStack} and {@link WrongResults}.
+ * All of them are internal, and a challenge does not need them.
  *
  * <p>{@code TsoClient} and the qualifiers {@code SeqKv}, {@code LinKv} and {@code LwwKv} are
  * deprecated, and remain for released programs. {@link Store} replaces those qualifiers.

@@ -20,7 +20,6 @@ import java.io.PipedOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,13 +38,11 @@ class EventLoopTest {
   private static final Challenge PING_CHALLENGE =
       (cluster, on) -> on.request(Ping.class, ping -> new PingOk());
 
-  private final EventLoopExecutor executor = new EventLoopExecutor();
-  private final RealScheduler scheduler = new RealScheduler(executor);
+  private final RealScheduler scheduler = new RealScheduler();
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<String> newTests = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private LongSupplier processStartNanos = System::nanoTime;
-  private Inbox inbox = newInbox(InputStream.nullInputStream());
   private @Nullable EventLoop loop;
 
   record Ping() {}
@@ -69,16 +66,15 @@ class EventLoopTest {
   }
 
   private Inbox newInbox(InputStream in) {
-    return new Inbox(new LineReader(in, 1 << 20), log::add, processStartNanos);
+    return new Inbox(new LineReader(in, 1 << 20), log::add, System::nanoTime, processStartNanos);
   }
 
   /** Runs the challenge in an event loop on the given streams, until the loop ends. */
   private void run(
       Challenge challenge, InputStream in, OutputStream output, Duration drainTimeout) {
-    LineWriter writer = new LineWriter(output, System::nanoTime);
-    Node node = new Node(challenge, new Messenger(scheduler, writer, executor::execute), log::add);
-    inbox = newInbox(in);
-    executor.attach(inbox);
+    LineWriter writer = new LineWriter(output, scheduler::now, log::add);
+    Node node = new Node(challenge, new Messenger(scheduler, writer), log::add);
+    Inbox inbox = newInbox(in);
     EventLoop.startDaemon("reader", inbox::readUntilEnd);
     loop = new EventLoop(node, scheduler, inbox, writer, log::add, newTests::add);
     loop.run(drainTimeout);
@@ -105,53 +101,89 @@ class EventLoopTest {
   }
 
   @Test
-  void stageThatAnotherThreadCompletesIsAnsweredOnTheEventLoop() {
-    CompletableFuture<PingOk> reply = new CompletableFuture<>();
-    List<Thread> senders = new CopyOnWriteArrayList<>();
-    Messenger messenger =
-        new Messenger(
-            scheduler,
-            (dest, line, length) -> senders.add(Thread.currentThread()),
-            executor::execute);
+  void errorThatACallbackSwallowsEndsTheLoop() {
+    Error error = new StackOverflowError();
+    Runnable fail =
+        () -> {
+          throw error;
+        };
+    Challenge swallowing = (cluster, on) -> NonBlockingFuture.done().thenRun(fail);
+    assertThatThrownBy(() -> run(swallowing, input(INIT), out, ONE_MINUTE)).isSameAs(error);
+  }
+
+  @Test
+  void errorInAHandlersOwnStageEndsTheLoop() {
+    Error error = new StackOverflowError();
+    Challenge failing =
+        (cluster, on) -> on.request(Ping.class, ping -> CompletableFuture.failedStage(error));
+    assertThatThrownBy(() -> run(failing, input(INIT, ping(2)), out, ONE_MINUTE)).isSameAs(error);
+  }
+
+  @Test
+  void bufferedMessageIsHandledOnTheEventLoopIfAnotherThreadCreatesItsReceiver() {
+    List<Thread> handlingThreads = new CopyOnWriteArrayList<>();
+    CompletableFuture<String> receiver = new CompletableFuture<>();
     Challenge threaded =
+        (cluster, on) -> {
+          on.message(
+              Ping.class,
+              receiver,
+              (target, src, ping) -> handlingThreads.add(Thread.currentThread()));
+          on.message(
+              PingOk.class,
+              (src, ok) -> EventLoop.startDaemon("worker", () -> receiver.complete("ready")));
+        };
+    run(
+        threaded,
+        input(INIT, message("'type':'ping'"), message("'type':'ping_ok'")),
+        out,
+        ONE_MINUTE);
+    assertThat(handlingThreads).containsExactly(Thread.currentThread());
+  }
+
+  @Test
+  void bufferedMessageFailsWithItsReceiver() {
+    CompletableFuture<String> receiver = new CompletableFuture<>();
+    Challenge failing =
+        (cluster, on) -> {
+          on.message(Ping.class, receiver, (target, src, ping) -> {});
+          on.message(
+              PingOk.class, (src, ok) -> receiver.completeExceptionally(new IOException("lost")));
+        };
+    run(
+        failing,
+        input(INIT, message("'type':'ping'"), message("'type':'ping_ok'")),
+        out,
+        ONE_MINUTE);
+    assertThat(log).singleElement().asString().contains("handler failed", "lost");
+  }
+
+  @Test
+  void loopWaitsForAnExitTask() {
+    Challenge saving =
         (cluster, on) ->
-            on.request(
-                Ping.class,
-                ping -> {
-                  scheduler.after(
-                      Duration.ZERO,
-                      () ->
-                          EventLoop.startDaemon(
-                              "worker",
-                              () -> {
-                                messenger.send("n2", new Ping());
-                                messenger.request("n2", new Ping(), PingOk.class);
-                                reply.complete(new PingOk());
-                              }));
-                  return reply.minimalCompletionStage();
-                });
-    inbox = newInbox(input(INIT, ping(2)));
-    executor.attach(inbox);
-    EventLoop.startDaemon("reader", inbox::readUntilEnd);
+            on.beforeExit("save", () -> delayedReply().thenRun(() -> log.add("saved")));
+    run(saving, input(INIT), out, ONE_MINUTE);
+    assertThat(log).containsExactly("saved");
+  }
 
-    new EventLoop(
-            new Node(threaded, messenger, log::add),
-            scheduler,
-            inbox,
-            new LineWriter(out, System::nanoTime),
-            log::add,
-            newTests::add)
-        .run(ONE_MINUTE);
-
-    assertThat(senders).hasSize(4).containsOnly(Thread.currentThread());
+  @Test
+  void exitTaskThatOutlastsTheDrainTimeoutIsLogged() {
+    run(
+        (cluster, on) -> on.beforeExit("save", CompletableFuture::new),
+        input(INIT),
+        out,
+        Duration.ZERO);
+    assertThat(log).containsExactly("n1: exits before it could save");
   }
 
   @Test
   void eventThatOutlastsSeveralSamplesIsLoggedOnce() {
     run(
         (cluster, on) -> {
-          for (int sample = 0; sample < 10; sample++) {
-            Objects.requireNonNull(loop).warnIfStalled();
+          Monitor monitor = Objects.requireNonNull(loop).newMonitor();
+          for (long nanos = 0; nanos < ONE_MINUTE.toNanos(); ) {
+            nanos += monitor.runOnce();
           }
         },
         input(INIT),
@@ -225,6 +257,7 @@ class EventLoopTest {
         out,
         Duration.ofMillis(1));
     assertThat(output().lines()).hasSize(1);
+    assertThat(log).singleElement().asString().contains("exits before", "1 of its messages");
   }
 
   @Test
@@ -301,7 +334,8 @@ class EventLoopTest {
           EventLoop.startDaemon(
               "other",
               () ->
-                  inbox.post(
+                  scheduler.after(
+                      Duration.ZERO,
                       () -> {
                         reply.complete(new PingOk());
                         close(stdin);
@@ -311,20 +345,6 @@ class EventLoopTest {
         out,
         ONE_MINUTE);
     assertThat(output()).contains("ping_ok");
-  }
-
-  @Test
-  void postedTaskRunsBeforeATimerThatIsDue() {
-    List<String> executedTasks = new ArrayList<>();
-    run(
-        (cluster, on) -> {
-          scheduler.after(Duration.ZERO, () -> executedTasks.add("timer"));
-          inbox.post(() -> executedTasks.add("posted"));
-        },
-        input(INIT),
-        out,
-        ONE_MINUTE);
-    assertThat(executedTasks).containsExactly("posted", "timer");
   }
 
   /** Returns a stream that yields the lines and then stays open until the pipe is closed. */
@@ -345,7 +365,7 @@ class EventLoopTest {
   }
 
   @Test
-  void storageFailureEndsTheLoopWithoutFlushingBufferedReplies() throws IOException {
+  void storageFailureEndsTheLoopWithoutAnsweringPendingRequests() throws IOException {
     InputStream in = openInput(new PipedOutputStream(), INIT, ping(2));
     CompletableFuture<PingOk> reply = new CompletableFuture<>();
     assertThatThrownBy(
@@ -353,9 +373,9 @@ class EventLoopTest {
                 run(
                     (cluster, on) -> {
                       on.request(Ping.class, ping -> reply);
-                      inbox.post(
+                      scheduler.after(
+                          Duration.ZERO,
                           () -> {
-                            reply.complete(new PingOk());
                             throw new StorageException("the journal is lost");
                           });
                     },

@@ -2,7 +2,7 @@ package dev.glomers.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.glomers.node.LineReader.MessageBatch;
+import dev.glomers.node.LineReader.Lines;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Message;
 import java.io.ByteArrayInputStream;
@@ -37,11 +37,11 @@ class LineReaderTest {
   private static List<Message> readAll(InputStream in, int maxLineLength) throws IOException {
     LineReader reader = new LineReader(in, maxLineLength);
     List<Message> messages = new ArrayList<>();
-    for (MessageBatch batch = reader.readBatch(); batch != null; batch = reader.readBatch()) {
+    for (Lines batch = reader.readLines(); batch != null; batch = reader.readLines()) {
       assertThat(batch.messages()).isNotEmpty();
       messages.addAll(batch.messages());
     }
-    assertThat(reader.readBatch()).isNull();
+    assertThat(reader.readLines()).isNull();
     return messages;
   }
 

@@ -18,7 +18,7 @@ class RealSchedulerTest {
   /** The fake system clock. It starts just below overflow, as {@link System#nanoTime} might. */
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 5);
 
-  private final RealScheduler scheduler = new RealScheduler(new EventLoopExecutor(), nanos::get);
+  private final RealScheduler scheduler = new RealScheduler(nanos::get);
   private final List<String> executedTasks = new ArrayList<>();
 
   private Timer schedule(long delayNanos, String name) {
@@ -26,7 +26,9 @@ class RealSchedulerTest {
   }
 
   private List<String> runDueTimers() {
-    for (Runnable task = scheduler.pollDueTimer(); task != null; task = scheduler.pollDueTimer()) {
+    for (Runnable task = scheduler.pollTimerDueBy(scheduler.nowNanos());
+        task != null;
+        task = scheduler.pollTimerDueBy(scheduler.nowNanos())) {
       task.run();
     }
     return executedTasks;
@@ -91,8 +93,7 @@ class RealSchedulerTest {
 
   @Test
   void twoSchedulersDrawDifferentRandomNumbers() {
-    assertThat(scheduler.random().nextLong())
-        .isNotEqualTo(new RealScheduler(new EventLoopExecutor()).random().nextLong());
+    assertThat(scheduler.random().nextLong()).isNotEqualTo(new RealScheduler().random().nextLong());
   }
 
   @Test
@@ -111,5 +112,25 @@ class RealSchedulerTest {
         LongStream.concat(LongStream.of(draw.call()), LongStream.of(ofOtherThread.get())).toArray();
 
     assertThat(LongStream.of(numbers).sorted().distinct().count()).isEqualTo(numbers.length);
+  }
+
+  @Test
+  void extremeDelaysNeitherOverflowNorOvertake() {
+    nanos.addAndGet(10);
+    schedule(0, "now");
+    schedule(Long.MAX_VALUE, "never");
+    schedule(Long.MIN_VALUE, "past");
+    assertThat(runDueTimers()).containsExactly("now", "past");
+  }
+
+  @Test
+  void cancellationHoldsAfterTheLoopHasTakenTheNextRunOfARepeatingTimer() {
+    Timer repeating = scheduler.every(Duration.ofNanos(10), () -> executedTasks.add("run"));
+    nanos.addAndGet(10);
+    Runnable taken = scheduler.pollTimerDueBy(scheduler.nowNanos());
+    repeating.cancel();
+    taken.run();
+    nanos.addAndGet(10);
+    assertThat(runDueTimers()).isEmpty();
   }
 }

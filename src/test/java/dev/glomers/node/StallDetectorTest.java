@@ -3,49 +3,48 @@ package dev.glomers.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StallDetectorTest {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  private final StallDetector detector = new StallDetector(0);
+  private long nowMillis;
+  private final StallDetector detector = new StallDetector(() -> nowMillis * NANOS_PER_MILLI);
 
-  private long earliestArrivalMillis(long readMillis) {
-    return detector.earliestArrivalNanos(readMillis * NANOS_PER_MILLI) / NANOS_PER_MILLI;
-  }
-
-  private void recordRegularHeartbeatsUntil(long endMillis) {
-    for (long now = 0; now <= endMillis; now += 200) {
-      detector.recordHeartbeat(now * NANOS_PER_MILLI);
-    }
+  /** Records a heartbeat after a gap, and returns the possible age of a line that is read then. */
+  private long ageAfter(long gapMillis) {
+    nowMillis += gapMillis;
+    return nowMillis - detector.recordHeartbeat() / NANOS_PER_MILLI;
   }
 
   @Test
   void lineIsAssumedToArriveWhenReadIfThereWasNoStall() {
-    for (long now = 0; now < 10_000; now += 300) {
-      detector.recordHeartbeat(now * NANOS_PER_MILLI);
-      assertThat(earliestArrivalMillis(now - 1)).isEqualTo(now - 1);
+    assertThat(ageAfter(300)).isZero();
+    assertThat(ageAfter(300)).isZero();
+  }
+
+  @Test
+  void lineReadJustAfterAStallMayHaveArrivedWhenTheStallBegan() {
+    assertThat(ageAfter(8_000)).isEqualTo(8_000);
+    assertThat(ageAfter(299)).isEqualTo(8_299);
+    assertThat(ageAfter(1)).isZero();
+  }
+
+  @Test
+  void secondStallDoesNotCountAsCatchingUp() {
+    ageAfter(6_000);
+    ageAfter(10);
+    assertThat(ageAfter(400)).isEqualTo(6_410);
+    assertThat(ageAfter(290)).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"350,200", "350,10", "1000,50", "3000,200"})
+  void stallsOfAThrottledProcessDoNotAddUp(long stalledMillis, long runningMillis) {
+    for (int period = 0; period < 100; period++) {
+      assertThat(ageAfter(stalledMillis)).isLessThan(stalledMillis + 1_000);
+      ageAfter(runningMillis);
     }
-  }
-
-  @Test
-  void lineReadDuringOrJustAfterAStallMayHaveArrivedWhenTheStallBegan() {
-    recordRegularHeartbeatsUntil(1_000);
-    detector.recordHeartbeat(9_000 * NANOS_PER_MILLI);
-    assertThat(earliestArrivalMillis(999)).isEqualTo(999);
-    assertThat(earliestArrivalMillis(8_999)).isEqualTo(1_000);
-    assertThat(earliestArrivalMillis(9_299)).isEqualTo(1_000);
-    assertThat(earliestArrivalMillis(9_300)).isEqualTo(9_300);
-  }
-
-  @Test
-  void stallThatBeginsDuringTheCatchUpPeriodExtendsThePreviousStall() {
-    recordRegularHeartbeatsUntil(1_000);
-    detector.recordHeartbeat(5_000 * NANOS_PER_MILLI);
-    detector.recordHeartbeat(5_200 * NANOS_PER_MILLI);
-    detector.recordHeartbeat(9_000 * NANOS_PER_MILLI);
-    assertThat(earliestArrivalMillis(9_001)).isEqualTo(1_000);
-    detector.recordHeartbeat(9_300 * NANOS_PER_MILLI);
-    detector.recordHeartbeat(19_000 * NANOS_PER_MILLI);
-    assertThat(earliestArrivalMillis(19_001)).isEqualTo(9_300);
   }
 }

@@ -59,7 +59,8 @@ class MappedMessagesTest {
   @MethodSource
   void registrationRejectsATypeThatJacksonCannotCreate(
       Class<? extends Record> bodyType, String message) {
-    assertThatThrownBy(() -> new HandlerRegistry().request(bodyType, body -> body))
+    assertThatThrownBy(
+            () -> new HandlerRegistry(new TestScheduler()).request(bodyType, body -> body))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageStartingWith(message);
   }

@@ -204,4 +204,17 @@ class MessengerTest {
     node.drainSent();
     assertThat(node.drainLog()).isEmpty();
   }
+
+  record Values(List<Integer> values) {}
+
+  @Test
+  void retryHasTheContentOfTheOriginalCall() {
+    TestScheduler clock = new TestScheduler();
+    TestNode sender = new TestNode(clock).start((cluster, on) -> {});
+    List<Integer> values = new ArrayList<>(List.of(7));
+    sender.bus().requestUntilAnswered("n2", new Values(values), Values.class);
+    values.clear();
+    clock.advance(Duration.ofSeconds(10));
+    assertThat(sender.drainSent()).hasSizeGreaterThan(1).allMatch(line -> line.contains("[7]"));
+  }
 }

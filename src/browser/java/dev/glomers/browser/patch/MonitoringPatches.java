@@ -1,5 +1,6 @@
 package dev.glomers.browser.patch;
 
+import dev.glomers.runtime.SwallowedErrors;
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.world.StallMonitor;
@@ -9,14 +10,19 @@ import java.util.Map;
 import org.jboss.logging.Logger;
 
 /**
- * Patches that remove the capture of logging and the stall monitor, because the browser has neither
- * a log manager nor a second thread. A challenge may still call Quarkus's {@code Log} and JBoss
- * Logging's {@link Logger}, but their records are discarded.
+ * Patches that remove the capture of logging, the stall monitor and the search for swallowed
+ * errors, because the browser has no log manager, no second thread and no process to end. A
+ * challenge may still call Quarkus's {@code Log} and JBoss Logging's {@link Logger}, but their
+ * records are discarded.
  */
 public final class MonitoringPatches {
   /** The names of the classes whose methods {@code CodeGenerator} makes do nothing. */
   public static final List<String> EMPTIED_CLASSES =
-      List.of(Log.class.getName(), LogCapture.class.getName(), StallMonitor.class.getName());
+      List.of(
+          Log.class.getName(),
+          LogCapture.class.getName(),
+          StallMonitor.class.getName(),
+          SwallowedErrors.class.getName());
 
   private MonitoringPatches() {}
 

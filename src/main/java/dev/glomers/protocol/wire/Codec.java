@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,23 @@ public final class Codec {
   private static final byte[] END_OF_LINE = "}}\n".getBytes(UTF_8);
 
   private Codec() {}
+
+  /** A body that is encoded once, so that every retry of a request has the same content. */
+  public static final class EncodedBody {
+    private final String type;
+
+    /** The fields that follow the reserved ones, each with its leading comma. */
+    private final byte[] fields;
+
+    public EncodedBody(Record body) {
+      type = MessageType.of(body.getClass());
+      // The writer puts a comma before the first field only if another value precedes it.
+      JsonWriter out = new JsonWriter().value(type);
+      int start = out.length();
+      out.bodyFields(body);
+      fields = Arrays.copyOfRange(out.bytes(), start, out.length());
+    }
+  }
 
   /**
    * Decodes one line, which must not include its line break. Bad input never causes an exception:
@@ -50,7 +68,8 @@ public final class Codec {
    * @param inReplyTo the {@code msg_id} of the request that this message answers, or null if the
    *     message is not a reply. Any JSON value is allowed, because a service returns the ID exactly
    *     as it received it.
-   * @param body a record whose components become the remaining fields of the body
+   * @param body a record whose components become the remaining fields of the body, or an {@link
+   *     EncodedBody}
    */
   public static void encode(
       JsonWriter out,
@@ -61,7 +80,9 @@ public final class Codec {
       Object body) {
     out.raw(BEFORE_SRC).string(src);
     out.raw(BEFORE_DEST).string(dest);
-    out.raw(BEFORE_TYPE).string(MessageType.of(body.getClass()));
+    String type =
+        body instanceof EncodedBody encoded ? encoded.type : MessageType.of(body.getClass());
+    out.raw(BEFORE_TYPE).string(type);
     if (msgId != null) {
       out.raw(BEFORE_MSG_ID).number(msgId);
     }
@@ -69,7 +90,11 @@ public final class Codec {
       out.raw(BEFORE_IN_REPLY_TO);
       out.value(inReplyTo);
     }
-    out.bodyFields(body);
+    if (body instanceof EncodedBody encoded) {
+      out.raw(encoded.fields);
+    } else {
+      out.bodyFields(body);
+    }
     out.raw(END_OF_LINE);
   }
 }

@@ -12,6 +12,7 @@ import dev.glomers.runtime.NodeBug;
 import dev.glomers.runtime.NodeStack;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
+import dev.glomers.runtime.SwallowedErrors;
 import dev.glomers.runtime.Transport;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.network.EventQueue.ScheduledEvent;
@@ -284,6 +285,7 @@ public final class SimulatedNode extends ServerNode {
     private void runUnlessFatal(Runnable event) {
       try {
         event.run();
+        SwallowedErrors.rethrow();
       } catch (StackOverflowError | LinkageError | AssertionError fatal) {
         if (!challengeFactory.endsOnError()) {
           throw fatal;
