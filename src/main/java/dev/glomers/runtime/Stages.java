@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Gathers the results of many stages into one stage, without blocking the event loop.
@@ -33,10 +34,11 @@ public final class Stages {
   /** Returns a stage of all results, in the order of the collection and not of their arrival. */
   public static <T> CompletionStage<List<T>> all(
       Collection<? extends CompletionStage<? extends T>> stages) {
-    Gathering<T> gathering = new Gathering<>(stages.size());
-    int index = 0;
     // The copy lets a callback that runs immediately modify the caller's collection.
-    for (CompletionStage<? extends T> stage : List.copyOf(stages)) {
+    List<CompletionStage<? extends T>> copy = List.copyOf(stages);
+    Gathering<T> gathering = new Gathering<>(copy.size());
+    int index = 0;
+    for (CompletionStage<? extends T> stage : copy) {
       gathering.await(index++, stage);
     }
     return gathering.gathered;
@@ -61,11 +63,15 @@ public final class Stages {
   private static final class Gathering<T> {
     private final CompletableFuture<List<T>> gathered = new NonBlockingFuture<>();
     private final List<T> results;
-    private int missingCount;
+
+    /**
+     * Each result is stored before its decrement, so the thread that reaches zero sees them all.
+     */
+    private final AtomicInteger missingCount;
 
     Gathering(int count) {
       results = new ArrayList<>(Collections.nCopies(count, null));
-      missingCount = count;
+      missingCount = new AtomicInteger(count);
       if (count == 0) {
         gathered.complete(results);
       }
@@ -79,7 +85,7 @@ public final class Stages {
               return;
             }
             results.set(index, result);
-            if (--missingCount == 0) {
+            if (missingCount.decrementAndGet() == 0) {
               gathered.complete(results);
             }
           });

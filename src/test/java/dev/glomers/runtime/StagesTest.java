@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Phaser;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StagesTest {
@@ -58,5 +60,25 @@ class StagesTest {
     assertThat(all).isCompletedExceptionally();
     first.completeExceptionally(new RpcException(ErrorCode.ABORT, "later"));
     assertThatThrownBy(all::join).cause().isSameAs(timeout);
+  }
+
+  @Test
+  void stagesMayCompleteOnSeveralThreads() throws InterruptedException {
+    for (int round = 0; round < 50; round++) {
+      List<CompletableFuture<String>> stages =
+          Stream.generate(CompletableFuture<String>::new).limit(20_000).toList();
+      CompletionStage<List<String>> all = Stages.all(stages);
+      Phaser start = new Phaser(2);
+      Thread other = new Thread(() -> completeAll(stages.subList(0, 10_000), start));
+      other.start();
+      completeAll(stages.subList(10_000, 20_000), start);
+      other.join();
+      assertThat(all).isCompletedWithValueMatching(results -> !results.contains(null));
+    }
+  }
+
+  private static void completeAll(List<CompletableFuture<String>> stages, Phaser start) {
+    start.arriveAndAwaitAdvance();
+    stages.forEach(stage -> stage.complete("done"));
   }
 }
