@@ -106,10 +106,15 @@ public final class KvClient {
 
   /**
    * Returns a client for the same store that never fails with {@link ErrorCode#TIMEOUT}, because it
-   * sends every request with {@link MessageBus#requestUntilAnswered}.
+   * sends its requests with {@link MessageBus#requestUntilAnswered}.
    *
    * <p>The store may execute a resent request several times. A compare-and-set can therefore report
    * {@link ErrorCode#PRECONDITION_FAILED} although an earlier copy of the request succeeded.
+   *
+   * <p>An {@link #update(Object, Class, Function) update} whose compare-and-set gets no reply may
+   * have taken effect. It is retried only if its function is idempotent, like a maximum or the
+   * union of sets. The client tests this by applying the function to its own result. Any other
+   * update, such as an increment, then fails with the indefinite error {@link ErrorCode#CRASH}.
    */
   public KvClient untilAnswered() {
     return new KvClient(service, bus, scheduler, OnTimeout.RESEND, null);
@@ -179,31 +184,89 @@ public final class KvClient {
    * @return a stage of the value that was written
    */
   public <T> CompletionStage<T> update(Object key, Class<T> type, Function<Optional<T>, T> change) {
-    return updateJson(key, stored -> change.apply(stored.map(json -> json.as(type))));
+    return new Update<T>(key, stored -> change.apply(stored.map(json -> json.as(type)))).run();
   }
 
   /** Updates a value of a generic type, like {@link #update(Object, Class, Function)}. */
   public <T> CompletionStage<T> update(
       Object key, TypeReference<T> type, Function<Optional<T>, T> change) {
-    return updateJson(key, stored -> change.apply(stored.map(json -> json.as(type))));
+    return new Update<T>(key, stored -> change.apply(stored.map(json -> json.as(type)))).run();
   }
 
-  /**
-   * Compares with the JSON that was read, and not with the converted value. Writing that value
-   * again might give other JSON, such as a set in another order, and the loop would never end.
-   */
-  private <T> CompletionStage<T> updateJson(Object key, Function<Optional<Json>, T> change) {
-    Function<Optional<Json>, CompletionStage<T>> writeBack =
-        stored -> {
-          T updated = change.apply(stored);
-          // No stored value is ever null. If two clients race to create a key, the compare-and-set
-          // from null therefore succeeds for only one of them.
-          Json expected = stored.orElse(Json.NULL);
-          return casOrCreate(key, expected, updated).thenApply(unused -> updated);
-        };
-    return repeat(
-        () -> read(key, Json.class).thenCompose(writeBack),
-        error -> error.is(ErrorCode.PRECONDITION_FAILED));
+  /** One read-modify-write loop. */
+  private final class Update<T> {
+    private final Json key;
+    private final Function<Optional<Json>, T> change;
+
+    /** The new value of the last compare-and-set that may have succeeded without a reply. */
+    private @Nullable Json possiblyWritten;
+
+    Update(Object key, Function<Optional<Json>, T> change) {
+      this.key = Json.of(key);
+      this.change = change;
+    }
+
+    CompletionStage<T> run() {
+      return repeat(() -> read(key, Json.class).thenCompose(this::writeBack), this::shouldRetry);
+    }
+
+    private CompletionStage<T> writeBack(Optional<Json> stored) {
+      if (possiblyWritten != null && !isIdempotent(possiblyWritten, stored)) {
+        throw unknownOutcome("it is not idempotent");
+      }
+      T updated = change.apply(stored);
+      // Compares with the JSON that was read, and not with the converted value. Encoding that value
+      // might give other JSON, such as a set in another order, and the loop would never end.
+      // No stored value is ever null. If two clients race to create a key, the compare-and-set
+      // from null therefore succeeds for only one of them.
+      Json expected = stored.orElse(Json.NULL);
+      Cas cas = new Cas(key, expected, Json.of(updated), /* createIfNotExists= */ true);
+      return sendOnce(cas).thenApply(unused -> updated);
+    }
+
+    /** Never resends, because a copy that conflicts with the original looks like a lost race. */
+    private CompletionStage<CasOk> sendOnce(Cas cas) {
+      if (onTimeout == OnTimeout.FAIL) {
+        return request(cas, CasOk.class);
+      }
+      return bus.request(service, cas, CasOk.class)
+          .whenComplete(
+              (reply, failure) -> {
+                if (failure != null && RpcException.from(failure).is(ErrorCode.TIMEOUT)) {
+                  possiblyWritten = cas.to();
+                }
+              });
+    }
+
+    /** Tests that a second application changes neither the earlier result nor the next one. */
+    private boolean isIdempotent(Json earlierResult, Optional<Json> stored) {
+      try {
+        return isFixedPoint(earlierResult) && isFixedPoint(Json.of(change.apply(stored)));
+      } catch (RpcException refused) {
+        return false;
+      }
+    }
+
+    private boolean isFixedPoint(Json value) {
+      return Json.of(change.apply(Optional.of(value))).equals(value);
+    }
+
+    /** Also keeps a definite error from denying that an earlier attempt may have taken effect. */
+    private boolean shouldRetry(RpcException error) {
+      if (error.is(ErrorCode.PRECONDITION_FAILED)) {
+        return true;
+      }
+      if (possiblyWritten != null && error.definite()) {
+        throw unknownOutcome("its retry failed: " + error.getMessage());
+      }
+      return possiblyWritten != null && error.is(ErrorCode.TIMEOUT);
+    }
+
+    private RpcException unknownOutcome(String reason) {
+      return new RpcException(
+          ErrorCode.CRASH,
+          "the update of " + key + " may have taken effect without a reply, and " + reason);
+    }
   }
 
   /**

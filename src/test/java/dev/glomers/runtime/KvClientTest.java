@@ -7,10 +7,12 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class KvClientTest {
@@ -227,5 +229,58 @@ class KvClientTest {
     assertThat(outcome(write)).isEqualTo("pending");
     scheduler.advance(Duration.ofMillis(1));
     assertThat(outcome(write)).isEqualTo("error 0");
+  }
+
+  /** Starts an update of the value 5, and lets its cas time out so that it reads the key again. */
+  private CompletionStage<Long> updateWithUnansweredCas(LongUnaryOperator change) {
+    CompletionStage<Long> update =
+        kv.untilAnswered().update("k", Long.class, value -> change.applyAsLong(value.orElse(0L)));
+    reply("'type':'read_ok','value':5");
+    node.drainSent();
+    skipRequest();
+    scheduler.advance(Duration.ofMillis(1500));
+    assertThat(takeSentFields()).isEqualTo("'key':'k'");
+    return update;
+  }
+
+  @Test
+  void untilAnsweredDoesNotRepeatAnIncrementThatMayHaveHappened() {
+    CompletionStage<Long> update = updateWithUnansweredCas(value -> value + 10);
+    reply("'type':'read_ok','value':15");
+    assertThat(outcome(update)).isEqualTo("error 13");
+    assertThat(node.drainSent()).isEmpty();
+  }
+
+  @Test
+  void untilAnsweredDoesNotMistakeASaturatedDecrementForAnIdempotentUpdate() {
+    CompletionStage<Long> update = updateWithUnansweredCas(value -> Math.max(0, value - 5));
+    reply("'type':'read_ok','value':20");
+    assertThat(outcome(update)).isEqualTo("error 13");
+  }
+
+  @Test
+  void untilAnsweredRetriesAnIdempotentUpdate() {
+    CompletionStage<Long> update = updateWithUnansweredCas(value -> Math.max(value, 10));
+    reply("'type':'read_ok','value':7");
+    assertThat(takeSentFields()).contains("'from':7,'to':10");
+    reply("'type':'cas_ok'");
+    assertThat(outcome(update)).isEqualTo("10");
+  }
+
+  @Test
+  void updateThatMayHaveHappenedNeverFailsWithADefiniteError() {
+    CompletionStage<Long> update = updateWithUnansweredCas(value -> Math.max(value, 10));
+    reply("'type':'error','code':11,'text':'later'");
+    assertThat(outcome(update)).isEqualTo("error 13");
+  }
+
+  @Test
+  void updateUsesTheKeyAsItWasAtTheTimeOfTheCall() {
+    List<String> key = new ArrayList<>(List.of("k"));
+    kv.update(key, Long.class, value -> 1L);
+    key.clear();
+    node.drainSent();
+    reply("'type':'read_ok','value':5");
+    assertThat(takeSentFields()).startsWith("'key':['k']");
   }
 }
