@@ -19,6 +19,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ final class FileStorage implements Storage {
   private final Disk disk;
   private final Consumer<Runnable> eventLoop;
   private final BlockingQueue<PendingWrite> pendingWrites = new LinkedBlockingQueue<>();
+  private final Consumer<String> log;
+  private final AtomicBoolean openCalled = new AtomicBoolean();
+
+  /** The storage thread's last log line, or null if a write has succeeded since. */
+  private @Nullable String loggedFailure;
 
   private enum WriteMode {
     APPEND,
@@ -51,7 +57,8 @@ final class FileStorage implements Storage {
   }
 
   /** A call of {@link #append} or {@link #replace} that waits for the storage thread. */
-  private record PendingWrite(WriteMode mode, List<?> records, CompletableFuture<Void> durable) {}
+  private record PendingWrite(
+      WriteMode mode, List<Json> records, CompletableFuture<Void> durable) {}
 
   /**
    * Creates a storage that touches no file until it is opened.
@@ -62,15 +69,23 @@ final class FileStorage implements Storage {
    * @param eventLoop accepts a task from any thread and runs it on the node's event loop
    */
   FileStorage(
-      Optional<String> dataDirectory, String challenge, Disk disk, Consumer<Runnable> eventLoop) {
+      Optional<String> dataDirectory,
+      String challenge,
+      Disk disk,
+      Consumer<Runnable> eventLoop,
+      Consumer<String> log) {
     this.dataDirectory = dataDirectory;
     this.challenge = challenge;
     this.disk = disk;
     this.eventLoop = eventLoop;
+    this.log = log;
   }
 
   @Override
   public CompletionStage<Void> open(String node, Consumer<Json> replay) {
+    if (openCalled.getAndSet(true)) {
+      throw new IllegalStateException("Storage.open() may be called only once");
+    }
     CompletableFuture<Void> opened = new NonBlockingFuture<>();
     EventLoop.startDaemon("storage", () -> runStorageThread(node, replay, opened));
     return opened;
@@ -87,7 +102,11 @@ final class FileStorage implements Storage {
   }
 
   private CompletionStage<Void> enqueue(WriteMode mode, List<?> records) {
-    PendingWrite write = new PendingWrite(mode, records, new NonBlockingFuture<>());
+    if (!openCalled.get()) {
+      throw new IllegalStateException("call Storage.open() before writing to the journal");
+    }
+    List<Json> encoded = records.stream().map(Json::of).toList();
+    PendingWrite write = new PendingWrite(mode, encoded, new NonBlockingFuture<>());
     pendingWrites.add(write);
     return write.durable();
   }
@@ -113,7 +132,7 @@ final class FileStorage implements Storage {
           commit(journal, takeNextBatch());
         }
       }
-    } catch (Throwable e) {
+    } catch (IOException | InterruptedException | RuntimeException e) {
       StorageException failure =
           e instanceof StorageException storageException
               ? storageException
@@ -172,18 +191,21 @@ final class FileStorage implements Storage {
 
   /** Writes a batch to the journal, and completes the stages of its writes on the event loop. */
   private void commit(JournalFile journal, List<PendingWrite> batch) throws IOException {
-    List<Object> records = new ArrayList<>();
-    for (PendingWrite write : batch) {
-      records.addAll(write.records());
-    }
+    List<Json> records = batch.stream().flatMap(write -> write.records().stream()).toList();
     try {
       if (batch.get(0).mode() == WriteMode.REPLACE) {
         journal.replace(records);
       } else if (!records.isEmpty()) {
         journal.append(records);
       }
+      loggedFailure = null;
       eventLoop.accept(() -> batch.forEach(write -> write.durable().complete(null)));
     } catch (StorageException.Full e) {
+      String reason = String.valueOf(e.getMessage());
+      if (!reason.equals(loggedFailure)) {
+        log.accept(reason);
+        loggedFailure = reason;
+      }
       eventLoop.accept(() -> batch.forEach(write -> write.durable().completeExceptionally(e)));
     }
   }

@@ -78,11 +78,10 @@ final class JournalFile {
     try {
       endOffset = writeRecords(file, startOffset, records);
     } catch (IOException e) {
-      // The error's text may be in any language, so a full disk cannot be recognized by it. Every
-      // write error counts as a full disk, provided that this rollback succeeds.
+      // The node survives every write error, provided that this rollback succeeds.
       disk.truncate(file, startOffset);
       disk.sync(file);
-      throw diskFull(e);
+      throw refusedWrite(e);
     }
     try {
       disk.sync(file);
@@ -115,9 +114,9 @@ final class JournalFile {
     } catch (IOException e) {
       if (newFile != null) {
         newFile.close();
+        Files.deleteIfExists(stagingPath);
       }
-      Files.deleteIfExists(stagingPath);
-      throw diskFull(e);
+      throw refusedWrite(e);
     }
     disk.sync(newFile);
     disk.rename(stagingPath, path);
@@ -170,7 +169,8 @@ final class JournalFile {
     disk.syncDirectory(path.resolveSibling(""));
   }
 
-  private StorageException diskFull(IOException cause) {
-    return new StorageException.Full("cannot write " + path + ": " + cause.getMessage());
+  private StorageException refusedWrite(IOException cause) {
+    // The message alone may be just a path, as that of an AccessDeniedException is.
+    return new StorageException.Full("cannot write " + path + ": " + cause);
   }
 }

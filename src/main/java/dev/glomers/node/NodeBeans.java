@@ -70,6 +70,7 @@ final class NodeBeans {
         config.dataDir(),
         config.challenge(),
         new Disk(),
-        task -> scheduler.after(Duration.ZERO, task));
+        task -> scheduler.after(Duration.ZERO, task),
+        System.err::println);
   }
 }

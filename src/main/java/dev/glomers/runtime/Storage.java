@@ -22,12 +22,14 @@ import java.util.function.Consumer;
  *         .thenApply(unused -> new AddOk()));
  * }</pre>
  *
- * <p>Call all methods on the event loop. The returned stages complete on the event loop too, in the
- * order of the calls. {@link GroupCommit} adds batching and retries.
+ * <p>The returned stages complete in the order of the calls. {@link GroupCommit} adds batching and
+ * retries.
  *
- * <p>A full disk is the only failure that a node survives. If the journal cannot be opened, or if
- * its contents on disk become uncertain (after a failed sync, for example), the node prints the
- * reason and exits with status 3. No stage completes successfully after such a failure.
+ * <p>A node survives a write that the disk refuses, for example because the disk is full or the
+ * directory is read-only. A real node logs the reason once, however often the write is retried. If
+ * the journal cannot be opened, or if its contents on disk become uncertain (after a failed sync,
+ * for example), the node prints the reason and exits with status 3. No stage completes successfully
+ * after such a failure.
  */
 public interface Storage {
   /**
@@ -41,17 +43,19 @@ public interface Storage {
    * @param node the id of this node, which identifies its journal
    * @param replay receives the durable records in order, before the stage completes. It may run on
    *     another thread, so the event loop must not touch its state until the stage has completed.
+   * @throws IllegalStateException if this method has been called before
    */
   CompletionStage<Void> open(String node, Consumer<Json> replay);
 
   /**
    * Appends records to the journal. The stage completes when the records are durable.
    *
-   * <p>The stage fails with {@link StorageException.Full} if the disk is full. In that case none of
-   * these records is ever stored, but later appends may succeed.
+   * <p>The stage fails with {@link StorageException.Full} if the disk refuses the write. In that
+   * case none of these records is ever stored, but later appends may succeed.
    *
-   * @param records values that {@link Json#of} accepts. Another thread may encode them later, so
-   *     neither the list nor its elements may be modified.
+   * @param records values that {@link Json#of} accepts. For any other value, this method throws as
+   *     {@link Json#of} does, and writes nothing.
+   * @throws IllegalStateException if {@link #open} has not been called
    */
   CompletionStage<Void> append(List<?> records);
 
@@ -59,8 +63,9 @@ public interface Storage {
    * Atomically replaces the contents of the journal: after a crash, the journal holds either all of
    * the old records or all of the new ones. The stage completes when the new records are durable.
    *
-   * <p>The stage fails with {@link StorageException.Full} if the disk is full. In that case the
-   * journal keeps the old records.
+   * <p>The stage fails with {@link StorageException.Full} if the disk refuses the write. In that
+   * case the journal keeps the old records. This method throws in the same cases as {@link
+   * #append}.
    */
   CompletionStage<Void> replace(List<?> records);
 }

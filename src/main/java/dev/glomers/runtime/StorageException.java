@@ -12,8 +12,8 @@ public class StorageException extends RuntimeException implements UserFacing {
   }
 
   /**
-   * Signals that a write failed because the disk is full. The journal is unchanged, and the write
-   * may be retried.
+   * Signals that the disk refused a write, usually because it is full. The message names the actual
+   * reason. The journal is unchanged, and the write may be retried.
    */
   public static final class Full extends StorageException {
     public Full(String message) {

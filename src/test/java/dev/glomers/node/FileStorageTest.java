@@ -8,15 +8,16 @@ import dev.glomers.protocol.Json;
 import dev.glomers.runtime.StorageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +35,7 @@ class FileStorageTest {
   private final FaultyDisk disk = new FaultyDisk();
   private final BlockingQueue<Runnable> postedTasks = new LinkedBlockingQueue<>();
   private final List<Json> replayed = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
   private final FileStorage storage;
 
   FileStorageTest(@TempDir Path directory) {
@@ -43,7 +45,7 @@ class FileStorageTest {
 
   private FileStorage newStorage(Disk storageDisk) {
     return new FileStorage(
-        Optional.of(directory.toString()), "kafka", storageDisk, postedTasks::add);
+        Optional.of(directory.toString()), "kafka", storageDisk, postedTasks::add, log::add);
   }
 
   /** Acts as the event loop: runs the tasks that the storage posts until the stage is done. */
@@ -93,25 +95,76 @@ class FileStorageTest {
     assertThat(replayed).isEqualTo(records(1, 2, 3));
   }
 
-  /** A record whose JSON form names the thread that encoded it. */
-  @SuppressWarnings("UnusedMethod") // The JSON encoder calls the accessor by reflection.
-  private record ThreadProbe(String thread) {
-    @Override
-    public String thread() {
-      return Thread.currentThread().getName();
-    }
+  @Test
+  void recordsHaveTheContentThatTheyHadAtTheTimeOfTheCall() throws Exception {
+    disk.syncPermits.drainPermits();
+    storage.open("n1", replayed::add);
+    List<Integer> record = new ArrayList<>(List.of(1));
+    CompletionStage<Void> appended = storage.append(List.of(record));
+    record.clear();
+    disk.syncPermits.release(100);
+    await(appended);
+    assertThat(readJournalFile()).containsExactly(Json.of(List.of(1)));
   }
 
   @Test
-  void appendedRecordsAreEncodedOnTheStorageThread() throws Exception {
+  void unencodableRecordIsRejectedAndTheJournalRemainsUsable() throws Exception {
     open();
-    await(storage.append(List.of(new ThreadProbe(""))));
-    assertThat(readJournalFile()).containsExactly(Json.of(Map.of("thread", "storage")));
+    assertThatThrownBy(() -> storage.append(List.of(1, new Object())))
+        .isInstanceOf(IllegalArgumentException.class);
+    await(storage.append(records(2)));
+    assertThat(readJournalFile()).isEqualTo(records(2));
   }
 
   @Test
-  void appendBeforeOpenCreatesNoFile() {
-    storage.append(records(1));
+  void errorOnTheStorageThreadReachesTheHandlerOfUncaughtExceptions() throws Exception {
+    Error error = new OutOfMemoryError();
+    CompletableFuture<Throwable> uncaught = new CompletableFuture<>();
+    Disk failing =
+        new Disk() {
+          @Override
+          void sync(FileChannel file) {
+            Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> uncaught.complete(e));
+            throw error;
+          }
+        };
+    newStorage(failing).open("n1", replayed::add);
+    assertThat(uncaught.get()).isSameAs(error);
+    assertThat(postedTasks).isEmpty();
+  }
+
+  @Test
+  void causeOfRefusedWritesIsLoggedOnceUntilAWriteSucceeds() throws Exception {
+    new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", record -> {});
+    Disk readOnlyDirectory =
+        new Disk() {
+          @Override
+          FileChannel open(Path file, StandardOpenOption... options) throws IOException {
+            if (file.endsWith("n1.journal.new")) {
+              throw new AccessDeniedException(file.toString());
+            }
+            return super.open(file, options);
+          }
+        };
+    FileStorage refusing = newStorage(readOnlyDirectory);
+    await(refusing.open("n1", replayed::add));
+    await(refusing.replace(records(1)));
+    await(refusing.replace(records(1)));
+    assertThat(log).singleElement().asString().contains("n1.journal", "AccessDenied");
+    await(refusing.append(records(1)));
+    await(refusing.replace(records(1)));
+    assertThat(log).hasSize(2);
+  }
+
+  @Test
+  void secondOpenIsRejected() throws Exception {
+    open();
+    assertThatThrownBy(this::open).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void appendBeforeOpenIsRejected() {
+    assertThatThrownBy(() -> storage.append(records(1))).isInstanceOf(IllegalStateException.class);
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -273,7 +326,7 @@ class FileStorageTest {
   void missingDataDirectoryIsCreatedWithItsAncestors() throws Exception {
     Path nested = directory.resolve("new/dir");
     await(
-        new FileStorage(Optional.of(nested.toString()), "kafka", disk, postedTasks::add)
+        new FileStorage(Optional.of(nested.toString()), "kafka", disk, postedTasks::add, log::add)
             .open("n1", replayed::add));
     assertThat(nested.resolve("n1.journal")).exists();
   }

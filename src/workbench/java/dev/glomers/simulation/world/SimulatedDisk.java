@@ -65,6 +65,9 @@ final class SimulatedDisk {
   private Damage damage = Damage.NONE;
   private boolean syncInProgress;
 
+  /** Whether the running process has called {@link Storage#open}. */
+  private boolean openCalled;
+
   /**
    * Creates an empty disk.
    *
@@ -84,6 +87,10 @@ final class SimulatedDisk {
     return new Storage() {
       @Override
       public CompletionStage<Void> open(String node, Consumer<Json> recordConsumer) {
+        if (openCalled) {
+          throw new IllegalStateException("Storage.open() may be called only once");
+        }
+        openCalled = true;
         CompletableFuture<Void> opened = new NonBlockingFuture<>();
         scheduler.after(drawAccessTime(), () -> replay(recordConsumer, opened));
         return opened;
@@ -110,11 +117,19 @@ final class SimulatedDisk {
       faults.countEffect("damaged-record: cut off");
       damage = Damage.NONE;
     }
-    durableRecords.forEach(recordConsumer);
+    try {
+      durableRecords.forEach(recordConsumer);
+    } catch (RuntimeException e) {
+      opened.completeExceptionally(e);
+      throw e;
+    }
     opened.complete(null);
   }
 
   private CompletionStage<Void> write(WriteMode mode, List<?> records, Scheduler scheduler) {
+    if (!openCalled) {
+      throw new IllegalStateException("call Storage.open() before writing to the journal");
+    }
     List<Json> encoded = records.stream().map(Json::of).toList();
     PendingWrite write = new PendingWrite(mode, encoded, new NonBlockingFuture<>());
     pendingWrites.add(write);
@@ -143,7 +158,8 @@ final class SimulatedDisk {
       if (faults.isDiskFull()) {
         faults.countEffect("full-disk: refused");
         completions.add(
-            () -> write.synced.completeExceptionally(new StorageException.Full("full")));
+            () ->
+                write.synced.completeExceptionally(new StorageException.Full("the disk is full")));
       } else {
         persist(write, write.records.size());
         completions.add(() -> write.synced.complete(null));
@@ -186,6 +202,7 @@ final class SimulatedDisk {
       }
     }
     pendingWrites.clear();
+    openCalled = false;
     syncInProgress = false;
     maybeDamageRecord(appendInterrupted);
   }
