@@ -3,6 +3,7 @@ package dev.glomers.challenge;
 import dev.glomers.gossip.Gossip;
 import dev.glomers.gossip.Items;
 import dev.glomers.gossip.Replication;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
@@ -134,7 +135,7 @@ public final class Counter implements Challenge {
      */
     CompletionStage<Void> add(BigInteger delta) {
       if (delta.signum() == 0) {
-        return replication.whenAllReplicated();
+        return replication.failOnFullDisk(replication.whenAllReplicated(), ErrorCode.CRASH);
       }
       // The gossip engine may switch a running node to a new incarnation, which starts at zero.
       String incarnation = replication.incarnation();
@@ -146,7 +147,7 @@ public final class Counter implements Challenge {
           new Total(incarnation, replication.length(incarnation) + 1, previous.add(delta));
       CompletionStage<Void> acknowledged = replication.add(Json.of(total.value()));
       ownTotal = total;
-      return acknowledged.thenRun(() -> merge(total));
+      return replication.failOnFullDisk(acknowledged.thenRun(() -> merge(total)), ErrorCode.CRASH);
     }
 
     /** Receives a total from another node's log, or from an earlier run of this node. */

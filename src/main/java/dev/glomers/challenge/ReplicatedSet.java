@@ -2,6 +2,7 @@ package dev.glomers.challenge;
 
 import dev.glomers.gossip.Items;
 import dev.glomers.gossip.Replication;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Invariants;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class ReplicatedSet implements Items {
     // A repeated value adds no item, but it waits for the replication of the earlier items.
     CompletionStage<Void> acknowledged =
         values.contains(value) ? replication.whenAllReplicated() : replication.add(value);
-    return acknowledged.thenRun(() -> merge(value));
+    return replication.failOnFullDisk(acknowledged.thenRun(() -> merge(value)), ErrorCode.CRASH);
   }
 
   /** Returns a copy of the set's values, in the order in which they were added at this node. */

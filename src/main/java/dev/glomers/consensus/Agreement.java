@@ -100,9 +100,11 @@ public final class Agreement<R> {
    *
    * @param command any value that can be written as JSON
    * @return a stage that completes with the command's result, and stays incomplete while no
-   *     majority is reachable. It fails with the {@link RpcException} that the state machine threw,
-   *     with {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, or
-   *     with {@link ErrorCode#TIMEOUT} if the command was applied but its result is unknown
+   *     majority is reachable. It fails with the exception that the state machine threw, with
+   *     {@link ErrorCode#TEMPORARILY_UNAVAILABLE} if the command will never be applied, with {@link
+   *     ErrorCode#CRASH} if this node cannot write its journal and the command may still be
+   *     applied, or with {@link ErrorCode#TIMEOUT} if the command was applied but its result is
+   *     unknown
    */
   public CompletionStage<R> submit(Object command) {
     Submission<R> submission = new Submission<>(Json.of(command), new NonBlockingFuture<>());
@@ -119,8 +121,10 @@ public final class Agreement<R> {
    * @param client the ID of the client that sent the request
    */
   public CompletionStage<R> submitFor(String client, Object command) {
+    // A command that cannot be encoded must not leave its client marked as waiting.
+    Json encoded = Json.of(command);
     Runnable endRequest = clients.beginRequest(client);
-    return submit(command).whenComplete((result, failure) -> endRequest.run());
+    return submit(encoded).whenComplete((result, failure) -> endRequest.run());
   }
 
   /** Returns whether a command that was submitted at this node is missing from its log. */
@@ -154,6 +158,15 @@ public final class Agreement<R> {
     }
   }
 
+  /**
+   * Fails all commands that wait for a result. A proposed command gets an indefinite error and
+   * stays proposed, because it may still be applied.
+   */
+  void failPendingCommands(String reason) {
+    rejectQueuedCommands(reason);
+    List.copyOf(proposed).forEach(submission -> submission.fail(ErrorCode.CRASH, reason));
+  }
+
   /** Records that the log is committed up to an index, and applies the new entries (§5.3). */
   void commitUpTo(long index) {
     if (commitIndex < index) {
@@ -177,7 +190,8 @@ public final class Agreement<R> {
             : new NonBlockingFuture<>();
     try {
       result.complete(machine.apply(machineState, entry.command()));
-    } catch (RpcException e) {
+    } catch (RuntimeException e) {
+      // The machine is deterministic, so even after a bug all nodes continue from the same state.
       result.completeExceptionally(e);
     }
   }

@@ -8,6 +8,7 @@ import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.ConfigChecks;
+import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.MessageBus;
@@ -94,7 +95,8 @@ import java.util.function.BiFunction;
  * <p>A node rejects a command with a definite error only if it has never sent the command to
  * another node or put it in its log. It does so while its disk is full, and within one heartbeat
  * interval once it has started two elections without finding a leader. Any other command gets its
- * reply once it has been applied, or never.
+ * reply once it has been applied, or an indefinite error once the node's disk has refused a write
+ * and its retry.
  *
  * <h2>Persistence</h2>
  *
@@ -133,7 +135,8 @@ public final class Consensus {
    * @param machine applies a command (its second argument) to the state (its first argument), and
    *     returns the result. It may modify the state, and must be deterministic: it may depend on
    *     nothing but its arguments. It may throw an {@link RpcException} as the command's result, in
-   *     which case the error code must be definite and the state must be unchanged
+   *     which case the error code must be definite and the state must be unchanged. Any other
+   *     exception fails only that command, and the changes that the command has made remain
    * @return the handle through which this node submits commands
    */
   public <R> Agreement<R> start(
@@ -162,11 +165,20 @@ public final class Consensus {
     on.message(Vote.class, recovered, Raft::onVote);
     on.message(AppendEntries.class, recovered, Raft::onAppendEntries);
     on.message(Appended.class, recovered, Raft::onAppended);
+    state.onRetryFailure(agreement::failPendingCommands);
     CompletionStage<Raft> ready = recovered;
-    ready.thenAccept(Raft::start);
-    // The timer defers the start, because a node must reply to init before it sends anything.
-    scheduler.after(
-        Duration.ZERO, () -> state.recover(cluster.self()).thenRun(() -> recovered.complete(raft)));
+    ready.whenComplete(
+        (unused, failure) -> {
+          if (failure == null) {
+            Deferred.runReportingExceptions(scheduler, raft::start);
+          } else {
+            agreement.rejectQueuedCommands("cannot recover: " + failure.getMessage());
+          }
+        });
+    // The start is deferred, because a node must reply to init before it sends anything.
+    Deferred.forward(
+        Deferred.start(scheduler, () -> state.recover(cluster.self()).thenApply(unused -> raft)),
+        recovered);
     return agreement;
   }
 }

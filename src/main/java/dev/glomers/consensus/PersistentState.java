@@ -3,6 +3,7 @@ package dev.glomers.consensus;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.GroupCommit;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Storage;
 import java.util.ArrayList;
@@ -10,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,7 @@ final class PersistentState {
   /** Restores the state that this node wrote to its journal before it restarted. */
   CompletionStage<Void> recover(String nodeId) {
     if (storage == null) {
-      return CompletableFuture.completedStage(null);
+      return NonBlockingFuture.done();
     }
     return storage
         .open(nodeId, record -> replay(record.as(JournalRecord.class)))
@@ -137,9 +138,19 @@ final class PersistentState {
     journal.whenDurable(action);
   }
 
-  /** Returns whether the last write to the journal failed because the disk was full. */
+  /** Returns whether the disk refused the last write to the journal, as a full disk does. */
   boolean isDiskFull() {
     return journal.isFull();
+  }
+
+  /** Returns why the disk refused the last write. Requires {@link #isDiskFull}. */
+  String writeFailure() {
+    return journal.writeFailure().orElseThrow();
+  }
+
+  /** Sets the listener that receives the reason whenever the retry of a write fails too. */
+  void onRetryFailure(Consumer<String> listener) {
+    journal.onRetryFailure(() -> listener.accept(writeFailure()));
   }
 
   /** Returns the journal's next write, and from then on regards all current changes as written. */

@@ -104,7 +104,7 @@ final class Raft {
   /** Passes a newly submitted command toward the leader, or rejects it if that is hopeless. */
   void onCommandSubmitted() {
     if (state.isDiskFull()) {
-      agreement.rejectQueuedCommands("this node's disk is full");
+      agreement.rejectQueuedCommands(state.writeFailure());
     } else if (seemsIsolated()) {
       scheduleRejection();
     } else if (leader != null) {

@@ -9,6 +9,7 @@ import dev.glomers.gossip.persistence.KvPersister;
 import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.ConfigChecks;
+import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
@@ -118,12 +119,10 @@ public final class Gossip {
       Cluster cluster, Handlers on, Function<Replication, I> items) {
     if (config.durability() == Durability.MEMORY) {
       long number = Incarnations.numberFromClock(scheduler.wallClock(), scheduler.random());
-      return start(cluster, on, CompletableFuture.completedFuture(number), items);
+      return start(cluster, on, NonBlockingFuture.done().thenApply(unused -> number), items);
     }
-    Supplier<CompletionStage<Recovery>> recover = recoveryProcedure(cluster);
-    CompletableFuture<Recovery> recovered = new NonBlockingFuture<>();
-    // Recovery may send requests. The timer is only there to let the reply to init go first.
-    scheduler.after(Duration.ZERO, () -> recover.get().thenAccept(recovered::complete));
+    // Recovery may send requests. It is deferred only to let the reply to init go first.
+    CompletionStage<Recovery> recovered = Deferred.start(scheduler, recoveryProcedure(cluster));
     return startAfter(recovered, cluster, on, items);
   }
 
@@ -160,33 +159,41 @@ public final class Gossip {
       Cluster cluster,
       Handlers on,
       Function<Replication, I> createItems) {
-    CompletableFuture<Replication> started = new CompletableFuture<>();
+    CompletableFuture<Replication> started = new NonBlockingFuture<>();
     on.message(Batch.class, started, Replication::onBatch);
     on.message(Sync.class, started, Replication::onSync);
     // Replication knows the application's state only as Items. This future keeps the type I.
-    CompletableFuture<I> state = new CompletableFuture<>();
+    CompletableFuture<I> state = new NonBlockingFuture<>();
     Function<Replication, I> createAndKeepItems =
         replication -> {
           I created = createItems.apply(replication);
           state.complete(created);
           return created;
         };
-    return recovered.thenCompose(
-        recovery -> {
-          String incarnation = Incarnations.name(cluster.self(), recovery.incarnationNumber());
-          Replication replication =
-              new Replication(
-                  bus,
-                  scheduler,
-                  config,
-                  isDurable(),
-                  cluster,
-                  new Incarnations(incarnation),
-                  recovery,
-                  createAndKeepItems);
-          on.observe(replication);
-          started.complete(replication);
-          return state;
+    CompletionStage<I> result =
+        recovered.thenCompose(
+            recovery -> {
+              String incarnation = Incarnations.name(cluster.self(), recovery.incarnationNumber());
+              Replication replication =
+                  new Replication(
+                      bus,
+                      scheduler,
+                      config,
+                      isDurable(),
+                      cluster,
+                      new Incarnations(incarnation),
+                      recovery,
+                      createAndKeepItems);
+              on.observe(replication);
+              started.complete(replication);
+              return state;
+            });
+    result.whenComplete(
+        (unused, failure) -> {
+          if (failure != null) {
+            started.completeExceptionally(failure);
+          }
         });
+    return result;
   }
 }

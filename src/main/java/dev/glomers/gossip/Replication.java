@@ -17,6 +17,7 @@ import dev.glomers.gossip.scheduling.Membership;
 import dev.glomers.gossip.scheduling.Outbox;
 import dev.glomers.gossip.scheduling.Repair;
 import dev.glomers.gossip.scheduling.Repair.CatchUpFrom;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Durability;
@@ -52,6 +53,7 @@ public final class Replication implements Observed {
   private final StabilityTracker stability;
   private final ClientAcks clientAcks;
   private final Persister persister;
+  private final PendingReplies pendingReplies;
 
   /**
    * Replays the recovered items to the application and starts the timers.
@@ -87,6 +89,7 @@ public final class Replication implements Observed {
       replica.trackDurability();
     }
     persister = recovery.persisterFactory().create(replica, this::onDurable);
+    pendingReplies = new PendingReplies(persister);
     if (replica.arrivalCount() > 0) {
       // A peer gets no batches while a sync request to it is outstanding. These requests therefore
       // prevent this node from resending recovered items that the peers already hold.
@@ -169,6 +172,18 @@ public final class Replication implements Observed {
   }
 
   /**
+   * Returns a stage for the reply to a client. It has the outcome of an operation that waits for
+   * {@link #add} or {@link #whenAllReplicated}, but fails early if the disk refuses a write. The
+   * operation itself continues, because an added item stays in the log and its write is retried.
+   *
+   * @param code the code of the early failure. It must be indefinite, like {@link ErrorCode#CRASH},
+   *     if the operation changes any state.
+   */
+  public <T> CompletionStage<T> failOnFullDisk(CompletionStage<T> operation, ErrorCode code) {
+    return config.durability() == Durability.DISK ? pendingReplies.add(operation, code) : operation;
+  }
+
+  /**
    * Discards an item that a later item replaces, so that this node no longer stores or forwards it.
    *
    * @param position the item's position in the log, counted from 1
@@ -247,6 +262,7 @@ public final class Replication implements Observed {
     repair.checkTimeouts();
     // A client's request may have been waiting for a peer that has just become suspected.
     clientAcks.completeSatisfied();
+    pendingReplies.failIfDiskIsFull();
   }
 
   /**

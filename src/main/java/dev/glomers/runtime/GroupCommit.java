@@ -3,14 +3,15 @@ package dev.glomers.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Batches the changes to some state into few writes to a {@link Storage}. At most one write is in
- * progress, and all changes made during that write go into the next one. While the disk is full,
- * the write is retried every second.
+ * progress, and all changes made during that write go into the next one. A write that the disk
+ * refuses is retried every second.
  *
  * <pre>{@code
  * List<Long> unsaved = new ArrayList<>();
@@ -39,7 +40,10 @@ public final class GroupCommit {
   /** True while a write is in progress, and during the delay before a failed write is retried. */
   private boolean writing;
 
-  private boolean diskFull;
+  /** Why the most recently finished write failed, or null if it succeeded. */
+  private @Nullable String writeFailure;
+
+  private Runnable retryFailureListener = () -> {};
 
   /**
    * The contents of one write to the journal.
@@ -68,65 +72,86 @@ public final class GroupCommit {
     this.unsavedChanges = unsavedChanges;
   }
 
-  /** Returns whether the most recently finished write failed because the disk was full. */
+  /** Returns whether the disk refused the most recently finished write, as a full disk does. */
   public boolean isFull() {
-    return diskFull;
+    return writeFailure != null;
   }
 
-  /** Writes all changes made so far, and runs the action once they are durable. */
+  /** Returns why the disk refused the most recently finished write, if it did. */
+  public Optional<String> writeFailure() {
+    return Optional.ofNullable(writeFailure);
+  }
+
+  /**
+   * Sets the listener that runs whenever the retry of a write fails too. The waiting actions keep
+   * waiting, but the listener can tell their clients that the outcome is unknown.
+   */
+  public void onRetryFailure(Runnable listener) {
+    retryFailureListener = listener;
+  }
+
+  /**
+   * Writes all changes made so far, and runs the action once they are durable. An action that
+   * throws does not affect the other actions. Its exception reaches the caller if the action runs
+   * immediately, and the node's log otherwise.
+   */
   public void whenDurable(Runnable action) {
     waitingActions.add(action);
     write();
   }
 
-  /** Writes the unsaved changes immediately, or after the current write if one is in progress. */
+  /**
+   * Writes the unsaved changes immediately, or after the current write if one is in progress. If
+   * collecting or encoding the changes throws, the waiting actions remain for the next call.
+   */
   public void write() {
     if (writing) {
       return;
     }
-    List<Runnable> actions = waitingActions;
-    waitingActions = new ArrayList<>();
     Changes changes = unsavedChanges.get();
     if (storage == null || changes.records().isEmpty()) {
-      runCallbacks(changes, actions);
+      List<Runnable> actions = takeWaitingActions();
+      runReportingExceptions(changes.durable());
+      // A single action may throw to the caller, because that skips no other action.
+      actions.forEach(actions.size() == 1 ? Runnable::run : this::runReportingExceptions);
       return;
     }
-    writing = true;
     CompletionStage<Void> write =
         changes.replace() ? storage.replace(changes.records()) : storage.append(changes.records());
+    writing = true;
+    List<Runnable> actions = takeWaitingActions();
     write.whenComplete(
         (unused, failure) -> {
-          // A full disk is the only failure that Storage reports. Any other failure ends the node.
-          diskFull = failure != null;
-          if (diskFull) {
-            waitingActions.addAll(0, actions);
-            scheduler.after(RETRY_DELAY, this::startNextWrite);
-          } else {
-            runReportingExceptions(() -> runCallbacks(changes, actions));
+          if (failure == null) {
+            writeFailure = null;
+            runReportingExceptions(changes.durable());
+            actions.forEach(this::runReportingExceptions);
             runReportingExceptions(this::startNextWrite);
+          } else {
+            waitingActions.addAll(0, actions);
+            scheduleRetry(failure);
           }
         });
   }
 
-  /**
-   * Runs a step, and passes any exception to the event loop, which reports it. The stage of a write
-   * would swallow the exception, and no further write would start.
-   */
-  private void runReportingExceptions(Runnable step) {
-    try {
-      step.run();
-    } catch (RuntimeException e) {
-      scheduler.after(
-          Duration.ZERO,
-          () -> {
-            throw e;
-          });
+  private List<Runnable> takeWaitingActions() {
+    List<Runnable> actions = waitingActions;
+    waitingActions = new ArrayList<>();
+    return actions;
+  }
+
+  /** A refused write is the only failure that Storage reports. Any other failure ends the node. */
+  private void scheduleRetry(Throwable failure) {
+    boolean wasRetry = isFull();
+    writeFailure = String.valueOf(failure.getMessage());
+    scheduler.after(RETRY_DELAY, this::startNextWrite);
+    if (wasRetry) {
+      runReportingExceptions(retryFailureListener);
     }
   }
 
-  private static void runCallbacks(Changes durableChanges, List<Runnable> actions) {
-    durableChanges.durable().run();
-    actions.forEach(Runnable::run);
+  private void runReportingExceptions(Runnable step) {
+    Deferred.runReportingExceptions(scheduler, step);
   }
 
   private void startNextWrite() {

@@ -101,4 +101,15 @@ class ReplicationCatchUpTest extends ScriptedPeers {
     assertThat(advanceMillis(80)).containsExactly("sync request to n0");
     assertThat(caughtUp).isNotDone();
   }
+
+  @Test
+  void overlappingCatchUpsAllComplete() {
+    Replication node = startMeshNode();
+    var first = node.catchUp();
+    var second = node.catchUp();
+    deliverSyncReply(node, "n0");
+    deliverSyncReply(node, "n2");
+    assertThat(first).isCompleted();
+    assertThat(second).isCompleted();
+  }
 }

@@ -21,6 +21,7 @@ class GroupCommitTest {
 
   private final List<Integer> unsaved = new ArrayList<>();
   private boolean replace;
+  private boolean encodingFails;
 
   /** A storage whose writes stay pending until the test completes or fails them. */
   private final Storage storage =
@@ -41,6 +42,9 @@ class GroupCommitTest {
         }
 
         private CompletionStage<Void> write(String description) {
+          if (encodingFails) {
+            throw new IllegalArgumentException("cannot encode");
+          }
           events.add(description);
           pendingWrites.add(new CompletableFuture<>());
           return pendingWrites.get(pendingWrites.size() - 1);
@@ -138,5 +142,44 @@ class GroupCommitTest {
     assertThat(events).endsWith("append [2]");
     completeWrite();
     assertThat(events).contains("acknowledged 2");
+  }
+
+  @Test
+  void failingActionDoesNotSkipTheOtherActionsOfItsWrite() {
+    RuntimeException bug = new IllegalStateException("a bug in the action");
+    makeChange(1);
+    commit.whenDurable(
+        () -> {
+          throw bug;
+        });
+    makeChange(2);
+    completeWrite();
+    completeWrite();
+    assertThat(events).contains("acknowledged 2");
+    assertThatThrownBy(() -> scheduler.advance(Duration.ZERO)).isSameAs(bug);
+  }
+
+  @Test
+  void failingActionDoesNotSkipOtherActionsThatNeedNoWrite() {
+    RuntimeException bug = new IllegalStateException("a bug in the action");
+    makeChange(1);
+    commit.whenDurable(
+        () -> {
+          throw bug;
+        });
+    commit.whenDurable(() -> events.add("read"));
+    completeWrite();
+    assertThat(events).endsWith("read");
+    assertThatThrownBy(() -> scheduler.advance(Duration.ZERO)).isSameAs(bug);
+  }
+
+  @Test
+  void writeThatCannotStartKeepsItsActionsForTheNextWrite() {
+    encodingFails = true;
+    assertThatThrownBy(() -> makeChange(1)).isInstanceOf(IllegalArgumentException.class);
+    encodingFails = false;
+    makeChange(2);
+    completeWrite();
+    assertThat(events).contains("acknowledged 1", "acknowledged 2");
   }
 }

@@ -8,6 +8,7 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Invariants;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,8 +24,6 @@ import java.util.concurrent.CompletionStage;
 final class KafkaReplica implements Items {
   /** The time between two checks by a commit that is waiting for an entry to become visible. */
   static final Duration COMMIT_RECHECK_INTERVAL = Duration.ofMillis(20);
-
-  private static final CompletionStage<Void> DONE = CompletableFuture.completedStage(null);
 
   private final Replication replication;
   private final Acknowledge acknowledge;
@@ -58,7 +57,7 @@ final class KafkaReplica implements Items {
   CompletionStage<Void> catchUp() {
     boolean hasLostState = reservation.floor() > 0;
     if (!hasLostState) {
-      return DONE;
+      return NonBlockingFuture.done();
     }
     // The empty item is a barrier. Once it meets the acknowledgement level, so does everything
     // that this node has fetched before it.
@@ -76,7 +75,8 @@ final class KafkaReplica implements Items {
     }
     reservation.reserveAhead(offset);
     Item append = logs.assignOffset(key, message, reservation.floor());
-    return addToGossipLog(append).thenApply(unused -> append.offset());
+    return replication.failOnFullDisk(
+        addToGossipLog(append).thenApply(unused -> append.offset()), ErrorCode.CRASH);
   }
 
   /**
@@ -85,7 +85,7 @@ final class KafkaReplica implements Items {
    */
   CompletionStage<Void> commit(Map<String, Long> offsets) {
     if (logs.hasPendingEntryAt(offsets)) {
-      CompletableFuture<Void> recheck = new CompletableFuture<>();
+      CompletableFuture<Void> recheck = new NonBlockingFuture<>();
       scheduler.after(COMMIT_RECHECK_INTERVAL, () -> recheck.complete(null));
       return recheck.thenCompose(unused -> commit(offsets));
     }
@@ -97,8 +97,10 @@ final class KafkaReplica implements Items {
       // discards the preceding poll, although Maelstrom's client has already moved past it.
       throw new RpcException(ErrorCode.CRASH, String.valueOf(diskFull.getMessage()));
     }
-    CompletionStage<Void> acknowledged = commits.isEmpty() ? DONE : replication.whenAllReplicated();
-    return acknowledged.thenRun(() -> commits.forEach(logs::applyCommit));
+    CompletionStage<Void> acknowledged =
+        commits.isEmpty() ? NonBlockingFuture.done() : replication.whenAllReplicated();
+    return replication.failOnFullDisk(
+        acknowledged.thenRun(() -> commits.forEach(logs::applyCommit)), ErrorCode.CRASH);
   }
 
   /**

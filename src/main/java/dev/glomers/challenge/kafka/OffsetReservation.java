@@ -1,10 +1,10 @@
 package dev.glomers.challenge.kafka;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.KvClient;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -52,11 +52,8 @@ final class OffsetReservation {
    */
   CompletionStage<Long> start(String nodeId) {
     ceiling = 0;
-    CompletableFuture<Long> firstOffset = new CompletableFuture<>();
-    // The timer is only there to let the reply to init go before the request.
-    scheduler.after(
-        Duration.ZERO, () -> reserveFirstBlock(nodeId).thenRun(() -> firstOffset.complete(floor)));
-    return firstOffset;
+    // The request is deferred only to let the reply to init go first.
+    return Deferred.start(scheduler, () -> reserveFirstBlock(nodeId).thenApply(unused -> floor));
   }
 
   private CompletionStage<Void> reserveFirstBlock(String nodeId) {
@@ -90,7 +87,7 @@ final class OffsetReservation {
    */
   CompletionStage<Void> reserve(long offset) {
     if (isReserved(offset)) {
-      return CompletableFuture.completedStage(null);
+      return NonBlockingFuture.done();
     }
     if (pendingRaise == null) {
       long minCeiling = offset + blockSize;

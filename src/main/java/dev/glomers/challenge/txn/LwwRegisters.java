@@ -3,6 +3,7 @@ package dev.glomers.challenge.txn;
 import dev.glomers.challenge.MicroOperation;
 import dev.glomers.gossip.Items;
 import dev.glomers.gossip.Replication;
+import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.Tuple;
 import dev.glomers.runtime.Inspectable.Version;
@@ -105,7 +106,8 @@ final class LwwRegisters implements Items {
     // A read-only transaction waits too, because it may have read an unacknowledged local commit.
     CompletionStage<Void> acknowledged =
         writeSet.isEmpty() ? replication.whenAllReplicated() : commit(writeSet);
-    return acknowledged.thenApply(unused -> results);
+    ErrorCode code = writeSet.isEmpty() ? ErrorCode.TEMPORARILY_UNAVAILABLE : ErrorCode.CRASH;
+    return replication.failOnFullDisk(acknowledged, code).thenApply(unused -> results);
   }
 
   private Json committedValue(Json key) {

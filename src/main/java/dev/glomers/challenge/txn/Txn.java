@@ -8,6 +8,7 @@ import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.ConfigChecks;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.Inspectable;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
@@ -158,7 +159,7 @@ public final class Txn implements Challenge, Inspectable {
    */
   private CompletionStage<LwwRegisters> recover(LwwRegisters started) {
     registers = started;
-    CompletableFuture<LwwRegisters> ready = new CompletableFuture<>();
+    CompletableFuture<LwwRegisters> ready = new NonBlockingFuture<>();
     if (gossip.isDurable()) {
       ready.complete(started);
     } else {

@@ -98,7 +98,8 @@ public final class DiskJournal implements Persister {
   @Override
   public void requireRoom() {
     if (groupCommit.isFull()) {
-      throw new RpcException(ErrorCode.TEMPORARILY_UNAVAILABLE, "the disk is full");
+      throw new RpcException(
+          ErrorCode.TEMPORARILY_UNAVAILABLE, groupCommit.writeFailure().orElseThrow());
     }
   }
 

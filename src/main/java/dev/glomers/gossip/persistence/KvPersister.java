@@ -7,13 +7,14 @@ import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Cluster;
+import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.KvClient;
+import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import dev.glomers.runtime.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
@@ -136,7 +137,7 @@ public final class KvPersister {
               stored.ifPresent(chunk -> recovered.addAll(chunk.log()));
               return stored.filter(Chunk::full).isPresent()
                   ? readChunksFrom(peer, chunkIndex + 1)
-                  : CompletableFuture.completedStage(null);
+                  : NonBlockingFuture.done();
             });
   }
 
@@ -202,8 +203,8 @@ public final class KvPersister {
                   startNextChunk();
                 }
                 isWriting = false;
-                onDurable.accept(arrivalCount);
-                persist();
+                Deferred.runReportingExceptions(scheduler, () -> onDurable.accept(arrivalCount));
+                Deferred.runReportingExceptions(scheduler, this::persist);
               });
     }
 

@@ -10,11 +10,11 @@ import dev.glomers.gossip.peers.Peer;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Recovers from lost messages, unreachable peers and restarts. The remedy is nearly always a sync
@@ -53,8 +53,8 @@ public final class Repair {
   /** When a node that is still {@link #bootstrapping} begins to ask its peers for items. */
   private final Duration bootstrapRequestsAt;
 
-  /** The catch-up that is in progress, or null if there is none. */
-  private @Nullable CatchUp catchUp;
+  /** The catch-ups that are in progress, oldest first. */
+  private final List<CatchUp> catchUps = new ArrayList<>();
 
   /** The round-robin counter that selects the peer for the next probe. */
   private int probeCount;
@@ -260,24 +260,29 @@ public final class Repair {
   }
 
   /**
-   * Sends a sync request to every peer that this node sends batches to. This call replaces a
-   * catch-up that is still in progress, whose stage then never completes.
+   * Sends a sync request to every peer that this node sends batches to.
    *
    * @return a stage that completes once this node has applied a batch from the required peers
    */
   public CompletionStage<Void> catchUp(CatchUpFrom from) {
     CompletableFuture<Void> done = new NonBlockingFuture<>();
-    catchUp = new CatchUp(from, done);
+    catchUps.add(new CatchUp(from, done));
     membership.targets().forEach(peer -> requestSync(peer, "it is catching up"));
     completeCatchUpIfDone();
     return done;
   }
 
   public void completeCatchUpIfDone() {
-    if (catchUp != null && hasCaughtUp(catchUp.from())) {
+    if (catchUps.isEmpty()) {
+      return;
+    }
+    List<CatchUp> finished =
+        catchUps.stream().filter(catchUp -> hasCaughtUp(catchUp.from())).toList();
+    // The removal comes first, because a callback may start another catch-up.
+    catchUps.removeAll(finished);
+    for (CatchUp catchUp : finished) {
       bootstrapping = false;
       catchUp.done().complete(null);
-      catchUp = null;
     }
   }
 
@@ -294,6 +299,6 @@ public final class Repair {
   }
 
   private boolean isAwaitedByCatchUp(Peer peer) {
-    return catchUp != null && !peer.progress().hasAppliedBatch();
+    return !catchUps.isEmpty() && !peer.progress().hasAppliedBatch();
   }
 }

@@ -105,14 +105,18 @@ class KafkaOnDiskTest {
   }
 
   @Test
-  void fullDiskFailsSendsWithADefiniteErrorAndCommitsWithAnIndefiniteError() {
+  void fullDiskGivesADefiniteErrorOnlyToSendsThatAreNotInTheLog() {
     TestNode node = startNode();
     send(node);
     send(node);
     send(node);
     commit(node, 1);
     isDiskFull = true;
-    assertThat(send(node)).as("reply to the send whose write finds the disk full").isEmpty();
+    assertThat(send(node))
+        .as("reply to the send whose write finds the disk full")
+        .singleElement()
+        .asString()
+        .contains("'code':" + ErrorCode.CRASH.code());
     assertThat(send(node))
         .singleElement()
         .asString()
@@ -128,7 +132,7 @@ class KafkaOnDiskTest {
         .contains("_ok");
     isDiskFull = false;
     scheduler.advance(Duration.ofSeconds(1));
-    assertThat(node.drainSent()).singleElement().asString().contains("'offset':3");
+    assertThat(poll(node)).singleElement().asString().contains("[3,7]");
   }
 
   @Test
