@@ -79,7 +79,7 @@ public final class Json {
       return ofSmallInteger(number);
     }
     JsonWriter out = new JsonWriter().value(value);
-    return new Json(Arrays.copyOf(out.bytes(), out.length()));
+    return new Json(out.toByteArray());
   }
 
   /**

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.protocol.RecordLayout.Component;
 import dev.glomers.protocol.text.JsonBuffer;
+import dev.glomers.protocol.text.ReservedFields;
 import java.lang.reflect.Method;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -89,38 +90,78 @@ public final class JsonWriter extends JsonBuffer {
 
   private void writeRecord(Object value) {
     RecordLayout layout = RecordLayout.of(value.getClass());
-    put(layout.isArray() ? '[' : '{');
-    writeComponents(layout, value, layout.isArray());
-    put(layout.isArray() ? ']' : '}');
+    if (layout.isArray()) {
+      writeElements(layout.components(), value);
+    } else {
+      put('{');
+      writeFields(layout, value, /* isBody= */ false);
+      put('}');
+    }
   }
 
   /**
-   * Appends the components of a message's body to the object that holds the reserved fields.
+   * Appends the components of a message's body to the object that holds the reserved fields. If
+   * {@link #mayWriteReservedFields} is true, the finished object needs {@link
+   * ReservedFields#merge}.
    *
-   * @throws IllegalArgumentException if the body is not a record, or Jackson cannot write it
+   * @throws IllegalArgumentException if the body is not a record, its {@code type} is not a string,
+   *     or Jackson cannot write it
    */
   public void bodyFields(Object body) {
     if (body instanceof Record && BindingChoice.mapperTakesOver(body.getClass())) {
       MapperFallback.writeBodyFields(this, body);
     } else {
-      writeComponents(RecordLayout.of(body.getClass()), body, /* asElements= */ false);
+      writeFields(RecordLayout.of(body.getClass()), body, /* isBody= */ true);
     }
   }
 
-  /** Appends a record's components, except empty {@code Optional}s, without enclosing brackets. */
-  private void writeComponents(RecordLayout layout, Object record, boolean asElements) {
+  /** Returns whether {@link #bodyFields} may write a reserved field for a class of records. */
+  public static boolean mayWriteReservedFields(Class<?> bodyClass) {
+    return BindingChoice.mapperTakesOver(bodyClass)
+        || RecordLayout.of(bodyClass).hasReservedField();
+  }
+
+  /** Appends a record's components, except the absent ones, without enclosing braces. */
+  private void writeFields(RecordLayout layout, Object record, boolean isBody) {
+    layout.requireDistinctNames();
     List<Component> components = layout.components();
     for (int i = 0; i < components.size(); i++) {
       Component component = components.get(i);
       Object value = component.valueIn(record);
-      if (value instanceof Optional<?> optional && optional.isEmpty()) {
+      if (isAbsent(component, value)) {
         continue;
       }
-      commaUnlessFirst();
-      if (!asElements) {
-        raw(component.encodedName());
-      }
+      int start = commaUnlessFirst().raw(component.encodedName()).length();
       value(value);
+      if (isBody && layout.hasReservedField() && component.jsonName().equals("type")) {
+        ReservedFields.requireValidType(
+            record.getClass(), Arrays.copyOfRange(bytes(), start, length()));
+      }
     }
+  }
+
+  /**
+   * Appends a tuple. Absent components at its end are omitted. Any other absent component is
+   * written as null, so that the later components keep their positions.
+   */
+  private void writeElements(List<Component> components, Object tuple) {
+    put('[');
+    int written = 0;
+    for (int i = 0; i < components.size(); i++) {
+      Object value = components.get(i).valueIn(tuple);
+      if (!isAbsent(components.get(i), value)) {
+        for (; written <= i; written++) {
+          commaUnlessFirst();
+          value(written == i ? value : null);
+        }
+      }
+    }
+    put(']');
+  }
+
+  private static boolean isAbsent(Component component, @Nullable Object value) {
+    return value instanceof Optional<?> optional
+        ? optional.isEmpty()
+        : value == null && component.isOptional();
   }
 }

@@ -42,6 +42,7 @@ final class RecordReader implements ValueReader<Object> {
     if (layout.isArray()) {
       builder.readElements(reader);
     } else {
+      layout.requireDistinctNames();
       reader.forEachField(name -> builder.readField(name, reader));
     }
     return builder.build();

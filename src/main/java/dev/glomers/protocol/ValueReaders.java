@@ -38,7 +38,13 @@ final class ValueReaders {
   static <T> T read(byte[] text, int offset, int length, ValueReader<T> valueReader) {
     try {
       return JsonReader.read(text, offset, length, valueReader);
-    } catch (IOException e) {
+    } catch (IOException | IllegalArgumentException e) {
+      byte[] distinct = RepeatedFields.remove(text, offset, length);
+      if (distinct != null) {
+        return read(distinct, 0, distinct.length, valueReader);
+      } else if (e instanceof IllegalArgumentException unreadableType) {
+        throw unreadableType;
+      }
       throw new RpcException(ErrorCode.MALFORMED_REQUEST, String.valueOf(e.getMessage()));
     }
   }

@@ -2,6 +2,7 @@ package dev.glomers.protocol.mapper;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationConfig;
@@ -14,9 +15,9 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import dev.glomers.protocol.text.JsonBuffer;
 import dev.glomers.protocol.text.JsonReader;
 import dev.glomers.protocol.text.JsonTypeException;
+import dev.glomers.protocol.text.ReservedFields;
 import java.io.IOException;
 import java.lang.reflect.Type;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the types that the fast binding does not handle, with Jackson's mapper. */
 public final class MessageMapper {
-  private static final Set<String> RESERVED_FIELDS = Set.of("type", "msg_id", "in_reply_to");
   private static final byte[] BEFORE_ROOT_VALUE = "{\"value\":".getBytes(UTF_8);
 
   private static volatile @Nullable MessageMapper latest;
@@ -36,6 +36,7 @@ public final class MessageMapper {
   // These caches belong to one mapper, so they do not outlive a restart of the application.
   private final Map<Type, ObjectReader> readers = new ConcurrentHashMap<>();
   private final Map<Class<?>, Set<String>> hiddenFields = new ConcurrentHashMap<>();
+  private final Map<Class<?>, Boolean> declaresType = new ConcurrentHashMap<>();
   private final Set<Type> readableTypes = ConcurrentHashMap.newKeySet();
 
   /**
@@ -43,6 +44,9 @@ public final class MessageMapper {
    * for the value itself as for the components of the records inside it.
    */
   record Root<T>(@JsonProperty(value = "value", required = true) T value) {}
+
+  /** A body is written as the component of this record if it would otherwise be an array. */
+  record AsObject(@JsonFormat(shape = JsonFormat.Shape.OBJECT) Object body) {}
 
   MessageMapper(ObjectMapper applicationMapper, ProtocolTypes<?> types) {
     this.applicationMapper = applicationMapper;
@@ -107,13 +111,13 @@ public final class MessageMapper {
           }
         });
     fields.put('}');
-    return read(Arrays.copyOf(fields.bytes(), fields.length()), bodyClass);
+    return read(fields.toByteArray(), bodyClass);
   }
 
   private Set<String> undeclaredReservedFields(Class<?> bodyClass) {
     DeserializationConfig config = mapper.getDeserializationConfig();
     JavaType type = mapper.constructType(bodyClass);
-    Set<String> names = new HashSet<>(RESERVED_FIELDS);
+    Set<String> names = new HashSet<>(ReservedFields.NAMES);
     config.introspect(type).findProperties().forEach(property -> names.remove(property.getName()));
     try {
       TypeDeserializer subtypes = config.findTypeDeserializer(type);
@@ -146,21 +150,56 @@ public final class MessageMapper {
 
   /** Appends the fields of a body to an object that already has the reserved fields. */
   public void writeBodyFields(JsonBuffer out, String messageType, Object body) {
-    byte[] text = write(body);
     try {
-      JsonReader.read(text, 0, text.length, reader -> copyBodyFields(reader, messageType, out));
+      byte[] text = writeAsObject(body);
+      JsonReader.read(
+          text,
+          0,
+          text.length,
+          reader -> copyBodyFields(reader, body.getClass(), messageType, out));
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "cannot send " + body.getClass().getName() + " as a message: " + e.getMessage(), e);
     }
   }
 
-  private static JsonBuffer copyBodyFields(JsonReader body, String messageType, JsonBuffer out)
-      throws IOException {
+  /** The body of a message is an object, even if its record is a tuple. */
+  private byte[] writeAsObject(Object body) throws IOException {
+    byte[] text = write(body);
+    if (text[0] != '[') {
+      return text;
+    }
+    byte[] wrapped = write(new AsObject(body));
+    return JsonReader.read(
+        wrapped,
+        0,
+        wrapped.length,
+        reader -> {
+          JsonBuffer object = new JsonBuffer();
+          reader.forEachField(name -> object.raw(reader.readRawValue()));
+          return object.toByteArray();
+        });
+  }
+
+  private boolean hasTypeProperty(Class<?> bodyClass) {
+    return mapper
+        .getSerializationConfig()
+        .introspect(mapper.constructType(bodyClass))
+        .findProperties()
+        .stream()
+        .anyMatch(property -> property.getName().equals("type"));
+  }
+
+  private JsonBuffer copyBodyFields(
+      JsonReader body, Class<?> bodyClass, String messageType, JsonBuffer out) throws IOException {
     body.forEachField(
         name -> {
           if (!name.equals("type")) {
             copyField(name, body, out);
+          } else if (declaresType.computeIfAbsent(bodyClass, this::hasTypeProperty)) {
+            byte[] type = body.readRawValue();
+            ReservedFields.requireValidType(bodyClass, type);
+            out.commaUnlessFirst().string(name).put(':').raw(type);
           } else if (!body.readString().equals(messageType)) {
             // A @JsonTypeInfo may write this field too, but it must agree with the message's type.
             throw new JsonTypeException("differs from the message's type, " + messageType);

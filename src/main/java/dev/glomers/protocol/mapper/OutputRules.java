@@ -37,6 +37,7 @@ final class OutputRules extends BeanSerializerModifier {
   @Override
   public List<BeanPropertyWriter> changeProperties(
       SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
+    RecordRules.requireDistinctNames(config, bean);
     boolean isRecord = bean.getBeanClass().isRecord();
     Set<String> implicitGetters = implicitGetters(bean);
     boolean hasExplicitOrder = bean.getClassAnnotations().has(JsonPropertyOrder.class);
@@ -44,9 +45,7 @@ final class OutputRules extends BeanSerializerModifier {
     List<BeanPropertyWriter> unordered = new ArrayList<>();
     for (BeanPropertyWriter property : properties) {
       if (!implicitGetters.contains(property.getName())) {
-        boolean isOptional = property.getType().hasRawClass(Optional.class);
-        boolean isLast = property.equals(properties.get(properties.size() - 1));
-        result.add(isRecord && isOptional && isLast ? new LastOptional(property) : property);
+        result.add(property);
       } else if (!isRecord) {
         // In a record, a method such as isEmpty() is a helper and not a field of the message.
         (hasExplicitOrder ? result : unordered).add(property);
@@ -55,6 +54,21 @@ final class OutputRules extends BeanSerializerModifier {
     // Reflection returns methods in no particular order.
     unordered.sort(Comparator.comparing(BeanPropertyWriter::getName));
     result.addAll(unordered);
+    return result;
+  }
+
+  @Override
+  public List<BeanPropertyWriter> orderProperties(
+      SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
+    if (!bean.getBeanClass().isRecord()) {
+      return properties;
+    }
+    List<BeanPropertyWriter> result = new ArrayList<>(properties);
+    for (int i = result.size() - 1;
+        i >= 0 && result.get(i).getType().hasRawClass(Optional.class);
+        i--) {
+      result.set(i, new TrailingOptional(List.copyOf(properties.subList(i, properties.size()))));
+    }
     return result;
   }
 
@@ -95,28 +109,36 @@ final class OutputRules extends BeanSerializerModifier {
     return StableOrderSerializer.wrap(serializer, stableOrder);
   }
 
-  /** Omits an empty last component from a record that is an array, where Jackson writes null. */
-  private static final class LastOptional extends BeanPropertyWriter {
+  /** Omits the empty components at the end of a tuple, where Jackson writes null. */
+  private static final class TrailingOptional extends BeanPropertyWriter {
     private static final long serialVersionUID = 1L;
 
-    LastOptional(BeanPropertyWriter original) {
-      super(original);
+    /** This component and all later ones, each of which is an {@code Optional}. */
+    private final List<BeanPropertyWriter> tail;
+
+    TrailingOptional(List<BeanPropertyWriter> tail) {
+      super(tail.get(0));
+      this.tail = tail;
     }
 
-    private LastOptional(BeanPropertyWriter original, PropertyName name) {
+    private TrailingOptional(TrailingOptional original, PropertyName name) {
       super(original, name);
+      tail = original.tail;
     }
 
     @Override
     protected BeanPropertyWriter _new(PropertyName name) {
-      return new LastOptional(this, name);
+      return new TrailingOptional(this, name);
     }
 
     @Override
     public void serializeAsElement(Object bean, JsonGenerator out, SerializerProvider provider)
         throws Exception {
-      if (!Optional.empty().equals(get(bean))) {
-        super.serializeAsElement(bean, out, provider);
+      for (BeanPropertyWriter component : tail) {
+        if (component.get(bean) instanceof Optional<?> value && value.isPresent()) {
+          super.serializeAsElement(bean, out, provider);
+          return;
+        }
       }
     }
   }

@@ -2,20 +2,15 @@ package dev.glomers.protocol.mapper;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
-import com.fasterxml.jackson.databind.BeanDescription;
-import com.fasterxml.jackson.databind.DeserializationConfig;
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.deser.BeanDeserializerModifier;
 import com.fasterxml.jackson.databind.deser.DeserializationProblemHandler;
-import com.fasterxml.jackson.databind.deser.std.DelegatingDeserializer;
 import com.fasterxml.jackson.databind.introspect.AnnotationIntrospectorPair;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.type.ReferenceType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.glomers.protocol.text.SnakeCase;
 import java.util.LinkedHashSet;
@@ -36,6 +31,8 @@ final class ProtocolConventions {
 
   /** Returns a configured copy of the mapper. The application's own use of it is not affected. */
   static ObjectMapper applyToCopyOf(ObjectMapper applicationMapper, ProtocolTypes<?> types) {
+    RecordRules rules =
+        new RecordRules(applicationMapper.getSerializationConfig(), OPTIONAL_TYPES, types);
     ObjectMapper mapper =
         applicationMapper
             .copy()
@@ -45,8 +42,19 @@ final class ProtocolConventions {
                 DeserializationFeature.UNWRAP_ROOT_VALUE,
                 DeserializationFeature.ACCEPT_FLOAT_AS_INT)
             // A mapper that the application produces itself may lack the module for Optional.
-            .registerModules(new Jdk8Module(), RawJsonModule.create(types), createModule(types))
+            .registerModules(
+                new Jdk8Module(), RawJsonModule.create(types), createModule(types, rules))
             .addHandler(new EnumKeyHandler());
+    // The fast binding does not limit the length of a token.
+    JsonFactory factory = mapper.getFactory();
+    factory.setStreamReadConstraints(
+        factory
+            .streamReadConstraints()
+            .rebuild()
+            .maxNumberLength(Integer.MAX_VALUE)
+            .maxStringLength(Integer.MAX_VALUE)
+            .maxNameLength(Integer.MAX_VALUE)
+            .build());
     if (mapper.getPropertyNamingStrategy() == null) {
       mapper.setPropertyNamingStrategy(new SnakeCaseNaming());
     }
@@ -55,8 +63,6 @@ final class ProtocolConventions {
           .configOverride(type)
           .setIncludeAsProperty(JsonInclude.Value.construct(Include.NON_ABSENT, null));
     }
-    RecordRules rules =
-        new RecordRules(applicationMapper.getSerializationConfig(), OPTIONAL_TYPES, types);
     return mapper.setAnnotationIntrospectors(
         AnnotationIntrospectorPair.create(
             rules, mapper.getSerializationConfig().getAnnotationIntrospector()),
@@ -64,12 +70,12 @@ final class ProtocolConventions {
             rules, mapper.getDeserializationConfig().getAnnotationIntrospector()));
   }
 
-  private static SimpleModule createModule(ProtocolTypes<?> types) {
+  private static SimpleModule createModule(ProtocolTypes<?> types, RecordRules rules) {
     return new SimpleModule("glomers-protocol")
         // Iterating over a HashSet of enums would make a simulation nondeterministic.
         .addAbstractTypeMapping(Set.class, LinkedHashSet.class)
         .setSerializerModifier(new OutputRules(types.stableOrder()))
-        .setDeserializerModifier(new OptionalModifier());
+        .setDeserializerModifier(new InputRules(rules));
   }
 
   /** Jackson's own snake case differs from ours for names with consecutive capital letters. */
@@ -95,38 +101,6 @@ final class ProtocolConventions {
         }
       }
       return NOT_HANDLED;
-    }
-  }
-
-  private static final class OptionalModifier extends BeanDeserializerModifier {
-    private static final long serialVersionUID = 1L;
-
-    @Override
-    public JsonDeserializer<?> modifyReferenceDeserializer(
-        DeserializationConfig config,
-        ReferenceType type,
-        BeanDescription description,
-        JsonDeserializer<?> deserializer) {
-      return type.hasRawClass(Optional.class) ? new EmptyIfMissing(deserializer) : deserializer;
-    }
-  }
-
-  /** Jackson would read a missing {@code Optional<Json>} as JSON's {@code null}. */
-  private static final class EmptyIfMissing extends DelegatingDeserializer {
-    private static final long serialVersionUID = 1L;
-
-    EmptyIfMissing(JsonDeserializer<?> delegate) {
-      super(delegate);
-    }
-
-    @Override
-    protected JsonDeserializer<?> newDelegatingInstance(JsonDeserializer<?> delegate) {
-      return new EmptyIfMissing(delegate);
-    }
-
-    @Override
-    public Object getAbsentValue(DeserializationContext context) {
-      return Optional.empty();
     }
   }
 }

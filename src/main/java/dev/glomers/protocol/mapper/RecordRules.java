@@ -14,15 +14,21 @@ import com.fasterxml.jackson.databind.AnnotationIntrospector;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.PropertyName;
 import com.fasterxml.jackson.databind.SerializationConfig;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMethod;
 import com.fasterxml.jackson.databind.introspect.AnnotatedParameter;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import dev.glomers.protocol.text.SnakeCase;
+import java.lang.reflect.RecordComponent;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +61,25 @@ final class RecordRules extends NopAnnotationIntrospector {
         : null;
   }
 
+  /**
+   * Gives a helper method such as {@code getX()} a name that no component has. Jackson would
+   * otherwise prefer the helper to the accessor {@code x()}. {@link OutputRules} omits all helpers.
+   */
+  @Override
+  public @Nullable String findImplicitPropertyName(AnnotatedMember member) {
+    String name = member.getName();
+    boolean isHelper =
+        member instanceof AnnotatedMethod method
+            && method.getDeclaringClass().isRecord()
+            && method.getParameterCount() == 0
+            && (name.startsWith("get") || name.startsWith("is"))
+            && writing.getAnnotationIntrospector().findNameForSerialization(method) == null
+            && !writing.getAnnotationIntrospector().hasIgnoreMarker(method)
+            && Stream.of(method.getDeclaringClass().getRecordComponents())
+                .noneMatch(component -> component.getName().equals(name));
+    return isHelper ? name + "()" : null;
+  }
+
   /** A sealed type lists its subtypes already, so it needs no {@code @JsonSubTypes}. */
   @Override
   public @Nullable List<NamedType> findSubtypes(Annotated annotated) {
@@ -66,6 +91,10 @@ final class RecordRules extends NopAnnotationIntrospector {
 
   @Override
   public @Nullable Boolean hasRequiredMarker(AnnotatedMember member) {
+    if (member.getDeclaringClass().isRecord() && member.getRawType() == Optional.class) {
+      // An empty Optional is never written, so not even an annotation can require it.
+      return false;
+    }
     // Null leaves the decision to the real annotations.
     return (isComponent(member) && isRequired(member)) ? true : null;
   }
@@ -75,20 +104,41 @@ final class RecordRules extends NopAnnotationIntrospector {
     if (!(annotated instanceof AnnotatedMember member) || !isComponent(member)) {
       return JsonSetter.Value.empty();
     }
-    JavaType type = member.getType();
-    JavaType elementType = type;
-    while (elementType.getContentType() != null && !elementType.isReferenceType()) {
-      elementType = elementType.getContentType();
+    boolean rejectsNull = isRequired(member) && !representsNull(member.getType());
+    return JsonSetter.Value.forValueNulls(rejectsNull ? Nulls.FAIL : Nulls.DEFAULT);
+  }
+
+  /** Throws if two components have one JSON name, because Jackson would silently drop one. */
+  static void requireDistinctNames(MapperConfig<?> config, BeanDescription bean) {
+    AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+    if (!bean.getBeanClass().isRecord()
+        || bean.findExpectedFormat().getShape() == JsonFormat.Shape.ARRAY
+        || annotations.findNamingStrategy(bean.getClassInfo()) != null) {
+      return;
     }
-    JsonSetter explicit = member.getAnnotation(JsonSetter.class);
-    boolean rejectsNull = isRequired(member) && !representsNull(type);
-    boolean rejectsNullElements =
-        type.isContainerType()
-            && !representsNull(elementType)
-            && !elementType.isJavaLangObject()
-            && (explicit == null || explicit.contentNulls() == Nulls.DEFAULT);
-    return JsonSetter.Value.construct(
-        rejectsNull ? Nulls.FAIL : Nulls.DEFAULT, rejectsNullElements ? Nulls.FAIL : Nulls.DEFAULT);
+    Set<String> names = new HashSet<>();
+    for (RecordComponent component : bean.getBeanClass().getRecordComponents()) {
+      AnnotatedMethod accessor = bean.findMethod(component.getName(), new Class<?>[0]);
+      if (accessor == null
+          || annotations.hasIgnoreMarker(accessor)
+          || accessor.hasAnnotation(JsonUnwrapped.class)) {
+        continue;
+      }
+      PropertyName explicit = annotations.findNameForSerialization(accessor);
+      String name =
+          explicit != null && explicit.hasSimpleName()
+              ? explicit.getSimpleName()
+              : config
+                  .getPropertyNamingStrategy()
+                  .nameForGetterMethod(config, accessor, component.getName());
+      if (!names.add(name)) {
+        throw new IllegalArgumentException(
+            bean.getBeanClass().getName()
+                + " has two components with the JSON name \""
+                + name
+                + "\"; rename one of them");
+      }
+    }
   }
 
   private static boolean isComponent(AnnotatedMember member) {
@@ -96,7 +146,7 @@ final class RecordRules extends NopAnnotationIntrospector {
   }
 
   /** Returns whether a type has a value of its own for JSON's {@code null}. */
-  private boolean representsNull(JavaType type) {
+  boolean representsNull(JavaType type) {
     return type.hasRawClass(types.json())
         || type.hasRawClass(JsonNode.class)
         || optionalTypes.contains(type.getRawClass());

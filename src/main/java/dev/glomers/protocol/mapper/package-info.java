@@ -11,7 +11,7 @@
  *       {@link dev.glomers.protocol.mapper.MapperCustomizations} tells whether the application has
  *       customized it.
  *   <li>{@code ProtocolConventions} configures a copy of that mapper to follow the conventions of
- *       the fast binding, with {@code RecordRules}, {@code OutputRules}, {@code
+ *       the fast binding, with {@code RecordRules}, {@code InputRules}, {@code OutputRules}, {@code
  *       StableOrderSerializer} and {@code RawJsonModule}.
  *   <li>{@code MappingErrors} rewords Jackson's errors, and {@code ReadabilityCheck} finds a type
  *       that Jackson cannot create before a message contains it.

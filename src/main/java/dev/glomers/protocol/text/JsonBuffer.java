@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import java.util.Arrays;
+import java.util.Map;
 
 /**
  * A growable byte array to which the tokens of a compact JSON text are appended in UTF-8.
@@ -26,6 +27,11 @@ public class JsonBuffer {
     return bytes;
   }
 
+  /** Returns a copy of the bytes that have been written. */
+  public final byte[] toByteArray() {
+    return Arrays.copyOf(bytes, length);
+  }
+
   /** Returns the number of bytes written since the last {@link #clear()}. */
   public final int length() {
     return length;
@@ -36,11 +42,23 @@ public class JsonBuffer {
     length = 0;
   }
 
+  /** Discards all bytes from the given index on. */
+  final void truncate(int newLength) {
+    length = newLength;
+  }
+
   /** Appends the comma before an element or a field, unless its container is still empty. */
   public final JsonBuffer commaUnlessFirst() {
     // No JSON value ends with an opening bracket.
     byte previous = bytes[length - 1];
     return previous == '[' || previous == '{' ? this : put(',');
+  }
+
+  /** Appends an object, given the JSON text of each field's value. */
+  public final void object(Map<String, byte[]> fields) {
+    put('{');
+    fields.forEach((name, value) -> commaUnlessFirst().string(name).put(':').raw(value));
+    put('}');
   }
 
   /** Appends an integer. */

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.protocol.JsonWriter;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.MessageType;
+import dev.glomers.protocol.text.ReservedFields;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -19,24 +20,25 @@ public final class Codec {
   // The fixed text between the values of an encoded line.
   private static final byte[] BEFORE_SRC = "{\"src\":".getBytes(UTF_8);
   private static final byte[] BEFORE_DEST = ",\"dest\":".getBytes(UTF_8);
-  private static final byte[] BEFORE_TYPE = ",\"body\":{\"type\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_BODY = ",\"body\":".getBytes(UTF_8);
+  private static final byte[] BEFORE_TYPE = "{\"type\":".getBytes(UTF_8);
   private static final byte[] BEFORE_MSG_ID = ",\"msg_id\":".getBytes(UTF_8);
   private static final byte[] BEFORE_IN_REPLY_TO = ",\"in_reply_to\":".getBytes(UTF_8);
-  private static final byte[] END_OF_LINE = "}}\n".getBytes(UTF_8);
+  private static final byte[] END_OF_LINE = "}\n".getBytes(UTF_8);
 
   private Codec() {}
 
   /** A body that is encoded once, so that every retry of a request has the same content. */
   public static final class EncodedBody {
-    private final String type;
+    private final Class<?> bodyClass;
 
     /** The fields that follow the reserved ones, each with its leading comma. */
     private final byte[] fields;
 
     public EncodedBody(Record body) {
-      type = MessageType.of(body.getClass());
+      bodyClass = body.getClass();
       // The writer puts a comma before the first field only if another value precedes it.
-      JsonWriter out = new JsonWriter().value(type);
+      JsonWriter out = new JsonWriter().value(0);
       int start = out.length();
       out.bodyFields(body);
       fields = Arrays.copyOfRange(out.bytes(), start, out.length());
@@ -62,7 +64,8 @@ public final class Codec {
 
   /**
    * Appends a message as one line, including the line break. {@link MessageType} derives the
-   * message's type from the class of the body.
+   * message's type from the class of the body. {@link ReservedFields} has the rule for a body that
+   * declares a reserved field itself.
    *
    * @param msgId the ID of this request, or null if the sender wants no reply
    * @param inReplyTo the {@code msg_id} of the request that this message answers, or null if the
@@ -80,9 +83,9 @@ public final class Codec {
       Object body) {
     out.raw(BEFORE_SRC).string(src);
     out.raw(BEFORE_DEST).string(dest);
-    String type =
-        body instanceof EncodedBody encoded ? encoded.type : MessageType.of(body.getClass());
-    out.raw(BEFORE_TYPE).string(type);
+    Class<?> bodyClass = body instanceof EncodedBody encoded ? encoded.bodyClass : body.getClass();
+    int bodyStart = out.raw(BEFORE_BODY).length();
+    out.raw(BEFORE_TYPE).string(MessageType.of(bodyClass));
     if (msgId != null) {
       out.raw(BEFORE_MSG_ID).number(msgId);
     }
@@ -94,6 +97,10 @@ public final class Codec {
       out.raw(encoded.fields);
     } else {
       out.bodyFields(body);
+    }
+    out.put('}');
+    if (JsonWriter.mayWriteReservedFields(bodyClass)) {
+      ReservedFields.merge(out, bodyStart);
     }
     out.raw(END_OF_LINE);
   }
