@@ -14,23 +14,39 @@ import org.jspecify.annotations.Nullable;
  * <p>Each event loop has one instance, which its {@link Watchdog} holds.
  */
 public final class SwallowedErrors {
+  private static final ThreadLocal<@Nullable SwallowedErrors> OF_THREAD = new ThreadLocal<>();
+
+  /** The instance that this one has replaced on its thread, if one simulation runs in another. */
+  private final @Nullable SwallowedErrors outer = OF_THREAD.get();
+
   /** The stages that the current event has derived from other stages. */
   private final List<CompletableFuture<?>> newStages = new ArrayList<>();
 
   /** The first error that a stage has caught during the current event. */
   private @Nullable Error error;
 
-  SwallowedErrors() {}
+  private SwallowedErrors() {}
+
+  /** Collects the errors of the calling thread, which is an event loop, until {@link #detach}. */
+  static SwallowedErrors attach() {
+    SwallowedErrors errors = new SwallowedErrors();
+    OF_THREAD.set(errors);
+    return errors;
+  }
+
+  void detach() {
+    OF_THREAD.set(outer);
+  }
 
   /** Watches a stage that has just been created to receive the outcome of a callback. */
   static void watch(CompletableFuture<?> stage) {
-    SwallowedErrors ofEvent = Watchdog.swallowedErrorsOfCurrentEvent();
-    if (ofEvent == null) {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop == null) {
       reportWhenFailed(stage);
     } else {
       // If the callback runs at once, the new stage gets its outcome without notifying anyone. The
       // stage is therefore examined at the end of the event.
-      ofEvent.newStages.add(stage);
+      ofLoop.newStages.add(stage);
     }
   }
 
@@ -47,31 +63,31 @@ public final class SwallowedErrors {
                 });
   }
 
-  /** Ends the node after the current event. Outside of an event, treats the error as uncaught. */
+  /** Ends the node after the loop's current event. Another thread treats the error as uncaught. */
   static void report(Error caught) {
-    SwallowedErrors ofEvent = Watchdog.swallowedErrorsOfCurrentEvent();
-    if (ofEvent == null) {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop == null) {
       Thread thread = Thread.currentThread();
       thread.getUncaughtExceptionHandler().uncaughtException(thread, caught);
-    } else if (ofEvent.error == null) {
-      ofEvent.error = caught;
+    } else if (ofLoop.error == null) {
+      ofLoop.error = caught;
     }
   }
 
   /** Throws the error that a stage has caught, if any. This must be the last step of each event. */
   public static void rethrow() {
-    SwallowedErrors ofEvent = Watchdog.swallowedErrorsOfCurrentEvent();
-    if (ofEvent == null || (ofEvent.error == null && ofEvent.newStages.isEmpty())) {
+    SwallowedErrors ofLoop = OF_THREAD.get();
+    if (ofLoop == null || (ofLoop.error == null && ofLoop.newStages.isEmpty())) {
       return;
     }
-    for (CompletableFuture<?> stage : ofEvent.newStages) {
+    for (CompletableFuture<?> stage : ofLoop.newStages) {
       if (!stage.isDone() || stage.isCompletedExceptionally()) {
         reportWhenFailed(stage);
       }
     }
-    ofEvent.newStages.clear();
-    Error caught = ofEvent.error;
-    ofEvent.error = null;
+    ofLoop.newStages.clear();
+    Error caught = ofLoop.error;
+    ofLoop.error = null;
     if (caught != null) {
       throw caught;
     }

@@ -38,7 +38,7 @@ public final class Watchdog {
   /** Counts the beginnings and ends of events, so it is odd exactly while an event is running. */
   private final AtomicLong progress = new AtomicLong();
 
-  private final SwallowedErrors swallowedErrors = new SwallowedErrors();
+  private final SwallowedErrors swallowedErrors = SwallowedErrors.attach();
 
   /** The first blocking call that was rejected during the current event. */
   private @Nullable NodeBug rejectedCall;
@@ -76,6 +76,7 @@ public final class Watchdog {
   /** Ends the effect of {@link #attach}. The same thread must call both methods. */
   public void detach() {
     OF_THREAD.set(outer);
+    swallowedErrors.detach();
   }
 
   /** Marks the beginning of an event. Events must not be nested. */
@@ -135,12 +136,6 @@ public final class Watchdog {
       watchdog.rejectedCall = bug;
     }
     return bug;
-  }
-
-  /** Returns null unless the calling thread is handling an event. */
-  static @Nullable SwallowedErrors swallowedErrorsOfCurrentEvent() {
-    Watchdog watchdog = ofCurrentEvent();
-    return watchdog == null ? null : watchdog.swallowedErrors;
   }
 
   private static @Nullable Watchdog ofCurrentEvent() {

@@ -40,8 +40,7 @@ class ReleasedJournalsTest {
   @TempDir Path directory;
 
   private long nowNanos;
-  private final RealScheduler scheduler =
-      new RealScheduler(new EventLoopExecutor(), () -> nowNanos);
+  private final RealScheduler scheduler = new RealScheduler(() -> nowNanos);
   private final List<String> replies = new ArrayList<>();
 
   @ParameterizedTest
@@ -82,7 +81,7 @@ class ReleasedJournalsTest {
 
   private void runNextTimer() {
     nowNanos += Math.max(0, scheduler.nanosUntilNextTimer(CLIENT_TIMEOUT.toNanos()));
-    Runnable task = scheduler.pollDueTimer();
+    Runnable task = scheduler.pollTimerDueBy(nowNanos);
     if (task != null) {
       task.run();
     }
