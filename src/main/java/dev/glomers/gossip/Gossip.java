@@ -162,6 +162,10 @@ public final class Gossip {
     CompletableFuture<Replication> started = new NonBlockingFuture<>();
     on.message(Batch.class, started, Replication::onBatch);
     on.message(Sync.class, started, Replication::onSync);
+    on.beforeExit(
+        "confirm that its last items are stored",
+        () ->
+            started.isDone() ? started.thenCompose(Replication::flush) : NonBlockingFuture.done());
     // Replication knows the application's state only as Items. This future keeps the type I.
     CompletableFuture<I> state = new NonBlockingFuture<>();
     Function<Replication, I> createAndKeepItems =

@@ -215,6 +215,12 @@ public final class Replication implements Observed {
     return repair.catchUp(CatchUpFrom.ALL_TARGETS);
   }
 
+  /** Passes on the items that are waiting for a batch or a write, because the node will exit. */
+  CompletionStage<Void> flush() {
+    outbox.flushEarly();
+    return persister.flush();
+  }
+
   void onBatch(String sender, Batch batch) {
     Peer peer = membership.meetIfPeer(sender);
     if (peer == null || !acceptHeader(peer, batch)) {

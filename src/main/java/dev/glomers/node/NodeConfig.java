@@ -32,7 +32,10 @@ public interface NodeConfig extends NeverDeferred {
   @WithDefault("memory")
   Durability durability();
 
-  /** How long a node keeps working on pending requests after stdin has ended, before it exits. */
+  /**
+   * How long a node keeps working on pending requests and delayed writes after stdin has ended. The
+   * node then exits, and logs any unfinished work.
+   */
   @WithDefault("1s")
   Duration drainTimeout();
 

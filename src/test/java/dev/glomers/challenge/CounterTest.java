@@ -328,4 +328,18 @@ class CounterTest {
     advanceTime(INTERVAL);
     assertThat(sentToStore).containsExactly(cas("", "['n1.0',1,[18446744073709551614]]"));
   }
+
+  @Test
+  void exitingNodeStoresAnAcknowledgedAddAtOnceAndLogsThatTheWriteIsUnconfirmed() {
+    startNode();
+    receive("c1", "'type':'add','msg_id':2,'delta':5");
+    replyReachesNode = request -> false;
+
+    node.node().beginExit();
+    advanceTime(Duration.ofMillis(50));
+    node.node().logPendingWork();
+
+    assertThat(sentToStore).singleElement().asString().contains("[5]");
+    assertThat(node.drainLog()).singleElement().asString().contains("exits before", "stored");
+  }
 }

@@ -6,6 +6,7 @@ import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
+import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.KvClient;
@@ -15,9 +16,11 @@ import dev.glomers.runtime.Stages;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Persists the items that this node adds in a key-value store. Every node stores only its own
@@ -168,6 +171,9 @@ public final class KvPersister {
     /** Whether a write is scheduled or in flight. */
     private boolean isWriting;
 
+    /** The timer of the scheduled write, or null if no write is waiting for its delay. */
+    private Scheduler.@Nullable Timer delayedWrite;
+
     Writer(Replica replica, IntConsumer onDurable) {
       this.replica = replica;
       this.onDurable = onDurable;
@@ -180,14 +186,28 @@ public final class KvPersister {
       }
       if (replica.length(replica.ownLog()) > storedLength) {
         isWriting = true;
-        scheduler.after(writeDelay, this::writeLastChunk);
+        delayedWrite = scheduler.after(writeDelay, this::writeLastChunk);
       } else {
         // Other nodes store their own items, so arrivals from peers need no write here.
         onDurable.accept(replica.arrivalCount());
       }
     }
 
+    @Override
+    public CompletionStage<Void> flush() {
+      if (delayedWrite != null) {
+        delayedWrite.cancel();
+        writeLastChunk();
+      }
+      // The node's input has ended, so the store cannot confirm a write anymore.
+      return isWriting
+          ? CompletableFuture.failedStage(
+              new RpcException(ErrorCode.TIMEOUT, "the input has ended"))
+          : NonBlockingFuture.done();
+    }
+
     private void writeLastChunk() {
+      delayedWrite = null;
       int arrivalCount = replica.arrivalCount();
       int ownLength = replica.length(replica.ownLog());
       List<Extent> ownItems = Encoding.encode(replica.ownItemsAfter(lengthInClosedChunks));

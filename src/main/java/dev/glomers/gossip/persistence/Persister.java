@@ -3,7 +3,9 @@ package dev.glomers.gossip.persistence;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.runtime.Invariants;
+import dev.glomers.runtime.NonBlockingFuture;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 
 /** Writes a node's items to durable storage, from which the node recovers them after a restart. */
@@ -35,6 +37,14 @@ public interface Persister {
 
   /** Starts writing the replica's new arrivals, after any write that is already in progress. */
   void persist();
+
+  /**
+   * Starts any delayed write at once, because the node is about to exit. The stage completes once
+   * every item that the node may have acknowledged is stored.
+   */
+  default CompletionStage<Void> flush() {
+    return NonBlockingFuture.done();
+  }
 
   /** Throws an exception while the storage is full, so that the node can refuse new items. */
   default void requireRoom() {}

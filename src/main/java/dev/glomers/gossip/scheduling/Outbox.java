@@ -105,6 +105,14 @@ public final class Outbox {
     return ackDeadline == null ? sendTime : min(sendTime, ackDeadline);
   }
 
+  /** Sends any new arrivals without waiting for their deadline. */
+  public void flushEarly() {
+    if (batchDeadline != null) {
+      flush();
+      resetFlushTimer();
+    }
+  }
+
   private void flush() {
     bus.because(flushReason());
     Duration deadline = batchDeadline == null ? now().plus(config.interval()) : batchDeadline;
