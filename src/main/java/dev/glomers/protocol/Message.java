@@ -135,4 +135,11 @@ public record Message(
   public String toString() {
     return src + " -> " + dest + " " + new String(line, bodyOffset, bodyLength, UTF_8);
   }
+
+  /** Returns the text of this message, shortened to a length that suits a log line. */
+  public String excerpt() {
+    int maxLength = 200;
+    String text = toString();
+    return text.length() <= maxLength ? text : text.substring(0, maxLength) + "...";
+  }
 }

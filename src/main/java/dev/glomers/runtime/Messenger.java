@@ -30,9 +30,6 @@ public final class Messenger implements MessageBus {
    */
   private static final Duration LATE_REPLY_WINDOW = Duration.ofSeconds(60);
 
-  /** The number of characters of a message that a log line or an error text quotes. */
-  private static final int MAX_QUOTE_LENGTH = 200;
-
   private final Scheduler scheduler;
   private final Transport transport;
   private final RequestAgeEstimator requestAges = new RequestAgeEstimator();
@@ -199,12 +196,6 @@ public final class Messenger implements MessageBus {
     return nodeId;
   }
 
-  /** Returns the text of a message, shortened to a length that suits a log line. */
-  static String quote(Message message) {
-    String text = message.toString();
-    return text.length() <= MAX_QUOTE_LENGTH ? text : text.substring(0, MAX_QUOTE_LENGTH) + "...";
-  }
-
   /** The timeout for requests to one destination, which follows its round-trip time. */
   private static final class AdaptiveTimeout {
     /**
@@ -278,7 +269,7 @@ public final class Messenger implements MessageBus {
       try {
         if (type.equals("error")) {
           // An error need not have a text, so the exception quotes the whole message instead.
-          fail(reply.body(ErrorReply.class).code(), quote(reply));
+          fail(reply.body(ErrorReply.class).code(), reply.excerpt());
         } else if (type.equals(MessageType.of(replyType))) {
           result.complete(reply.body(replyType));
         } else {

@@ -1,6 +1,5 @@
 package dev.glomers.runtime;
 
-import static dev.glomers.runtime.Messenger.quote;
 
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
@@ -168,7 +167,9 @@ public final class Node {
 
   private void bufferUntilInit(Request request) {
     if (receivedBeforeInit.size() >= MAX_MESSAGES_BEFORE_INIT) {
-      log("dropped a message, because too many arrived before init: " + quote(request.message()));
+      log(
+          "dropped a message, because too many arrived before init: "
+              + request.message().excerpt());
       return;
     }
     receivedBeforeInit.add(request);
@@ -306,19 +307,19 @@ public final class Node {
     if (bug != null) {
       // The text of a NodeBug consists of whole sentences, which already name the line.
       String location = bug instanceof NodeBug ? " The message" : NodeStack.of(bug).atUserLine();
-      log("handler failed: " + text + location + ": " + quote(request.message()));
+      log("handler failed: " + text + location + ": " + request.message().excerpt());
       if (listener != null && !(bug instanceof NodeBug)) {
         listener.onException(bug);
       }
     } else if (error.is(ErrorCode.MALFORMED_REQUEST)) {
-      log(text + ": " + quote(request.message()));
+      log(text + ": " + request.message().excerpt());
     }
   }
 
   /** Replies with an error to a message that reaches no handler, and logs the message. */
   private void reject(Request request, ErrorCode code, String text) {
     sendReply(request, new ErrorBody(code.code(), text), null);
-    log(text + ": " + quote(request.message()));
+    log(text + ": " + request.message().excerpt());
   }
 
   /**

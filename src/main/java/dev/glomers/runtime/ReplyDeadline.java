@@ -52,7 +52,7 @@ public final class ReplyDeadline {
         "withheld a reply, because the client may have timed out after waiting up to "
             + Duration.ofNanos(ageNanos).toMillis()
             + " ms: "
-            + Messenger.quote(request));
+            + request.excerpt());
     return true;
   }
 }

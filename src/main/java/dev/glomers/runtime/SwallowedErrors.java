@@ -25,13 +25,11 @@ public final class SwallowedErrors {
   /** The first error that a stage has caught during the current event. */
   private @Nullable Error error;
 
-  private SwallowedErrors() {}
+  SwallowedErrors() {}
 
   /** Collects the errors of the calling thread, which is an event loop, until {@link #detach}. */
-  static SwallowedErrors attach() {
-    SwallowedErrors errors = new SwallowedErrors();
-    OF_THREAD.set(errors);
-    return errors;
+  void attach() {
+    OF_THREAD.set(this);
   }
 
   void detach() {

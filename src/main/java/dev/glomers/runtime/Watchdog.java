@@ -38,7 +38,7 @@ public final class Watchdog {
   /** Counts the beginnings and ends of events, so it is odd exactly while an event is running. */
   private final AtomicLong progress = new AtomicLong();
 
-  private final SwallowedErrors swallowedErrors = SwallowedErrors.attach();
+  private final SwallowedErrors swallowedErrors = new SwallowedErrors();
 
   /** The first blocking call that was rejected during the current event. */
   private @Nullable NodeBug rejectedCall;
@@ -70,6 +70,7 @@ public final class Watchdog {
   public static Watchdog attach() {
     Watchdog watchdog = new Watchdog();
     OF_THREAD.set(watchdog);
+    watchdog.swallowedErrors.attach();
     return watchdog;
   }
 
