@@ -157,9 +157,10 @@
         <targetPath>dev/glomers/launcher/config</targetPath>
       </resource>
       <resource>
-        <!-- A separate project inherits the official tests -->
+        <!-- A separate project inherits the official tests and the tuning of the textbook solutions -->
         <directory>config</directory>
         <includes>
+          <include>application.properties</include>
           <include>application-?-*.properties</include>
           <include>application-??-*.properties</include>
         </includes>

@@ -36,8 +36,8 @@ import java.util.concurrent.CompletionStage;
  * </ol>
  *
  * <p>This class therefore only translates requests, and the properties {@code glomers.gossip.*}
- * tune the engine. For example, {@code config/application-3d-broadcast.properties} sets the
- * batching interval, {@code glomers.gossip.interval}. In a star, a value takes this path:
+ * tune the engine. For example, {@code config/application.properties} sets each part's batching
+ * interval, {@code glomers.gossip.interval}. In a star, a value takes this path:
  *
  * <ol>
  *   <li>{@link ReplicatedSet#add} passes the value to {@link dev.glomers.gossip.Replication#add}.

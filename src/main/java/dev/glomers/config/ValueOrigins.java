@@ -72,6 +72,7 @@ public record ValueOrigins(SmallRyeConfig config, Set<String> declared) {
 
   private static boolean comesFrom(String profile, ConfigValue value) {
     return profile.equals(value.getProfile())
+        || value.getConfigSourceName().endsWith("%" + profile)
         || value.getConfigSourceName().contains(FileNames.of(profile));
   }
 

@@ -14,7 +14,7 @@
  *       dev.glomers.config.CommandLineProperties}, which makes them system properties.
  *   <li>{@code startup.ProcessConfig} asks {@code part.Parts} for the sources of part 3d. {@link
  *       dev.glomers.config.source.ConfigFiles} reads them, among them {@code
- *       config/application-3d-broadcast.properties} with {@code glomers.gossip.interval=335ms}.
+ *       config/application.properties} with {@code %3d-broadcast.glomers.gossip.interval=335ms}.
  *   <li>Quarkus starts, and passes its configuration builder to {@code ProcessConfig}. The builder
  *       already has the environment and the system properties, and {@link
  *       dev.glomers.config.Configuration#addSourcesTo} adds the sources.

@@ -1,6 +1,9 @@
 package dev.glomers.part;
 
+import static io.smallrye.config.ProfileConfigSourceInterceptor.activeName;
+
 import dev.glomers.config.source.ConfigFile;
+import dev.glomers.config.source.FileNames;
 import dev.glomers.config.source.Ordinals;
 import dev.glomers.support.text.TextResources;
 import io.smallrye.config.common.MapBackedConfigSource;
@@ -48,10 +51,17 @@ final class CourseParts {
   /** Returns the official test of one of the {@link #NAMES}. It never selects a challenge. */
   static ConfigSource testOf(String part) {
     String name = "the official test of " + part;
-    String text = TextResources.read("/dev/glomers/parts/application-" + part + ".properties");
-    Map<String, String> values =
-        new HashMap<>(new ConfigFile(name, text).toSource(0).getProperties());
+    Map<String, String> values = new HashMap<>();
+    read(FileNames.SHARED)
+        .forEach((key, value) -> values.put(activeName(key, List.of(part)), value));
+    values.keySet().removeIf(key -> !key.startsWith("glomers.textbook."));
+    values.putAll(read(FileNames.of(part)));
     values.keySet().removeIf(key -> !key.matches(INHERITED_KEY));
     return new MapBackedConfigSource(name, values, Ordinals.OFFICIAL_TEST) {};
+  }
+
+  private static Map<String, String> read(String fileName) {
+    String text = TextResources.read("/dev/glomers/parts/" + fileName);
+    return new ConfigFile(fileName, text).toSource(0).getProperties();
   }
 }

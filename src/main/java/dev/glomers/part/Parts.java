@@ -181,15 +181,17 @@ public final class Parts {
    */
   public List<ConfigSource> sourcesOf(@Nullable String part) {
     List<String> active = partProfiles.activeFor(part, requestedProfiles());
-    List<ConfigSource> sources = new ArrayList<>(files.sharedSources());
-    sources.addAll(files.readProfiles(active));
+    List<ConfigSource> sources = files.sourcesOf(active);
     findOfficialTestToInherit(active, sources).ifPresent(sources::add);
     Map<String, String> selection =
         Map.of(
             LaunchMode.current().getProfileKey(),
             String.join(",", active),
             RequiredProperties.FILE_TO_EDIT,
-            part == null ? "" : fileToEdit(part));
+            part == null ? "" : fileToEdit(part),
+            // JvmSettings changes the system property, but ${user.dir} must keep its usual meaning.
+            "user.dir",
+            Path.of("").toAbsolutePath().toString());
     sources.add(
         new MapBackedConfigSource("the selected part", selection, Ordinals.ACTIVE_PROFILES) {});
     return sources;

@@ -1,7 +1,8 @@
 /**
  * Says what a part is. A <em>part</em> is one stage of a Gossip Glomers challenge, such as {@code
  * 3d-broadcast}. Its file, {@code config/application-<part>.properties}, names the solution to run,
- * tunes that solution, and gives the options and the performance limits of the official test.
+ * and gives the options and the performance limits of the official test. The tuning of all parts is
+ * in {@code config/application.properties}.
  *
  * <p>Begin at {@link dev.glomers.part.Part}. The other classes answer three questions.
  *

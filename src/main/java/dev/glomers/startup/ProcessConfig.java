@@ -2,16 +2,26 @@ package dev.glomers.startup;
 
 import dev.glomers.config.ConfigTemplate;
 import dev.glomers.config.required.OmittedMappings;
+import dev.glomers.config.source.Tuning;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.PartProperties;
 import dev.glomers.part.Parts;
+import dev.glomers.support.error.ErrorReport;
+import dev.glomers.support.error.UserError;
 import dev.glomers.support.index.StartMode;
+import dev.glomers.support.text.Notice;
+import dev.glomers.support.text.Spelling;
+import io.smallrye.config.EnvConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import io.smallrye.config.SmallRyeConfigBuilderCustomizer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 import org.jspecify.annotations.Nullable;
 
@@ -32,11 +42,44 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   /**
-   * The prefixes of the properties that a process accepts without a check. No mapping of a node has
-   * them, and most parts set some, so a lookup in the class index would slow down every start.
+   * The prefixes of the properties that Quarkus must not reject, because no mapping of a node has
+   * them. A node warns of an unknown name among them, and a command rejects it when it reads a
+   * part.
    */
   private static final List<String> UNCHECKED_PREFIXES =
       List.of(PartConfig.PREFIX + ".", "glomers.textbook.");
+
+  /**
+   * The properties with those prefixes that the project's own files set. A node accepts them
+   * without a lookup in the class index, which would slow down every start.
+   */
+  static final Set<String> COMMON_PROPERTIES =
+      Set.of(
+          "glomers.part.again.availability",
+          "glomers.part.again.nemesis",
+          "glomers.part.availability",
+          "glomers.part.check.advised-faults",
+          "glomers.part.check.advised-latency",
+          "glomers.part.check.required-faults",
+          "glomers.part.check.store",
+          "glomers.part.concurrency",
+          "glomers.part.consistency-models",
+          "glomers.part.goal.msgs-per-op",
+          "glomers.part.goal.worst-lag",
+          "glomers.part.keeps",
+          "glomers.part.latency",
+          "glomers.part.limit.latency-max",
+          "glomers.part.limit.latency-median",
+          "glomers.part.limit.msgs-per-op",
+          "glomers.part.nemesis",
+          "glomers.part.node-count",
+          "glomers.part.rate",
+          "glomers.part.textbook",
+          "glomers.part.time-limit",
+          "glomers.part.withstands",
+          "glomers.part.workload",
+          "glomers.textbook.batch-delay",
+          "glomers.textbook.retry-delay");
 
   /** The sources that the main method has selected, until Quarkus has read them. */
   private static final AtomicReference<@Nullable Supplier<List<ConfigSource>>> SELECTED =
@@ -53,9 +96,10 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
    */
   public static void select(StartOptions options, StartMode mode) {
     Parts parts = Parts.find();
-    parts.files().checkVariables();
+    parts.files().checkVariablesAndOptions(options.properties().keySet());
     Supplier<List<ConfigSource>> sources =
-        () -> parts.sourcesOf(options.runsNode() ? options.partOfNode(parts) : null);
+        () ->
+            options.runsNode() ? readAndCheckSourcesOfNode(options, parts) : parts.sourcesOf(null);
     if (mode.isPackaged()) {
       // Read the files at once, so that an error comes before any other work.
       List<ConfigSource> alreadyRead = sources.get();
@@ -67,9 +111,33 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     }
   }
 
-  /** Returns a failure that names the missing property, if one has caused the given failure. */
+  private static List<ConfigSource> readAndCheckSourcesOfNode(StartOptions options, Parts parts) {
+    List<ConfigSource> sources = parts.sourcesOf(options.partOfNode(parts));
+    List<ConfigSource> propertiesFiles = new ArrayList<>(sources);
+    // The names in a .env file have been checked as variables.
+    propertiesFiles.removeIf(source -> source instanceof EnvConfigSource);
+    for (String name : uncommonProperties(propertiesFiles)) {
+      if (UNCHECKED_PREFIXES.stream().anyMatch(name::startsWith)
+          && !PartProperties.names().contains(name.replaceFirst("\\[\\d+]$", "[*]"))) {
+        Notice.printOnce("ignored the unknown property " + name + suggestionFor(name));
+      }
+    }
+    return sources;
+  }
+
+  private static String suggestionFor(String unknownProperty) {
+    return Spelling.closestMatch(unknownProperty, PartProperties.names())
+        .map(name -> "; did you mean " + name + "?")
+        .orElse("");
+  }
+
+  /** Returns a failure that names the right property, if one is missing or misspelled. */
   public static Throwable explain(Throwable failure) {
-    return omittedMappings.explain(failure);
+    String message = ErrorReport.userMessage(failure).orElse("");
+    Matcher unknown = Pattern.compile("unknown property: (\\S+),").matcher(message);
+    return unknown.lookingAt()
+        ? new UserError(message + suggestionFor(unknown.group(1)))
+        : omittedMappings.explain(failure);
   }
 
   @Override
@@ -95,11 +163,12 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
   }
 
   private static void addSelectedSources(SmallRyeConfigBuilder builder) {
+    builder.getSources().replaceAll(Tuning::withoutRecordedCopy);
     ConfigTemplate.record(builder);
     List<ConfigSource> sources = takeSelectedSources();
     omittedMappings =
         PartProperties.configurationOf(sources).addToAndOmitIncompleteMappings(builder);
-    if (setsUnmappedProperty(builder, sources)) {
+    if (!builder.getDefaultValues().keySet().containsAll(uncommonProperties(sources))) {
       // Only the class index knows the names in @ConfigProperty, and reading it takes time.
       PartProperties.names().forEach(builder::withMappingIgnore);
     }
@@ -115,21 +184,19 @@ public final class ProcessConfig implements SmallRyeConfigBuilderCustomizer {
     return parts.sourcesOf(parts.requestedByProfile().orElse(null));
   }
 
-  /** Returns whether a {@code glomers.*} property is set that Quarkus might reject as unknown. */
-  private static boolean setsUnmappedProperty(
-      SmallRyeConfigBuilder builder, List<ConfigSource> sources) {
+  /** Returns the {@code glomers.*} properties that are set, except the common ones. */
+  private static Set<String> uncommonProperties(List<ConfigSource> sources) {
     List<String> keys = new ArrayList<>(System.getProperties().stringPropertyNames());
     for (ConfigSource source : sources) {
       keys.addAll(source.getPropertyNames());
     }
+    Set<String> names = new TreeSet<>();
     for (String key : keys) {
       String name = key.startsWith("%") ? key.substring(key.indexOf('.') + 1) : key;
-      if (name.startsWith("glomers.")
-          && !builder.getDefaultValues().containsKey(name)
-          && UNCHECKED_PREFIXES.stream().noneMatch(name::startsWith)) {
-        return true;
+      if (name.startsWith("glomers.") && !COMMON_PROPERTIES.contains(name)) {
+        names.add(name);
       }
     }
-    return false;
+    return names;
   }
 }

@@ -20,6 +20,7 @@ class ApplicationQuarkusTest {
             "# system properties and -D (priority 400)",
             "glomers.gossip.guard=7ms",
             "# config/application-3d-broadcast.properties (priority 266)",
+            "# config/application.properties under %3d-broadcast (priority 265)",
             "glomers.gossip.interval=335ms",
             "# application.properties on the class path (priority 90)",
             "glomers.gossip.topology=star");

@@ -195,6 +195,51 @@ class ConfigurationIT extends LauncherFixture {
     assertThat(run(variable, INIT + GENERATE, command).out()).contains("generate_ok");
   }
 
+  @Test
+  void nodeWarnsOfMisspelledPropertiesWithTheRightNames() throws Exception {
+    Result result =
+        run(
+            Map.of(),
+            INIT + ECHO,
+            node("1-echo").toString(),
+            "-Dglomers.textbook.batch-dealy=1s",
+            "-Dglomers.part.rat=1",
+            "-Dglomer.gossip.guard=1s");
+    assertEchoes(result);
+    assertThat(result.err())
+        .contains("glomers.textbook.batch-delay?", "glomers.part.rate?", "glomers.gossip.guard?")
+        .hasLineCount(3);
+  }
+
+  @Test
+  void nodeThatRejectsAMisspelledPropertySuggestsTheRightName() throws Exception {
+    Result result = run(Map.of(), "", node("1-echo").toString(), "-Dglomers.gossip.gard=1s");
+    assertThat(result.err()).contains("glomers.gossip.guard?").hasLineCount(1);
+  }
+
+  @Test
+  void configShowsTheOverriddenTuningBelowTheValueInEffect() throws Exception {
+    writeConfig("application.properties", "%prod.glomers.gossip.interval=9ms");
+    assertThat(run(Map.of(), "", glomers("config", "3d")).out())
+        .contains("\n%prod.glomers.gossip.interval=9ms\n# instead of %3d-broadcast.");
+  }
+
+  @Test
+  @Tag("long")
+  void userDirIsTheWorkingDirectoryAndAJournalAtItsFormerPlaceIsReported() throws Exception {
+    Path launchers = copyBuild("copy").resolve("nodes");
+    Path former = Files.createDirectory(launchers.resolve("data"));
+    Files.createFile(former.resolve("n0.journal"));
+    Result result =
+        run(
+            Map.of(),
+            INIT,
+            launchers.resolve("lin-kv").toString(),
+            "-Dglomers.data-dir=${user.dir}/data");
+    assertThat(workDirectory.resolve("data/n0.journal")).exists();
+    assertThat(result.err()).contains(former.toRealPath().toString());
+  }
+
   private Path writeConfig(String fileName, String text) throws IOException {
     Path config = Files.createDirectories(workDirectory.resolve("config"));
     return Files.writeString(config.resolve(fileName), text);

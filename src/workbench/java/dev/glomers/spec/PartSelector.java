@@ -6,6 +6,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.part.Solution;
 import dev.glomers.simulation.Wiring;
 import dev.glomers.support.error.UserError;
+import dev.glomers.support.text.Notice;
 import dev.glomers.support.text.Spelling;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,8 @@ public final class PartSelector {
 
   /**
    * Returns the parts that a test selects, with the test's properties. With the textbook solution,
-   * {@code all} means the parts that have a textbook solution.
+   * {@code all} means the parts that have a textbook solution. Warns of each setting in a file that
+   * has no effect on the parts.
    *
    * @throws UserError if the part or the selected solution does not exist
    */
@@ -36,6 +38,7 @@ public final class PartSelector {
       parts = parts.stream().filter(part -> !part.lacksSelectedSolution()).toList();
     }
     parts.forEach(PartSelector::requireSolution);
+    new UnusedSettings(Parts.find()).warnings(parts).forEach(Notice::printOnce);
     return parts;
   }
 
@@ -74,6 +77,7 @@ public final class PartSelector {
   public static Part lookUpOne(String name) {
     List<Part> parts = lookUp(name);
     UserError.throwUnless(parts.size() == 1, "only one part can be shown at a time");
+    new UnusedSettings(Parts.find()).warnings(parts).forEach(Notice::printOnce);
     return parts.get(0);
   }
 

@@ -24,7 +24,7 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
  * hops, and crosses each link only once.
  *
  * <p>A value waits for at most the batch delay at each hop, so that later values can share its
- * message. Part 3d sets no delay, for a low latency. The profile of part 3e sets {@code
+ * message. Part 3d sets no delay, for a low latency. The tuning of part 3e sets {@code
  * glomers.textbook.batch-delay}, for fewer messages.
  *
  * <p>Invariant: for each value that a node holds, every neighbor holds the value too, or the value

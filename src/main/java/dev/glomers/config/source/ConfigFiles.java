@@ -87,11 +87,13 @@ public final class ConfigFiles {
   }
 
   /**
-   * Checks the names of the variables in the environment and in the {@code .env} files.
+   * Checks the names of the variables in the environment and in the {@code .env} files, and the
+   * keys of the {@code -D} options.
    *
-   * @throws IllegalArgumentException if a name looks like a misspelling of a property
+   * @throws IllegalArgumentException if a variable looks like a misspelling of a property
    */
-  public void checkVariables() {
+  public void checkVariablesAndOptions(Set<String> optionKeys) {
+    misspellings.checkOptions(optionKeys).forEach(Notice::printOnce);
     List<String> variables = new ArrayList<>(System.getenv().keySet());
     for (ConfigSource source : shared) {
       if (source.getName().endsWith(FileNames.ENV)) {
@@ -99,6 +101,18 @@ public final class ConfigFiles {
       }
     }
     misspellings.checkVariables(variables).forEach(Notice::printOnce);
+  }
+
+  /** Returns a new list of the shared files, and of the profiles' files and {@link Tuning}. */
+  public List<ConfigSource> sourcesOf(List<String> profiles) {
+    List<ConfigSource> sources = new ArrayList<>(shared);
+    sources.addAll(readProfiles(profiles));
+    for (String profile : profiles) {
+      Path inEffect = projectFileOf(profile);
+      Tuning.apply(
+          sources, profile, inEffect, installation.config().resolve(FileNames.of(profile)));
+    }
+    return sources;
   }
 
   /** Reads the files of some profiles, of which each overrides those before it in the list. */

@@ -86,6 +86,19 @@ public final class Misspellings {
         .toList();
   }
 
+  /** Returns a warning for each key of a {@code -D} option whose very beginning is wrong. */
+  List<String> checkOptions(Collection<String> keys) {
+    List<String> warnings = new ArrayList<>();
+    for (String key : keys) {
+      if (!key.startsWith(PREFIX + ".")) {
+        intendedProperty(key)
+            .ifPresent(
+                name -> warnings.add("-D%s is ignored; did you mean %s?".formatted(key, name)));
+      }
+    }
+    return warnings;
+  }
+
   /** Returns a warning for each line of a file that only resembles a setting. */
   List<String> checkLines(ConfigFile file) {
     // Converts a name to the form in which the file's configuration source compares keys.

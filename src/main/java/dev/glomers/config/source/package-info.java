@@ -6,7 +6,8 @@
  * of priority. {@link dev.glomers.config.source.ConfigFiles} searches these locations, with the
  * help of {@link dev.glomers.config.source.FileNames} and {@code WorkingDirectory}, and reads each
  * {@link dev.glomers.config.source.ConfigFile}. {@link dev.glomers.config.source.Profiles} reads
- * from the files which profiles exist and which are requested.
+ * from the files which profiles exist and which are requested. {@link
+ * dev.glomers.config.source.Tuning} gives a part's file its values from the shared file.
  *
  * <p>Two classes handle the names that are no current property, and warn about them. {@link
  * dev.glomers.config.source.LegacyProperties} translates the names of earlier releases, and {@link

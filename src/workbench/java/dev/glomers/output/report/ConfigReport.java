@@ -3,6 +3,9 @@ package dev.glomers.output.report;
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
+import dev.glomers.part.Parts;
+import dev.glomers.spec.UnusedSettings;
+import dev.glomers.spec.UnusedSettings.Overridden;
 import io.smallrye.config.ConfigValue;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +16,8 @@ import java.util.Objects;
 
 /**
  * Prints the settings of a part as a properties file, for {@code glomers config}. Each setting
- * stands under a comment that names its source, and the sources are sorted by priority.
+ * stands under a comment that names its source, and the sources are sorted by priority. A comment
+ * after a setting shows each different value that a file has for it.
  */
 public final class ConfigReport {
   private static final String COMMENT = "# ";
@@ -31,6 +35,7 @@ public final class ConfigReport {
             .reversed()
             .thenComparing(ConfigValue::getConfigSourceName)
             .thenComparing(ConfigValue::getName));
+    List<Overridden> overridden = new UnusedSettings(Parts.find()).overriddenIn(part);
     String previousHeading = null;
     for (ConfigValue setting : settings) {
       String heading =
@@ -44,6 +49,11 @@ public final class ConfigReport {
       String profile = setting.getProfile() == null ? "" : "%" + setting.getProfile() + ".";
       String value = Objects.requireNonNullElse(setting.getValue(), setting.getRawValue());
       printProperty(profile + setting.getName() + "=" + value, out);
+      for (Overridden other : overridden) {
+        if (other.winner().getName().equals(setting.getName())) {
+          printComment("instead of " + other.setting(), out);
+        }
+      }
     }
   }
 

@@ -1,0 +1,123 @@
+package dev.glomers.config.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.Parts;
+import dev.glomers.spec.UnusedSettings;
+import dev.glomers.support.installation.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Edits a copy of the project's configuration as a user would. */
+class TuningTest {
+  private static final String INTERVAL = "glomers.gossip.interval";
+  private static final String SHARED = "config/application.properties";
+  private static final String FILE_OF_3D = FileNames.of("3d-broadcast");
+
+  @TempDir Path root;
+
+  @BeforeEach
+  void copyConfiguration() throws IOException {
+    for (String name : FileNames.list(Path.of("config"))) {
+      prepend("config/" + name, Files.readString(Path.of("config", name)));
+    }
+  }
+
+  @Test
+  void editedValueAppliesWithoutAWarning() throws IOException {
+    setIntervalOf3d("50ms");
+    assertThat(valueOf("3d", INTERVAL)).isEqualTo("50ms");
+    assertThat(warnings("all")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', sets 335ms",
+    "%3d-broadcast., another line",
+    "%3d., full name",
+    "%3d-brodcast., full name"
+  })
+  void settingWithoutEffectGetsOneWarning(String prefix, String reason) throws IOException {
+    prepend(SHARED, prefix + INTERVAL + "=50ms");
+    assertThat(valueOf("3d", INTERVAL)).isEqualTo("335ms");
+    assertThat(warnings("3d")).singleElement().asString().contains("=50ms", reason);
+  }
+
+  @Test
+  void fileThatOverridesAnEditedValueIsNamed() throws IOException {
+    setIntervalOf3d("50ms");
+    prepend("config/" + FILE_OF_3D, INTERVAL + "=70ms");
+    assertThat(warnings("3d")).singleElement().asString().contains(FILE_OF_3D + " sets 70ms");
+  }
+
+  @Test
+  void ownFileOfAPartInheritsNoBuiltInTuning() throws IOException {
+    for (String part : parts().names()) {
+      prepend("mine/" + FileNames.of(part), "glomers.challenge=echo\nglomers.part.workload=echo");
+      assertThat(parts().get(part).settings())
+          .noneMatch(value -> value.getConfigSourceName().contains(SHARED));
+    }
+    assertThat(warnings("all")).isEmpty();
+  }
+
+  @Test
+  void ownFileOfAPartKeepsTheKeysThatTheUserAdded() throws IOException {
+    prepend("mine/" + FILE_OF_3D, "glomers.challenge=broadcast");
+    prepend(SHARED, "%3d-broadcast.glomers.gossip.guard=5ms");
+    assertThat(valueOf("3d", "glomers.gossip.guard")).isEqualTo("5ms");
+  }
+
+  @Test
+  void copiedFileKeepsItsTuningUnlessTheFileBesideItTunesThePart() throws IOException {
+    prepend("mine/" + FILE_OF_3D, Files.readString(Path.of("config", FILE_OF_3D)));
+    prepend("mine/application.properties", INTERVAL + "=1ms");
+    assertThat(valueOf("3d", INTERVAL)).isEqualTo("335ms");
+    prepend("mine/application.properties", "%3d-broadcast." + INTERVAL + "=2ms");
+    assertThat(valueOf("3d", INTERVAL)).isEqualTo("2ms");
+  }
+
+  @Test
+  void childProfileInheritsTheTuning() throws IOException {
+    prepend(SHARED, "%child.quarkus.config.profile.parent=3d-broadcast");
+    assertThat(parts().get("child").overridden()).containsEntry(INTERVAL, "335ms");
+  }
+
+  @Test
+  void separateProjectInheritsOnlyTheTextbooksTuning() throws IOException {
+    Files.delete(root.resolve("config").resolve(FileNames.of("3e-broadcast")));
+    Files.writeString(root.resolve(SHARED), "%3e-broadcast.glomers.challenge=broadcast");
+    assertThat(valueOf("3e", "glomers.textbook.batch-delay")).isEqualTo("300ms");
+    assertThat(valueOf("3e", INTERVAL)).isEqualTo("0s");
+  }
+
+  private void setIntervalOf3d(String interval) throws IOException {
+    Path file = root.resolve(SHARED);
+    Files.writeString(file, Files.readString(file).replace("=335ms", "=" + interval));
+  }
+
+  private String valueOf(String part, String property) {
+    return parts().get(part).configuration().getValue(property, String.class);
+  }
+
+  private List<String> warnings(String part) {
+    return new UnusedSettings(parts()).warnings(parts().matching(part));
+  }
+
+  private Parts parts() {
+    Installation project = new Installation(root, root.resolve("config"));
+    return new Parts(project, root.resolve("mine"), root, getClass().getClassLoader());
+  }
+
+  private void prepend(String file, String lines) throws IOException {
+    Path path = root.resolve(file);
+    Files.createDirectories(path.getParent());
+    Files.writeString(path, lines + "\n" + (Files.exists(path) ? Files.readString(path) : ""));
+  }
+}

@@ -1,0 +1,21 @@
+package dev.glomers.startup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.glomers.part.PartProperties;
+import dev.glomers.part.Parts;
+import org.junit.jupiter.api.Test;
+
+class ProcessConfigTest {
+  @Test
+  void commonPropertiesExistAndSpareEveryBuiltInPartTheClassIndex() {
+    Parts parts = Parts.find();
+    assertThat(ProcessConfig.COMMON_PROPERTIES).isSubsetOf(PartProperties.names());
+    assertThat(
+            parts.files().sourcesOf(parts.names()).stream()
+                .flatMap(source -> source.getPropertyNames().stream()))
+        .filteredOn(name -> name.matches("glomers\\.(part|textbook)\\..*"))
+        .isNotEmpty()
+        .isSubsetOf(ProcessConfig.COMMON_PROPERTIES);
+  }
+}
