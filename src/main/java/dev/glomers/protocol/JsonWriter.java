@@ -100,25 +100,21 @@ public final class JsonWriter extends JsonBuffer {
   }
 
   /**
-   * Appends the components of a message's body to the object that holds the reserved fields. If
-   * {@link #mayWriteReservedFields} is true, the finished object needs {@link
-   * ReservedFields#merge}.
+   * Appends the components of a message's body to the object that holds the reserved fields.
    *
+   * @return whether a component may be a reserved field, so that the finished object needs {@link
+   *     ReservedFields#merge}
    * @throws IllegalArgumentException if the body is not a record, its {@code type} is not a string,
    *     or Jackson cannot write it
    */
-  public void bodyFields(Object body) {
+  public boolean bodyFields(Object body) {
     if (body instanceof Record && BindingChoice.mapperTakesOver(body.getClass())) {
       MapperFallback.writeBodyFields(this, body);
-    } else {
-      writeFields(RecordLayout.of(body.getClass()), body, /* isBody= */ true);
+      return true;
     }
-  }
-
-  /** Returns whether {@link #bodyFields} may write a reserved field for a class of records. */
-  public static boolean mayWriteReservedFields(Class<?> bodyClass) {
-    return BindingChoice.mapperTakesOver(bodyClass)
-        || RecordLayout.of(bodyClass).hasReservedField();
+    RecordLayout layout = RecordLayout.of(body.getClass());
+    writeFields(layout, body, /* isBody= */ true);
+    return layout.hasReservedField();
   }
 
   /** Appends a record's components, except the absent ones, without enclosing braces. */

@@ -160,7 +160,7 @@ final class JsonLexer {
     expect('"');
     hasEscape = false;
     boolean isAscii = true;
-    for (int next = peek(); next != '"'; next = peek()) {
+    for (int next = peekAfterPlainAscii(); next != '"'; next = peekAfterPlainAscii()) {
       if (next < ' ') {
         throw unexpected();
       }
@@ -203,6 +203,11 @@ final class JsonLexer {
   String string() {
     String raw = new String(text, tokenStart + 1, position - tokenStart - 2, UTF_8);
     return hasEscape ? unescape(raw) : raw;
+  }
+
+  /** Returns whether the latest string contains an escape. */
+  boolean hasEscape() {
+    return hasEscape;
   }
 
   private static String unescape(String raw) {
@@ -253,6 +258,16 @@ final class JsonLexer {
 
   private int peek() {
     return position < end ? text[position] & 0xff : END_OF_TEXT;
+  }
+
+  /** Skips the characters of a string that need no check, which are nearly all. */
+  private int peekAfterPlainAscii() {
+    int index = position;
+    while (index < end && text[index] >= ' ' && text[index] != '"' && text[index] != '\\') {
+      index++;
+    }
+    position = index;
+    return peek();
   }
 
   private int peekAfterWhitespace() {

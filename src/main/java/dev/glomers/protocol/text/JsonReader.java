@@ -275,13 +275,9 @@ public final class JsonReader {
     current = null;
   }
 
-  private static boolean hasUnpairedSurrogate(String string) {
-    for (int i = 0; i < string.length(); i++) {
-      if (Character.isSurrogate(string.charAt(i))) {
-        // Encoding replaces an unpaired surrogate, so only pairs survive a round trip.
-        return !string.equals(new String(string.getBytes(UTF_8), UTF_8));
-      }
-    }
-    return false;
+  /** Examines the latest string. UTF-8 has no form for half of a pair, but an escape has. */
+  private boolean hasUnpairedSurrogate(String string) {
+    // Encoding replaces an unpaired surrogate, so only pairs survive a round trip.
+    return lexer.hasEscape() && !string.equals(new String(string.getBytes(UTF_8), UTF_8));
   }
 }

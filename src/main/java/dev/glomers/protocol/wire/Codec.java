@@ -31,6 +31,7 @@ public final class Codec {
   /** A body that is encoded once, so that every retry of a request has the same content. */
   public static final class EncodedBody {
     private final Class<?> bodyClass;
+    private final boolean needsMerge;
 
     /** The fields that follow the reserved ones, each with its leading comma. */
     private final byte[] fields;
@@ -40,7 +41,7 @@ public final class Codec {
       // The writer puts a comma before the first field only if another value precedes it.
       JsonWriter out = new JsonWriter().value(0);
       int start = out.length();
-      out.bodyFields(body);
+      needsMerge = out.bodyFields(body);
       fields = Arrays.copyOfRange(out.bytes(), start, out.length());
     }
   }
@@ -93,13 +94,15 @@ public final class Codec {
       out.raw(BEFORE_IN_REPLY_TO);
       out.value(inReplyTo);
     }
+    boolean needsMerge;
     if (body instanceof EncodedBody encoded) {
       out.raw(encoded.fields);
+      needsMerge = encoded.needsMerge;
     } else {
-      out.bodyFields(body);
+      needsMerge = out.bodyFields(body);
     }
     out.put('}');
-    if (JsonWriter.mayWriteReservedFields(bodyClass)) {
+    if (needsMerge) {
       ReservedFields.merge(out, bodyStart);
     }
     out.raw(END_OF_LINE);
