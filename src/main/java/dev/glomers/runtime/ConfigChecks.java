@@ -1,6 +1,7 @@
 package dev.glomers.runtime;
 
 import dev.glomers.support.error.InvalidSettingException;
+import dev.glomers.support.text.Notice;
 
 /** Validates configuration properties, so that a node with an invalid value fails at startup. */
 public final class ConfigChecks {
@@ -17,5 +18,13 @@ public final class ConfigChecks {
       throw new InvalidSettingException(
           property + ": too small: " + value + " (allowed: at least " + min + ")");
     }
+  }
+
+  /**
+   * Warns of settings that are legal, but cannot work well together. A process prints each warning
+   * once, however many nodes it simulates.
+   */
+  public static void warn(String text) {
+    Notice.printOnce(text);
   }
 }
