@@ -97,6 +97,11 @@ public final class Gossip {
     return config.acknowledge();
   }
 
+  /** Returns where this node persists its items. */
+  public Durability durability() {
+    return config.durability();
+  }
+
   /** Returns whether a restarted node recovers everything that it had sent before it crashed. */
   public boolean isDurable() {
     return switch (config.durability()) {
@@ -109,8 +114,8 @@ public final class Gossip {
 
   /**
    * Starts replication on this node, after recovering the items that earlier incarnations (runs of
-   * this node's process) persisted. The journal or key-value store also supplies the number of the
-   * new incarnation. Without persistence, the number comes from the wall clock.
+   * this node's process) persisted. A key-value store also supplies the number of the new
+   * incarnation. Otherwise the number comes from the wall clock.
    *
    * @param items creates the application's state, which receives the replicated items
    * @return the application's state, once it has received all recovered items

@@ -43,4 +43,13 @@ public interface Items extends Observed {
   default boolean replaceOthers() {
     return false;
   }
+
+  /**
+   * Returns whether a node that recovers an item from a key-value store must also recover all items
+   * that the item's author held. Each node then stores the other nodes' items with its own. Batches
+   * and journals always keep this causal order.
+   */
+  default boolean wantCausalOrder() {
+    return false;
+  }
 }

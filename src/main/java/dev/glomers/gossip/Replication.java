@@ -88,7 +88,8 @@ public final class Replication implements Observed {
     if (persistBeforeSending) {
       replica.trackDurability();
     }
-    persister = recovery.persisterFactory().create(replica, this::onDurable);
+    persister =
+        recovery.persisterFactory().create(replica, items.wantCausalOrder(), this::onDurable);
     pendingReplies = new PendingReplies(persister);
     if (replica.arrivalCount() > 0) {
       // A peer gets no batches while a sync request to it is outstanding. These requests therefore

@@ -164,6 +164,11 @@ final class LwwRegisters implements Items {
     return true;
   }
 
+  @Override
+  public boolean wantCausalOrder() {
+    return true;
+  }
+
   Set<Json> keys() {
     return registers.keySet();
   }

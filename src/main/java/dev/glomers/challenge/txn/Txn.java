@@ -97,13 +97,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <h2>Crashes</h2>
  *
- * <p>A node without a journal restarts empty. Its new incarnation has a new name, so it repeats no
- * timestamp. The node delays transactions until it has caught up with its peers, but no longer than
- * {@link TxnConfig#catchUpTimeout}, because total availability demands a reply even in a partition.
- * A crash loses the commits that had reached no other node, and ends the session guarantees of the
- * node's clients. A reply that waits for no other node cannot promise more. With a stronger {@code
- * glomers.gossip.acknowledge}, a reply waits until the transaction's own commit, and the earlier
- * local commits that it may have read, are stored or replicated.
+ * <p>Recovery preserves causal closure. A journal, and each node's part of a key-value store, hold
+ * a set of commits that one node held at some moment, and a restarted node takes the union of those
+ * sets.
+ *
+ * <p>A node that persists nothing restarts empty. Its new incarnation has a new name, so it repeats
+ * no timestamp. The node delays transactions until it has caught up with its peers, but no longer
+ * than {@link TxnConfig#catchUpTimeout}, because total availability demands a reply even in a
+ * partition. A crash loses the commits that had reached no other node, and ends the session
+ * guarantees of the node's clients. A reply that waits for no other node cannot promise more. With
+ * a stronger {@code glomers.gossip.acknowledge}, a reply waits until the transaction's own commit,
+ * and the earlier local commits that it may have read, are stored or replicated.
  *
  * <h2>Cost</h2>
  *

@@ -8,6 +8,12 @@ import dev.glomers.protocol.Json;
  * forward, acknowledge and persist both kinds alike.
  */
 public sealed interface Arrival {
+  /**
+   * A message takes no further arrival once its arrivals have this size. The bound is far below the
+   * longest line that a node reads, so no backlog can make a message unreadable.
+   */
+  int FULL_PAYLOAD_BYTES = 1024 * 1024;
+
   /** Returns the name of the log that this arrival concerns, such as {@code n3.k2f}. */
   String log();
 
@@ -15,6 +21,12 @@ public sealed interface Arrival {
    * Returns the position in the log, counted from 1, of the last item that this arrival concerns.
    */
   int end();
+
+  /** Returns roughly how many bytes this arrival can add to a message. */
+  default int encodedSize() {
+    int extentOverhead = log().length() + 20;
+    return extentOverhead + (this instanceof Item item ? item.value().length() : 0);
+  }
 
   /**
    * One item of a log.

@@ -19,6 +19,7 @@ import java.util.Map;
  * ["n1.0", 4, ["a", "b"]]    items 5 and 6 of the log n1.0
  * ["=n1.0", 4, []]           every node holds the first 4 items of n1.0
  * ["n1.0", 0, []]            the incarnation n1.0 has started (in journals only)
+ * ["n1.0", 3, []]            the same, and the next 3 records count only together
  * {"n1.0": 6, "=n1.0": 4}    a version vector: 6 items of n1.0, of which 4 are stable
  * </pre>
  */
@@ -70,9 +71,17 @@ public final class Encoding {
     return arrivals;
   }
 
-  /** Returns the journal record which says that an incarnation has started. */
-  public static Extent startMarker(String incarnation) {
-    return new Extent(incarnation, 0, List.of());
+  /**
+   * Returns the journal record which says that an incarnation has started.
+   *
+   * @param groupSize how many of the next records must be recovered together or not at all
+   */
+  public static Extent startMarker(String incarnation, int groupSize) {
+    return new Extent(incarnation, groupSize, List.of());
+  }
+
+  public static int groupSize(Extent startMarker) {
+    return startMarker.from();
   }
 
   /** Returns whether the extent is a {@link #startMarker}, whose name is the incarnation. */

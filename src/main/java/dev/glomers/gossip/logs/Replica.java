@@ -87,6 +87,11 @@ public final class Replica {
     return incarnations;
   }
 
+  /** Returns whether the application drops the items that later items replace. */
+  public boolean dropsItems() {
+    return dropsItems.getAsBoolean();
+  }
+
   /** Returns the name of the log to which this node appends its own items. */
   public String ownLog() {
     return incarnations.own();
@@ -238,7 +243,8 @@ public final class Replica {
     }
   }
 
-  private int indexOfItem(String log, int position) {
+  /** Returns the number of arrivals that precede an item, whose position counts from 1. */
+  public int indexOfItem(String log, int position) {
     return requireNonNull(logsByName.get(log)).itemIndexes().get(position - 1);
   }
 

@@ -21,9 +21,14 @@ import java.util.function.IntConsumer;
  * A write-ahead log on the local disk that holds all of a node's arrivals, in arrival order.
  * Arrivals that come during a write share the next write (group commit).
  *
- * <p>An incarnation begins its first write with a start marker, and the next incarnation takes a
- * number above that of every marker. An incarnation that crashes before its first write has sent no
- * new arrivals to any peer, so the next incarnation can safely reuse its number.
+ * <p>A journal may be missing, outdated or cut short, so it cannot prove that an incarnation number
+ * is unused. A node therefore takes its number from the wall clock, as a node without a disk does.
+ * An incarnation begins its first write with a start marker, which keeps the next number higher
+ * even if the clock goes backward.
+ *
+ * <p>Any prefix of the arrivals is a consistent state, unless it omits a dropped item and ends
+ * before that item's replacement. If the application drops items, a write of several records
+ * therefore begins with a marker that counts them, and recovery discards an incomplete write.
  *
  * <p>Dropped items and superseded stability notices are garbage. When the journal exceeds twice the
  * size that the last compaction left, the next write replaces the journal with the live arrivals.
@@ -38,10 +43,8 @@ public final class DiskJournal implements Persister {
   private final Replica replica;
   private final IntConsumer onDurable;
 
-  /** The record that reserves this incarnation's number. */
-  private final Extent startMarker;
-
-  private boolean isStartMarkerWritten;
+  /** The incarnation of the last start marker that this process has written, if any. */
+  private String markedIncarnation = "";
 
   /** The number of the replica's arrivals that completed writes have covered. */
   private int writtenCount;
@@ -58,7 +61,6 @@ public final class DiskJournal implements Persister {
     this.size = size;
     this.replica = replica;
     this.onDurable = onDurable;
-    startMarker = Encoding.startMarker(replica.ownLog());
     writtenCount = replica.arrivalCount();
   }
 
@@ -72,20 +74,30 @@ public final class DiskJournal implements Persister {
   }
 
   private static Recovery recoveryFrom(List<Extent> records, Storage storage, Scheduler scheduler) {
-    long nextIncarnation = 0;
+    long nextIncarnation = Incarnations.numberFromClock(scheduler.wallClock(), scheduler.random());
     List<Extent> data = new ArrayList<>();
+    List<Extent> group = new ArrayList<>();
+    int missingCount = 0;
     for (Extent record : records) {
       if (Encoding.isStartMarker(record)) {
         nextIncarnation = Math.max(nextIncarnation, Incarnations.numberOf(record.name()) + 1);
+        group.clear();
+        missingCount = Encoding.groupSize(record);
       } else {
-        data.add(record);
+        group.add(record);
+        missingCount--;
+        if (missingCount <= 0) {
+          data.addAll(group);
+          group.clear();
+        }
       }
     }
     int size = Extent.totalSize(records);
     return new Recovery(
         nextIncarnation,
         data,
-        (replica, onDurable) -> new DiskJournal(storage, scheduler, size, replica, onDurable));
+        (replica, storesCauses, onDurable) ->
+            new DiskJournal(storage, scheduler, size, replica, onDurable));
   }
 
   @Override
@@ -111,6 +123,8 @@ public final class DiskJournal implements Persister {
   /** Chooses the records of the next write: the new arrivals, or all live arrivals to compact. */
   private GroupCommit.Changes prepareWrite() {
     int arrivalCount = replica.arrivalCount();
+    String incarnation = replica.ownLog();
+    boolean isStartMarkerWritten = incarnation.equals(markedIncarnation);
     List<Arrival> unwritten = replica.arrivalsAfter(writtenCount);
     if (isStartMarkerWritten && unwritten.stream().noneMatch(Item.class::isInstance)) {
       // A restarted node can work out stability again, so stability notices count as durable
@@ -121,11 +135,11 @@ public final class DiskJournal implements Persister {
       compactionThreshold = thresholdFor(replica.arrivalsAfter(0).size());
     }
     boolean compacts = size > compactionThreshold;
-    List<Extent> records = new ArrayList<>();
-    if (compacts || !isStartMarkerWritten) {
-      records.add(startMarker);
+    List<Extent> records = Encoding.encode(compacts ? replica.arrivalsAfter(0) : unwritten);
+    int groupSize = replica.dropsItems() && records.size() > 1 ? records.size() : 0;
+    if (compacts || !isStartMarkerWritten || groupSize > 0) {
+      records.add(0, Encoding.startMarker(incarnation, groupSize));
     }
-    records.addAll(Encoding.encode(compacts ? replica.arrivalsAfter(0) : unwritten));
     Runnable onWritten =
         () -> {
           if (compacts) {
@@ -134,7 +148,7 @@ public final class DiskJournal implements Persister {
           } else {
             size += Extent.totalSize(records);
           }
-          isStartMarkerWritten = true;
+          markedIncarnation = incarnation;
           writtenCount = arrivalCount;
           onDurable.accept(arrivalCount);
         };

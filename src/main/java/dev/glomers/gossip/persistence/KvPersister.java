@@ -1,8 +1,10 @@
 package dev.glomers.gossip.persistence;
 
+import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Replica;
+import dev.glomers.gossip.logs.VersionVector;
 import dev.glomers.gossip.persistence.Persister.Recovery;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
@@ -19,12 +21,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Persists the items that this node adds in a key-value store. Every node stores only its own
- * items, and a restarted node reads the items of all nodes.
+ * Persists the items that this node adds in a key-value store. A restarted node reads the items of
+ * all nodes.
  *
  * <p>A node's items are divided into chunks under the keys {@code log/<node>/0}, {@code
  * log/<node>/1} and so on. Only the last chunk ever changes. Items that are added during a write
@@ -41,11 +42,17 @@ import org.jspecify.annotations.Nullable;
  *   <li>The reads of the other nodes' chunks follow the claim. Even on a store that is only
  *       sequentially consistent, those reads see everything that was stored before the claim.
  * </ol>
+ *
+ * <p>Those reads are no atomic snapshot, so they can find a new item of one node and miss its cause
+ * among the items of another. If the application wants the causal order, each write therefore
+ * includes the items from peers too. One node's chunks then hold a state of that node, and a union
+ * of such states lacks no cause.
  */
 public final class KvPersister {
   /**
-   * A chunk is closed once the writing incarnation has this many items in it. Chunks are small
-   * because each CAS carries the last chunk twice, as the expected value and as the new value.
+   * A chunk is closed once the writing incarnation has this many items in it, or a full payload.
+   * Chunks are small because each CAS carries the last chunk twice, as the expected value and as
+   * the new value.
    */
   private static final int ITEMS_PER_CHUNK = 64;
 
@@ -59,6 +66,9 @@ public final class KvPersister {
 
   /** The items that recovery has read from the store so far. */
   private final List<Extent> recovered = new ArrayList<>();
+
+  /** The items that earlier incarnations have stored in this node's own chunks. */
+  private final VersionVector storedEarlier = new VersionVector();
 
   /** This incarnation's number. Until the claim succeeds, the highest number seen or attempted. */
   private long incarnationNumber = -1;
@@ -98,7 +108,9 @@ public final class KvPersister {
   }
 
   private CompletionStage<Void> recoverAfterRestart() {
-    return kv.insist(this::claimLastChunk).thenCompose(unused -> readAllPeers());
+    return kv.insist(this::claimLastChunk)
+        .thenRun(() -> Encoding.decode(recovered).forEach(storedEarlier::include))
+        .thenCompose(unused -> readAllPeers());
   }
 
   /**
@@ -155,6 +167,7 @@ public final class KvPersister {
   /** Adds this incarnation's new items to the last chunk, with one write in flight at a time. */
   private final class Writer implements Persister {
     private final Replica replica;
+    private final boolean storesCauses;
     private final IntConsumer onDurable;
 
     /**
@@ -165,6 +178,9 @@ public final class KvPersister {
     /** The number of this incarnation's items that are in closed chunks. */
     private int lengthInClosedChunks;
 
+    /** The number of arrivals that the node held when it closed its latest chunk. */
+    private int arrivalsInClosedChunks;
+
     /** The number of this incarnation's items that are in the store, in any chunk. */
     private int storedLength;
 
@@ -174,7 +190,8 @@ public final class KvPersister {
     /** The timer of the scheduled write, or null if no write is waiting for its delay. */
     private Scheduler.@Nullable Timer delayedWrite;
 
-    Writer(Replica replica, IntConsumer onDurable) {
+    Writer(Replica replica, boolean storesCauses, IntConsumer onDurable) {
+      this.storesCauses = storesCauses;
       this.replica = replica;
       this.onDurable = onDurable;
     }
@@ -208,11 +225,22 @@ public final class KvPersister {
 
     private void writeLastChunk() {
       delayedWrite = null;
-      int arrivalCount = replica.arrivalCount();
-      int ownLength = replica.length(replica.ownLog());
-      List<Extent> ownItems = Encoding.encode(replica.ownItemsAfter(lengthInClosedChunks));
-      List<Extent> allItems = Stream.concat(inheritedItems.stream(), ownItems.stream()).toList();
-      boolean isFull = Extent.totalSize(ownItems) >= ITEMS_PER_CHUNK;
+      List<Arrival> items = itemsAfterClosedChunks();
+      int count = 0;
+      long bytes = 0;
+      // A write must not separate a dropped item from its replacement, or an item from its causes.
+      boolean isIndivisible = storesCauses || replica.dropsItems();
+      while (count < items.size() && (bytes < Arrival.FULL_PAYLOAD_BYTES || isIndivisible)) {
+        bytes += items.get(count++).encodedSize();
+      }
+      String ownLog = replica.ownLog();
+      int postponedCount = items.size() - count;
+      int ownLength = replica.length(ownLog) - postponedCount;
+      int arrivalCount =
+          postponedCount == 0 ? replica.arrivalCount() : replica.indexOfItem(ownLog, ownLength + 1);
+      List<Extent> allItems = new ArrayList<>(inheritedItems);
+      allItems.addAll(Encoding.encode(items.subList(0, count)));
+      boolean isFull = count >= ITEMS_PER_CHUNK || bytes >= Arrival.FULL_PAYLOAD_BYTES;
       Json newValue = Json.of(new Chunk(incarnationNumber, allItems, isFull));
       compareAndSet(storedValue, newValue)
           .thenRun(
@@ -220,12 +248,21 @@ public final class KvPersister {
                 storedValue = newValue;
                 storedLength = ownLength;
                 if (isFull) {
-                  startNextChunk();
+                  startNextChunk(arrivalCount);
                 }
                 isWriting = false;
                 Deferred.runReportingExceptions(scheduler, () -> onDurable.accept(arrivalCount));
                 Deferred.runReportingExceptions(scheduler, this::persist);
               });
+    }
+
+    private List<Arrival> itemsAfterClosedChunks() {
+      if (!storesCauses) {
+        return replica.ownItemsAfter(lengthInClosedChunks);
+      }
+      return replica.arrivalsAfter(arrivalsInClosedChunks).stream()
+          .filter(arrival -> arrival instanceof Arrival.Item && !storedEarlier.contains(arrival))
+          .toList();
     }
 
     /**
@@ -239,7 +276,8 @@ public final class KvPersister {
           .exceptionally(preconditionFailed -> null);
     }
 
-    private void startNextChunk() {
+    private void startNextChunk(int arrivalCount) {
+      arrivalsInClosedChunks = arrivalCount;
       lastChunkIndex++;
       storedValue = Json.NULL;
       inheritedItems = List.of();

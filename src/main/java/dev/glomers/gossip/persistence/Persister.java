@@ -21,7 +21,7 @@ public interface Persister {
     /** Returns the starting state of a node that has recovered nothing and persists nothing. */
     public static Recovery inMemory(long incarnationNumber) {
       Persister noOp = () -> {};
-      return new Recovery(incarnationNumber, List.of(), (replica, onDurable) -> noOp);
+      return new Recovery(incarnationNumber, List.of(), (replica, storesCauses, onDurable) -> noOp);
     }
   }
 
@@ -30,9 +30,10 @@ public interface Persister {
     /**
      * Creates a persister that saves the replica's later arrivals.
      *
+     * @param storesCauses whether an item may be stored only with the items that arrived before it
      * @param onDurable receives the number of the replica's arrivals that have become durable
      */
-    Persister create(Replica replica, IntConsumer onDurable);
+    Persister create(Replica replica, boolean storesCauses, IntConsumer onDurable);
   }
 
   /** Starts writing the replica's new arrivals, after any write that is already in progress. */

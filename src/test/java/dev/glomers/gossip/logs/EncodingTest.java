@@ -67,7 +67,7 @@ class EncodingTest {
 
   @Test
   void incarnationStartMarkerIsNeitherItemNorStabilityNotice() {
-    Extent marker = Encoding.startMarker("n1.1");
+    Extent marker = Encoding.startMarker("n1.1", 0);
     assertThat(Encoding.isStartMarker(marker)).isTrue();
     assertThat(Encoding.decode(List.of(marker))).isEmpty();
     assertThat(Encoding.isStartMarker(extent("n1.1", 0, 1))).isFalse();

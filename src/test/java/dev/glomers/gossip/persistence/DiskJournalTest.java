@@ -111,7 +111,10 @@ class DiskJournalTest {
       journal =
           recovery
               .persisterFactory()
-              .create(replica, count -> durableReports += replica.markDurable(count) ? 1 : 0);
+              .create(
+                  replica,
+                  /* storesCauses= */ false,
+                  count -> durableReports += replica.markDurable(count) ? 1 : 0);
     }
 
     private void replay(Arrival arrival) {

@@ -96,7 +96,11 @@ class KvPersisterTest {
     startRecovery();
     replyCasOk();
     replica.trackDurability();
-    persister = recovery.join().persisterFactory().create(replica, replica::markDurable);
+    persister =
+        recovery
+            .join()
+            .persisterFactory()
+            .create(replica, /* storesCauses= */ false, replica::markDurable);
     node.drainSent();
   }
 
@@ -273,7 +277,11 @@ class KvPersisterTest {
     replyKeyMissing();
     Replica restarted = new Replica(new Incarnations("n1.1"), () -> false);
     restarted.trackDurability();
-    persister = recovery.join().persisterFactory().create(restarted, restarted::markDurable);
+    persister =
+        recovery
+            .join()
+            .persisterFactory()
+            .create(restarted, /* storesCauses= */ false, restarted::markDurable);
     IntStream.range(0, 64).forEach(item -> restarted.appendOwn(Json.of(item)));
     persister.persist();
     node.drainSent();
