@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One node's replica of a grow-only set (the G-Set CRDT) of JSON values. A node appends each new
- * value to its gossip log, and its set is the union of the gossip logs of all nodes.
+ * One node's replica of a grow-only set (the G-Set CRDT) of JSON values. A node appends each value
+ * from a client to its gossip log, and its set is the union of the gossip logs of all nodes.
  */
 public final class ReplicatedSet implements Items {
   private final Replication replication;
@@ -35,9 +35,8 @@ public final class ReplicatedSet implements Items {
    * acknowledgement level requires. Reads at this node include the value from then on.
    */
   public CompletionStage<Void> add(Json value) {
-    // A repeated value adds no item, but it waits for the replication of the earlier items.
-    CompletionStage<Void> acknowledged =
-        values.contains(value) ? replication.whenAllReplicated() : replication.add(value);
+    // A repeated value becomes an item too, because the first copy may not meet the level yet.
+    CompletionStage<Void> acknowledged = replication.add(value);
     return replication.failOnFullDisk(acknowledged.thenRun(() -> merge(value)), ErrorCode.CRASH);
   }
 

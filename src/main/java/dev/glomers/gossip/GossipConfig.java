@@ -79,6 +79,11 @@ public interface GossipConfig extends SchedulingConfig {
      * item is lost only if all nodes crash</b> before any of them has recovered it from a peer.
      * Requests wait while any node is unreachable.
      */
-    ALL
+    ALL;
+
+    /** Returns whether a reply at this level waits for the acks of other nodes. */
+    boolean waitsForPeers() {
+      return this != RECEIVED && this != STORED;
+    }
   }
 }

@@ -200,9 +200,7 @@ public final class Replication implements Observed {
    */
   public CompletionStage<Void> recoverAcknowledgedItems() {
     boolean hasPersistence = config.durability() != Durability.MEMORY;
-    boolean acknowledgesWithoutPeers =
-        config.acknowledge() == Acknowledge.RECEIVED || config.acknowledge() == Acknowledge.STORED;
-    return hasPersistence || acknowledgesWithoutPeers
+    return hasPersistence || !config.acknowledge().waitsForPeers()
         ? NonBlockingFuture.done()
         : repair.catchUp(CatchUpFrom.RESPONSIVE_TARGETS);
   }
@@ -257,12 +255,16 @@ public final class Replication implements Observed {
     if (!replica.markDurable(count)) {
       return;
     }
-    membership.knownPeers().forEach(peer -> outbox.scheduleAck(peer, stability.isEnabled()));
+    membership.knownPeers().forEach(peer -> outbox.scheduleAck(peer, areAcksUrgent()));
     boolean hasNewOwnItems = replica.durableVersion().length(incarnation()) > ownLengthBefore;
     if (hasNewOwnItems || (membership.isStar() && membership.isAnyTargetBehind())) {
       outbox.scheduleBatches();
     }
     updateStabilityAndClientAcks();
+  }
+
+  private boolean areAcksUrgent() {
+    return stability.isEnabled() || config.acknowledge().waitsForPeers();
   }
 
   private void onTick() {
@@ -306,7 +308,7 @@ public final class Replication implements Observed {
     if (anyWasNew && membership.isStar() && membership.isAnyTargetBehindExcept(peer)) {
       outbox.scheduleBatches(forwardBy);
     }
-    outbox.scheduleAck(peer, stability.isEnabled());
+    outbox.scheduleAck(peer, areAcksUrgent());
     repair.completeCatchUpIfDone();
   }
 

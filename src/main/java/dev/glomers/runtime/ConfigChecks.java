@@ -20,6 +20,14 @@ public final class ConfigChecks {
     }
   }
 
+  /** Checks that the value of a property is not above a maximum, like {@link #requireAtLeast}. */
+  public static <T extends Comparable<T>> void requireAtMost(T max, T value, String property) {
+    if (value.compareTo(max) > 0) {
+      throw new InvalidSettingException(
+          property + ": too large: " + value + " (allowed: at most " + max + ")");
+    }
+  }
+
   /**
    * Warns of settings that are legal, but cannot work well together. A process prints each warning
    * once, however many nodes it simulates.

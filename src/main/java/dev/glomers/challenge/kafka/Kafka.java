@@ -10,6 +10,7 @@ import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Challenge;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.ConfigChecks;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Handlers;
 import dev.glomers.runtime.KvClient;
 import dev.glomers.runtime.Scheduler;
@@ -95,8 +96,6 @@ import java.util.function.Function;
  *   <li><b>In lin-kv</b> (part 5b), a node stores an entry before it acknowledges the entry or
  *       sends it to peers. A restarted node reads the logs of all nodes before it assigns an
  *       offset, so it finds every entry that its earlier incarnations may have seen.
- *   <li><b>On disk</b>, a node acknowledges only entries that it has persisted, so it recovers
- *       without the help of another node.
  *   <li><b>In memory</b> (part 5c), a restarted node starts at a ceiling that lin-kv keeps above
  *       every offset that any node has used ({@link OffsetReservation}). The ceiling also serves as
  *       the incarnation number. The node therefore reuses no offset, not even an offset that only a
@@ -105,6 +104,12 @@ import java.util.function.Function;
  *       node has caught up with its peers. {@link GossipConfig.Acknowledge} decides which
  *       acknowledged entries a crash may lose. The only node of a cluster reserves no offsets: a
  *       crash erases its entries and commits, and the node starts again at offset 0.
+ *   <li><b>On disk</b>, a node acknowledges only entries that it has persisted, so it recovers
+ *       without the help of another node. The node cannot tell whether its journal is complete, so
+ *       it reserves its offsets as in memory. After the loss of a journal, its committed offsets
+ *       are stale until it has caught up.
+ *   <li><b>In a store, with {@code acknowledge=received}</b>, a node recovers the stored entries.
+ *       It may have used further offsets, so it also follows the rules for memory.
  * </ul>
  *
  * <h2>Cost</h2>
@@ -117,6 +122,9 @@ import java.util.function.Function;
 @Singleton
 @Named("kafka")
 public final class Kafka implements Challenge {
+  /** With blocks of this size, the offsets overflow only after a thousand restarts. */
+  private static final long MAX_OFFSET_BLOCK = 1L << 52;
+
   private final KafkaConfig config;
   private final Gossip gossip;
   private final Scheduler scheduler;
@@ -126,6 +134,8 @@ public final class Kafka implements Challenge {
       KafkaConfig config, Gossip gossip, Scheduler scheduler, @Store("lin-kv") KvClient linKv) {
     ConfigChecks.requireAtLeast(1, config.maxPollEntries(), "glomers.kafka.max-poll-entries");
     ConfigChecks.requireAtLeast(1L, config.offsetBlock(), "glomers.kafka.offset-block");
+    ConfigChecks.requireAtMost(
+        MAX_OFFSET_BLOCK, config.offsetBlock(), "glomers.kafka.offset-block");
     this.config = config;
     this.gossip = gossip;
     this.scheduler = scheduler;
@@ -167,7 +177,9 @@ public final class Kafka implements Challenge {
     MergedLogs logs = new MergedLogs(cluster.index(), cluster.size());
     CompletionStage<KafkaReplica> started = startReplica(cluster, on, logs);
     CompletionStage<KafkaReplica> caughtUp =
-        started.thenCompose(replica -> replica.catchUp().thenApply(unused -> replica));
+        gossip.isDurable()
+            ? started
+            : started.thenCompose(replica -> replica.catchUp().thenApply(unused -> replica));
 
     on.request(
         Send.class,
@@ -198,8 +210,8 @@ public final class Kafka implements Challenge {
   }
 
   /**
-   * Starts gossiping. A node that has peers and loses its log in a crash first reserves offsets in
-   * lin-kv, and uses the first reserved offset as its incarnation number.
+   * Starts gossiping. A node that may forget an offset also reserves its offsets in lin-kv, unless
+   * it has no peers. Only a key-value store never forgets, whereas a journal can be lost.
    */
   private CompletionStage<KafkaReplica> startReplica(
       Cluster cluster, Handlers on, MergedLogs logs) {
@@ -207,11 +219,14 @@ public final class Kafka implements Challenge {
     Function<Replication, KafkaReplica> newReplica =
         replication ->
             new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
-    if (gossip.isDurable() || cluster.size() == 1) {
+    boolean isInStore = gossip.isDurable() && gossip.durability() != Durability.DISK;
+    if (isInStore || cluster.size() == 1) {
       return gossip.start(cluster, on, newReplica);
     }
-    CompletionStage<Long> incarnationNumber = reservation.start(cluster.self());
-    return gossip.start(cluster, on, incarnationNumber, newReplica);
+    CompletionStage<Long> firstOffset = reservation.start(cluster.self());
+    return gossip.durability() == Durability.MEMORY
+        ? gossip.start(cluster, on, firstOffset, newReplica)
+        : gossip.start(cluster, on, newReplica);
   }
 
   private static void requireValidOffsets(Map<String, Long> offsets) {

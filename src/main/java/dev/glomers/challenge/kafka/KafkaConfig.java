@@ -11,8 +11,9 @@ public interface KafkaConfig {
   int maxPollEntries();
 
   /**
-   * The number of offsets that a node reserves in lin-kv at a time, if the node keeps its log in
-   * memory only. A restart skips at most two such blocks of offsets.
+   * The number of offsets that a node reserves in lin-kv at a time, from 1 to 2^52. A node reserves
+   * none if it has no peers, or if a key-value store holds each entry before the reply. A restart
+   * skips at most two such blocks of offsets.
    */
   @WithDefault("512")
   long offsetBlock();

@@ -55,6 +55,10 @@ final class KafkaReplica implements Items {
    * knows every committed offset that it may have reported to a client before the crash.
    */
   CompletionStage<Void> catchUp() {
+    return reservation.whenStarted().thenCompose(unused -> catchUpIfRestarted());
+  }
+
+  private CompletionStage<Void> catchUpIfRestarted() {
     boolean hasLostState = reservation.floor() > 0;
     if (!hasLostState) {
       return NonBlockingFuture.done();
@@ -90,15 +94,23 @@ final class KafkaReplica implements Items {
       return recheck.thenCompose(unused -> commit(offsets));
     }
     List<Item> commits = logs.effectiveCommits(offsets);
+    // The client may repeat a commit that came from a peer. Two copies of that commit satisfy the
+    // lower levels, and at ALL it took effect only when it was stable. REACHABLE needs a barrier.
+    boolean needsBarrier = acknowledge == Acknowledge.REACHABLE && commits.size() < offsets.size();
     try {
       commits.forEach(this::logCommit);
+      if (needsBarrier) {
+        replication.add(Json.NULL);
+      }
     } catch (RpcException diskFull) {
       // The error must be indefinite. After a definite failure of a commit, Maelstrom's checker
       // discards the preceding poll, although Maelstrom's client has already moved past it.
       throw new RpcException(ErrorCode.CRASH, String.valueOf(diskFull.getMessage()));
     }
     CompletionStage<Void> acknowledged =
-        commits.isEmpty() ? NonBlockingFuture.done() : replication.whenAllReplicated();
+        commits.isEmpty() && !needsBarrier
+            ? NonBlockingFuture.done()
+            : replication.whenAllReplicated();
     return replication.failOnFullDisk(
         acknowledged.thenRun(() -> commits.forEach(logs::applyCommit)), ErrorCode.CRASH);
   }

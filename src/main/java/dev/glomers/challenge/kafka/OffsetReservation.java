@@ -10,7 +10,8 @@ import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reserves log offsets in blocks, so that a node that loses its memory in a crash reuses no offset.
+ * Reserves log offsets in blocks, so that a node that loses its memory or its journal reuses no
+ * offset.
  *
  * <p>All nodes share one <i>ceiling</i> in the linearizable key-value store lin-kv. A node raises
  * the ceiling above an offset before it uses that offset for any key, and a restarted node starts
@@ -30,10 +31,11 @@ final class OffsetReservation {
   private final long blockSize;
 
   private long floor;
+  private CompletionStage<Void> started = NonBlockingFuture.done();
 
   /**
    * This node may use all offsets below this bound. A node that never calls {@link #start} needs no
-   * reservation, and may use every offset.
+   * reservation, and may use every offset. The bound is 0 while the first block is being reserved.
    */
   private long ceiling = Long.MAX_VALUE;
 
@@ -53,7 +55,13 @@ final class OffsetReservation {
   CompletionStage<Long> start(String nodeId) {
     ceiling = 0;
     // The request is deferred only to let the reply to init go first.
-    return Deferred.start(scheduler, () -> reserveFirstBlock(nodeId).thenApply(unused -> floor));
+    started = Deferred.start(scheduler, () -> reserveFirstBlock(nodeId));
+    return started.thenApply(unused -> floor);
+  }
+
+  /** Completes once {@link #floor} is known, which is at once if the node reserves no offsets. */
+  CompletionStage<Void> whenStarted() {
+    return started;
   }
 
   private CompletionStage<Void> reserveFirstBlock(String nodeId) {
@@ -88,6 +96,9 @@ final class OffsetReservation {
   CompletionStage<Void> reserve(long offset) {
     if (isReserved(offset)) {
       return NonBlockingFuture.done();
+    }
+    if (ceiling == 0) {
+      return started.thenCompose(unused -> reserve(offset));
     }
     if (pendingRaise == null) {
       long minCeiling = offset + blockSize;

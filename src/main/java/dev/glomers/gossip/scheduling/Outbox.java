@@ -67,7 +67,8 @@ public final class Outbox {
    * the next batch to the peer, or alone after the ack delay. Each new batch restarts that delay,
    * up to a limit.
    *
-   * @param urgent whether to send the ack within one interval, because stability depends on it
+   * @param urgent whether to send the ack within one interval, because stability or a client's
+   *     reply depends on it
    */
   public void scheduleAck(Peer peer, boolean urgent) {
     if (peer.progress().advanceAck()) {
