@@ -239,11 +239,16 @@ public final class Replication implements Observed {
     peer.progress().recordVersion(peerVersion, scheduler.now());
     // Each log is named after an incarnation, so the version vector also reveals restarts.
     peerVersion.logNames().forEach(replica.incarnations()::observe);
+    if (isForThisIncarnation(sync.batch())) {
+      peer.progress().pages().recordSync(sync, incarnation());
+    }
     if (sync.asks()) {
       outbox.sendSyncReply(peer);
     } else {
-      // Items in a sync reply are late already, so forwarding them can wait for a regular batch.
-      applyBatch(peer, sync.batch(), scheduler.now().plus(config.interval()));
+      if (sync.page().isEmpty()) {
+        // Items in a sync reply are late already, so forwarding them can wait for a regular batch.
+        applyBatch(peer, sync.batch(), scheduler.now().plus(config.interval()));
+      }
       repair.onSyncReply(peer);
     }
     updateStabilityAndClientAcks();
@@ -295,14 +300,17 @@ public final class Replication implements Observed {
     List<Arrival> arrivals = Encoding.decode(batch.log());
     peer.progress().recordHeld(arrivals);
     membership.role().onBatch(peer, batch);
-    boolean isForThisIncarnation = batch.to().equals(incarnation()) || batch.to().isEmpty();
-    if (!isForThisIncarnation) {
+    if (!isForThisIncarnation(batch)) {
       // The batch omits arrivals that this node held before its restart, so it may have gaps.
       peer.progress().markAhead(scheduler.now());
       repair.requestSync(peer, "the peer's batch was meant for an earlier incarnation");
       return;
     }
-    boolean anyWasNew = applyAll(arrivals);
+    if (peer.progress().pages().isOvertaken(batch)) {
+      return;
+    }
+    boolean anyWasNew = applyAll(peer.progress().pages().takeStaged());
+    anyWasNew |= applyAll(arrivals);
     peer.progress().recordApplied(batch);
     persister.persist();
     if (anyWasNew && membership.isStar() && membership.isAnyTargetBehindExcept(peer)) {
@@ -310,6 +318,10 @@ public final class Replication implements Observed {
     }
     outbox.scheduleAck(peer, areAcksUrgent());
     repair.completeCatchUpIfDone();
+  }
+
+  private boolean isForThisIncarnation(Batch batch) {
+    return batch.to().equals(incarnation()) || batch.to().isEmpty();
   }
 
   /** Passes new arrivals to the replica and the application. Returns whether any was new. */

@@ -48,6 +48,10 @@
  *       about each other, or when an expected message did not arrive.
  * </ul>
  *
+ * <p>A message carries at most 1 MiB of arrivals, plus one item. A larger backlog goes ahead of its
+ * batch in <i>pages</i>, one for each round trip, and the receiver applies the pages and the batch
+ * in one step. A single item must stay below 63 MiB, because a node reads no line above 64 MiB.
+ *
  * <h2>Normal operation</h2>
  *
  * <p>In a <i>mesh</i>, each node sends its clients' items to all other nodes, once per interval. In

@@ -255,13 +255,38 @@ public final class Replica {
    *     can skip them
    */
   public List<Arrival> missingFrom(VersionVector peerVersion, int matchCount) {
+    return missingFrom(peerVersion, matchCount, durableCount);
+  }
+
+  /**
+   * Returns the arrivals that a peer lacks, among those from index {@code start} to {@code end}.
+   */
+  public List<Arrival> missingFrom(VersionVector peerVersion, int start, int end) {
     List<Arrival> missing = new ArrayList<>();
-    for (Arrival arrival : arrivals.subList(matchCount, durableCount)) {
-      if (!peerVersion.contains(arrival) && !isObsolete(arrival, durableVersion)) {
+    for (Arrival arrival : arrivals.subList(start, end)) {
+      if (isMissing(arrival, peerVersion)) {
         missing.add(arrival);
       }
     }
     return missing;
+  }
+
+  /**
+   * Returns the index at which the arrivals that a peer lacks have filled one message, or the
+   * durable count if all of them fit. The search begins at index {@code start}.
+   */
+  public int endOfPayload(VersionVector peerVersion, int start) {
+    int end = start;
+    for (long bytes = 0; end < durableCount && bytes < Arrival.FULL_PAYLOAD_BYTES; end++) {
+      if (isMissing(arrivals.get(end), peerVersion)) {
+        bytes += arrivals.get(end).encodedSize();
+      }
+    }
+    return end;
+  }
+
+  private boolean isMissing(Arrival arrival, VersionVector peerVersion) {
+    return !peerVersion.contains(arrival) && !isObsolete(arrival, durableVersion);
   }
 
   /** Returns the arrivals after the first {@code count}, durable or not, without obsolete ones. */

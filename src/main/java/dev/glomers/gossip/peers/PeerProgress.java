@@ -1,6 +1,7 @@
 package dev.glomers.gossip.peers;
 
 import dev.glomers.gossip.logs.Arrival;
+import dev.glomers.gossip.logs.Encoding;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.logs.VersionVector;
 import java.time.Duration;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerProgress {
   private final Replica replica;
+  private final PageTransfer pages = new PageTransfer();
 
   /**
    * A lower bound on the peer's version vector, collected from the peer's acks, batches and sync
@@ -100,7 +102,29 @@ public final class PeerProgress {
    * may lack.
    */
   List<Arrival> missingArrivals() {
-    return replica.missingFrom(version, matchCount);
+    return replica.missingFrom(version, payloadStart());
+  }
+
+  private int payloadStart() {
+    return Math.max(matchCount, pages.confirmedEnd(replica.ownLog()));
+  }
+
+  public PageTransfer pages() {
+    return pages;
+  }
+
+  /** Returns whether the arrivals that the peer may lack are too large for one batch. */
+  public boolean needsPages() {
+    return replica.endOfPayload(version, payloadStart()) < replica.durableCount();
+  }
+
+  /** Builds the first page that the peer has not confirmed, and records it as sent. */
+  public Page preparePage(Duration now) {
+    int end = replica.endOfPayload(version, payloadStart());
+    List<Arrival> arrivals = replica.missingFrom(version, payloadStart(), end);
+    Page page = new Page(end, replica.durableCount(), Encoding.encode(arrivals));
+    pages.recordPageSent(page, now);
+    return page;
   }
 
   /**
@@ -124,6 +148,7 @@ public final class PeerProgress {
     matchCount = firstMissingIndex();
     sentCount = replica.durableCount();
     batchRequested = false;
+    pages.recordBatchSent();
   }
 
   /**

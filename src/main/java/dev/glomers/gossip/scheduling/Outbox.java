@@ -5,11 +5,13 @@ import static dev.glomers.gossip.peers.Durations.min;
 
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Batch;
+import dev.glomers.gossip.peers.Page;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.peers.Sync;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
 import java.time.Duration;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -123,7 +125,7 @@ public final class Outbox {
     membership.role().onFlush(now());
     for (Peer peer : membership.targets()) {
       if (peer.detector().acceptsBatches() && peer.progress().needsBatch()) {
-        bus.send(peer.id(), prepareBatch(peer, deadline));
+        sendBatchOrPage(peer, deadline);
       }
     }
   }
@@ -138,7 +140,17 @@ public final class Outbox {
   /** Sends the peer its missing arrivals at once, after a sync reply has revealed them. */
   void sendBatchNow(Peer peer) {
     bus.because("the peer's sync reply shows that the peer is behind");
-    bus.send(peer.id(), prepareBatch(peer, now()));
+    sendBatchOrPage(peer, now());
+  }
+
+  private void sendBatchOrPage(Peer peer, Duration deadline) {
+    peer.refreshIncarnation();
+    if (!peer.progress().needsPages()) {
+      bus.send(peer.id(), prepareBatch(peer, deadline));
+    } else if (!peer.progress().pages().isPageInFlight()) {
+      peer.detector().recordRequest(now());
+      sendSync(peer, /* asks= */ true, prepareHeader(peer), peer.progress().preparePage(now()));
+    }
   }
 
   /**
@@ -150,14 +162,29 @@ public final class Outbox {
   void sendSyncRequest(Peer peer, String reason) {
     bus.because(reason);
     peer.detector().recordRequest(now());
-    Batch header = peer.prepareSyncRequest(membership.role().hub(), now());
-    bus.send(peer.id(), new Sync(/* asks= */ true, replica.encodeDurableVersion(), header));
+    sendSync(peer, /* asks= */ true, prepareHeader(peer), null);
   }
 
   public void sendSyncReply(Peer peer) {
     bus.because("the peer sent a sync request");
-    Batch batch = prepareBatch(peer, now());
-    bus.send(peer.id(), new Sync(/* asks= */ false, replica.encodeDurableVersion(), batch));
+    peer.refreshIncarnation();
+    if (peer.progress().needsPages()) {
+      sendSync(peer, /* asks= */ false, prepareHeader(peer), Page.ANNOUNCEMENT);
+      sendBatchOrPage(peer, now());
+    } else {
+      sendSync(peer, /* asks= */ false, prepareBatch(peer, now()), null);
+    }
+  }
+
+  private void sendSync(Peer peer, boolean asks, Batch batch, @Nullable Page page) {
+    Optional<Integer> staged = peer.progress().pages().confirmation();
+    bus.send(
+        peer.id(),
+        new Sync(asks, replica.encodeDurableVersion(), batch, Optional.ofNullable(page), staged));
+  }
+
+  private Batch prepareHeader(Peer peer) {
+    return peer.prepareSyncRequest(membership.role().hub(), now());
   }
 
   private Batch prepareBatch(Peer peer, Duration deadline) {

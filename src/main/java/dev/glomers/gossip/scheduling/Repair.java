@@ -140,7 +140,8 @@ public final class Repair {
       membership.suspects().forEach(other -> requestSync(other, "another suspected peer is back"));
     }
     completeCatchUpIfDone();
-    if (membership.role().isTarget(peer) && peer.progress().isBehind()) {
+    if (peer.progress().pages().isSending()
+        || (membership.role().isTarget(peer) && peer.progress().isBehind())) {
       outbox.sendBatchNow(peer);
     }
   }
@@ -163,6 +164,8 @@ public final class Repair {
       boolean isTarget = membership.role().isTarget(peer);
       if (detector.isRetryDue(now)) {
         outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
+      } else if (peer.progress().pages().isSending()) {
+        requestSync(peer, "the peer has not confirmed a page of the backlog");
       } else if (isTarget && isAwaitedByCatchUp(peer)) {
         requestSync(peer, "it is catching up");
       } else if (isTarget && isAckOverdue(peer, now)) {
