@@ -5,9 +5,9 @@
  *
  * <p>An application starts the engine with {@link dev.glomers.gossip.Gossip}, adds items through
  * {@link dev.glomers.gossip.Replication}, and receives other nodes' items through {@link
- * dev.glomers.gossip.Items}. For parts 3d and 3e, the sections "Data", "Normal operation" and
- * "Cost" are enough. "Restarts", "Durability" and "Stability" matter only for crashes and for the
- * Kafka-style log.
+ * dev.glomers.gossip.Items}. For parts 3d and 3e, the sections "Data", "Messages", "Normal
+ * operation", "Repair" and "Cost" are enough. "Restarts", "Durability" and "Stability" matter only
+ * for crashes and for the Kafka-style log.
  *
  * <p>To study the implementation, read this page, then {@code Replication}, which connects four
  * internal packages:
@@ -97,7 +97,8 @@
  * receiver's clock, so even a late reply measures the round-trip time. A node retries a sync
  * request a little after the median round-trip time, and <i>suspects</i> the peer after two
  * consecutive timeouts (RFC 6298). Before the first measurement the node waits 10 s instead, so
- * that it does not mistake a slow network for a broken one.
+ * that it does not mistake a slow network for a broken one. A leaf meanwhile asks one more peer
+ * after each timeout, to get that measurement.
  *
  * <p>Every item that a surviving node holds eventually reaches all nodes, for these reasons:
  *
@@ -112,6 +113,10 @@
  *       without cycles. Items flow up and down each tree. A second tree costs extra messages, but
  *       loses no items, because the root of each tree is its own hub, and so has all peers as
  *       targets.
+ *   <li>A hub marks its messages as <i>relaying</i> until all leaves have acknowledged its
+ *       arrivals, and then sends one unmarked batch. Until then, a leaf sends a sync request after
+ *       a long silence. A hub that fails in the middle of a round is therefore replaced even in an
+ *       idle cluster.
  *   <li>While a suspected target lacks arrivals, a root keeps probing that target. The root also
  *       probes responsive peers, which may have received items from across the partition.
  * </ol>
@@ -153,6 +158,10 @@
  *   <li>Data that a peer has acknowledged survives that peer's restart.
  * </ol>
  *
+ * <p>Convergence relies only on the second point, which holds without the journal too. A node whose
+ * journal is missing, outdated or cut short is thus like a node that restarts from memory: it
+ * fetches every item that any peer still holds.
+ *
  * <p>{@link dev.glomers.gossip.GossipConfig.Acknowledge} chooses how many copies of an item must
  * exist before the client gets its reply. A leaf sends only to its hub, so at a leaf only {@code
  * ALL} waits for the other leaves.
@@ -173,9 +182,9 @@
  * <ul>
  *   <li>A star sends (n - 1)/T messages per second from the hub and (n - 1)(1 -
  *       e<sup>-&lambda;T</sup>)/T to the hub. A mesh sends at most n(n - 1)/T.
- *   <li>A single item in an idle star costs 2(n - 1) messages, including the acks. In an idle mesh
- *       it costs 2(n - 1)<sup>2</sup>, because every receiver also relays the item to the other
- *       receivers, in case a partition kept it from them.
+ *   <li>A single item in an idle star costs 3(n - 1) messages, including the acks and the end of
+ *       relaying. In an idle mesh it costs 2(n - 1)<sup>2</sup>, because every receiver also relays
+ *       the item to the other receivers, in case a partition kept it from them.
  *   <li>In a star, the last batch with a leaf's item is normally sent between L and T + L + {@code
  *       guard} after the item was added, and arrives L later.
  *   <li>Any algorithm that delivers every item within a delay D needs at least n/(D - L) messages

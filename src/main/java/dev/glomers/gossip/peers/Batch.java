@@ -2,6 +2,7 @@ package dev.glomers.gossip.peers;
 
 import dev.glomers.gossip.logs.Extent;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The main gossip message. A batch carries every arrival (item or stability notice) that the
@@ -29,6 +30,8 @@ import java.util.List;
  * @param next the time until the sender's next round of batches if the sender is the hub of a star,
  *     otherwise 0
  * @param log the payload: the encoded arrivals, in the order in which they reached the sender
+ * @param relaying true if the sender, as the receiver's hub, does not know yet that all other nodes
+ *     hold its arrivals; otherwise absent
  */
 public record Batch(
     String origin,
@@ -41,4 +44,5 @@ public record Batch(
     long waited,
     long within,
     long next,
-    List<Extent> log) {}
+    List<Extent> log,
+    Optional<Boolean> relaying) {}

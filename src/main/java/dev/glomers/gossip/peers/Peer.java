@@ -44,6 +44,9 @@ public final class Peer {
   /** The ID of the hub that the peer named in its last message, or null if there was no message. */
   private @Nullable String hub;
 
+  /** The value of {@link Batch#relaying} in this node's messages to the peer. */
+  private boolean announcesRelaying;
+
   /**
    * Creates the view of a node about which nothing is known yet.
    *
@@ -80,6 +83,14 @@ public final class Peer {
 
   public PeerClock clock() {
     return clock;
+  }
+
+  public boolean announcesRelaying() {
+    return announcesRelaying;
+  }
+
+  public void setAnnouncesRelaying(boolean relaying) {
+    announcesRelaying = relaying;
   }
 
   /** Returns whether the peer's last message named the given node as the peer's hub. */
@@ -138,6 +149,7 @@ public final class Peer {
     }
     refreshIncarnation();
     hub = batch.hub();
+    progress.recordRelaying(batch);
     clock.recordTimestamp(batch.at(), now);
     traffic.recordReceived(batch, now);
     // An ack or echo for an earlier incarnation of this node refers to other arrivals and times.
@@ -213,7 +225,8 @@ public final class Peer {
         traffic.sinceLastReceived(now).toMillis(),
         forwardingDelay.toMillis(),
         timeToNextRound.toMillis(),
-        payload);
+        payload,
+        announcesRelaying ? Optional.of(true) : Optional.empty());
   }
 
   /**

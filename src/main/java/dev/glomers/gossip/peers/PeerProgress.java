@@ -55,6 +55,12 @@ public final class PeerProgress {
 
   private boolean hasAppliedBatch;
 
+  /** The timestamp of the peer's latest message with {@link Batch#relaying}, or -1. */
+  private long relayingAt = -1;
+
+  /** The timestamp of the peer's latest message without {@link Batch#relaying}. */
+  private long notRelayingAt;
+
   /**
    * The ack number for outgoing batches: this node durably holds that many of the peer's arrivals.
    */
@@ -235,5 +241,18 @@ public final class PeerProgress {
 
   int ack() {
     return ack;
+  }
+
+  void recordRelaying(Batch batch) {
+    if (batch.relaying().orElse(false)) {
+      relayingAt = Math.max(relayingAt, batch.at());
+    } else {
+      notRelayingAt = Math.max(notRelayingAt, batch.at());
+    }
+  }
+
+  /** Returns whether the peer has last said that other nodes may still lack its arrivals. */
+  public boolean isRelaying() {
+    return relayingAt >= notRelayingAt;
   }
 }

@@ -100,7 +100,7 @@ public final class RttEstimator {
   }
 
   /** Returns whether a round-trip time has been measured to this peer or to any other peer. */
-  boolean hasEstimate() {
+  public boolean hasEstimate() {
     return estimate().smoothedRtt().isPresent();
   }
 

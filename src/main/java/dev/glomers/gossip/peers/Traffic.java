@@ -48,7 +48,7 @@ public final class Traffic {
     }
   }
 
-  Duration sinceLastReceived(Duration now) {
+  public Duration sinceLastReceived(Duration now) {
     return now.minus(lastReceivedAt);
   }
 

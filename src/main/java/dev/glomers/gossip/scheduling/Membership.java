@@ -126,6 +126,15 @@ public final class Membership {
     return false;
   }
 
+  /** Returns whether a peer relies on this node for arrivals that some third node may lack. */
+  boolean isRelayingFor(Peer peer) {
+    if (!isStar || peer.id().equals(role.hub())) {
+      return false;
+    }
+    return isAnyTargetBehindExcept(peer)
+        || (!role.isOwnHub() && meet(role.hub()).progress().isRelaying());
+  }
+
   /**
    * Returns the peer with the given ID, creating its state if necessary. Returns null if the ID is
    * this node's own or does not belong to the cluster.

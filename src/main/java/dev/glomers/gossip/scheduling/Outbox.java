@@ -88,6 +88,22 @@ public final class Outbox {
     resetFlushTimer();
   }
 
+  /**
+   * Schedules a batch for a peer that watches this node, once this node has relayed everything.
+   * Like an ack, that news waits for the ack delay, because a batch with items may carry it.
+   */
+  void scheduleEndOfRelaying(Peer peer) {
+    if (peer.announcesRelaying()
+        && !peer.progress().needsBatch()
+        && !membership.isRelayingFor(peer)) {
+      peer.progress().requestBatch();
+      if (ackDeadline == null) {
+        ackDeadline = now().plus(config.ackDelay());
+        resetFlushTimer();
+      }
+    }
+  }
+
   private void resetFlushTimer() {
     if (flushTimer != null) {
       flushTimer.cancel();
@@ -184,12 +200,14 @@ public final class Outbox {
   }
 
   private Batch prepareHeader(Peer peer) {
+    peer.setAnnouncesRelaying(membership.isRelayingFor(peer));
     return peer.prepareSyncRequest(membership.role().hub(), now());
   }
 
   private Batch prepareBatch(Peer peer, Duration deadline) {
     Role role = membership.role();
     Duration forwardingDelay = role.forwardingDelay(peer, deadline, now());
+    peer.setAnnouncesRelaying(membership.isRelayingFor(peer));
     return peer.prepareBatch(role.hub(), now(), forwardingDelay, role.timeToNextRound(now()));
   }
 

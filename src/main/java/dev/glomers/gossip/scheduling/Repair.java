@@ -1,6 +1,7 @@
 package dev.glomers.gossip.scheduling;
 
 import static dev.glomers.gossip.peers.Durations.isAfter;
+import static dev.glomers.gossip.peers.Durations.max;
 import static dev.glomers.gossip.peers.Durations.scale;
 
 import dev.glomers.gossip.logs.Replica;
@@ -58,6 +59,9 @@ public final class Repair {
 
   /** The round-robin counter that selects the peer for the next probe. */
   private int probeCount;
+
+  /** The round-robin counter that selects the next peer from which to measure a round trip. */
+  private int measuringCount;
 
   public Repair(
       Scheduler scheduler,
@@ -162,6 +166,9 @@ public final class Repair {
         continue;
       }
       boolean isTarget = membership.role().isTarget(peer);
+      if (isTarget) {
+        outbox.scheduleEndOfRelaying(peer);
+      }
       if (detector.isRetryDue(now)) {
         outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
       } else if (peer.progress().pages().isSending()) {
@@ -170,11 +177,26 @@ public final class Repair {
         requestSync(peer, "it is catching up");
       } else if (isTarget && isAckOverdue(peer, now)) {
         requestSync(peer, "the peer's acknowledgement is overdue");
+      } else if (isHubSilentWhileRelaying(peer, now)) {
+        requestSync(peer, "the hub has not confirmed that all nodes hold its items");
       } else if (!requestedMissingItems) {
         // Several peers usually hold the same missing items, so one request per check is enough.
         requestedMissingItems = requestMissingItemsIfOverdue(peer, now);
       }
     }
+  }
+
+  /**
+   * A hub that is relaying sends its next round, or reports the end after two ack delays: one for
+   * the leaves' acks, and one for the report. A longer silence may mean that the hub has failed.
+   */
+  private boolean isHubSilentWhileRelaying(Peer peer, Duration now) {
+    if (!peer.progress().isRelaying() || !peer.id().equals(membership.role().hub())) {
+      return false;
+    }
+    Duration expected =
+        max(scale(max(config.ackDelay(), config.interval()), 2), config.retryInterval());
+    return isAfter(peer.traffic().sinceLastReceived(now), expected.plus(peer.rtt().timeout()));
   }
 
   private boolean isAckOverdue(Peer peer, Duration now) {
@@ -212,6 +234,12 @@ public final class Repair {
       completeCatchUpIfDone();
     } else if (!peer.detector().isSuspected()) {
       requestSync(peer, "the peer's sync reply is overdue");
+      if (!peer.rtt().hasEstimate() && peer.id().equals(membership.role().hub())) {
+        // Any peer's reply measures the network, and so ends the hub's long grace period.
+        requestSync(
+            membership.meetPeerAt(++measuringCount),
+            "the hub is silent, and the latency is unknown");
+      }
     }
   }
 
