@@ -164,6 +164,7 @@ public final class Gossip {
       Cluster cluster,
       Handlers on,
       Function<Replication, I> createItems) {
+    TuningWarnings.of(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletableFuture<Replication> started = new NonBlockingFuture<>();
     on.message(Batch.class, started, Replication::onBatch);
     on.message(Sync.class, started, Replication::onSync);
