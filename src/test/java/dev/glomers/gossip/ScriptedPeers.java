@@ -67,7 +67,7 @@ abstract class ScriptedPeers {
     private Replica replica = new Replica(new Incarnations("n1.1"), () -> false);
     private IntConsumer onDurable = count -> {};
 
-    private Persister attach(Replica replica, IntConsumer onDurable) {
+    private Persister attach(Replica replica, boolean storesCauses, IntConsumer onDurable) {
       this.replica = replica;
       this.onDurable = onDurable;
       return this;
