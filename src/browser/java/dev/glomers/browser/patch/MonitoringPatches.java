@@ -4,15 +4,16 @@ import dev.glomers.runtime.SwallowedErrors;
 import dev.glomers.simulation.logging.LogCapture;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.simulation.world.StallMonitor;
+import dev.glomers.support.text.Notice;
 import io.quarkus.logging.Log;
 import java.util.List;
 import java.util.Map;
 import org.jboss.logging.Logger;
 
 /**
- * Patches that remove the capture of logging, the stall monitor and the search for swallowed
- * errors, because the browser has no log manager, no second thread and no process to end. A
- * challenge may still call Quarkus's {@code Log} and JBoss Logging's {@link Logger}, but their
+ * Patches that remove the capture of logging, notices, the stall monitor and the search for
+ * swallowed errors, because the browser has no log manager, no second thread and no process to end.
+ * A challenge may still call Quarkus's {@code Log} and JBoss Logging's {@link Logger}, but their
  * records are discarded.
  */
 public final class MonitoringPatches {
@@ -22,7 +23,8 @@ public final class MonitoringPatches {
           Log.class.getName(),
           LogCapture.class.getName(),
           StallMonitor.class.getName(),
-          SwallowedErrors.class.getName());
+          SwallowedErrors.class.getName(),
+          Notice.class.getName());
 
   private MonitoringPatches() {}
 

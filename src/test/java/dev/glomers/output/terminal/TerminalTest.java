@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.protocol.Json;
+import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.support.text.ControlCharacters;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,5 +60,21 @@ class TerminalTest {
     filtered.write(0x9b);
 
     assertThat(terminal.toString(UTF_8)).isEqualTo("\u00e9\\u202e\ufffd");
+  }
+
+  @Test
+  void onlyANoticeOfASimulatedNodeReachesTheTerminal() {
+    ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+    PrintStream target = new PrintStream(terminal);
+    PrintStream filtered = new Terminal.FilteredStream(target, target, new StatusLine(target));
+
+    new NodeLog(line -> {}, () -> Instant.EPOCH)
+        .run(
+            () -> {
+              filtered.println("a line of the log");
+              filtered.println("glomers: a warning");
+            });
+
+    assertThat(terminal.toString(UTF_8).lines()).containsExactly("glomers: a warning");
   }
 }

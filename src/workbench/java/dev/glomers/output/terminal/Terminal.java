@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.glomers.simulation.logging.NodeLog;
 import dev.glomers.support.text.ControlCharacters;
 import dev.glomers.support.text.EscapingStream;
+import dev.glomers.support.text.Notice;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps control characters away from the terminal. Our output quotes text from nodes and files. An
@@ -97,17 +99,30 @@ public final class Terminal implements AutoCloseable {
       NodeLog nodeLog = NodeLog.current();
       if (nodeLog != null) {
         nodeLog.print(bytes, offset, length);
-        return;
+      } else {
+        writeToTerminal(bytes, offset, length);
       }
-      synchronized (this) {
-        escaper.write(bytes, offset, length);
-        byte[] escaped = buffer.toByteArray();
-        buffer.reset();
-        if (escaped.length > 0) {
-          statusLine.beforeOutput();
-          super.write(escaped, 0, escaped.length);
-          statusLine.afterOutput(/* endsLine= */ escaped[escaped.length - 1] == '\n');
-        }
+    }
+
+    /** A notice is meant for the user, even if a simulated node prints it. */
+    @Override
+    public void println(@Nullable String line) {
+      if (line != null && line.startsWith(Notice.PREFIX)) {
+        byte[] bytes = (line + System.lineSeparator()).getBytes(UTF_8);
+        writeToTerminal(bytes, 0, bytes.length);
+      } else {
+        super.println(line);
+      }
+    }
+
+    private synchronized void writeToTerminal(byte[] bytes, int offset, int length) {
+      escaper.write(bytes, offset, length);
+      byte[] escaped = buffer.toByteArray();
+      buffer.reset();
+      if (escaped.length > 0) {
+        statusLine.beforeOutput();
+        super.write(escaped, 0, escaped.length);
+        statusLine.afterOutput(/* endsLine= */ escaped[escaped.length - 1] == '\n');
       }
     }
   }
