@@ -97,8 +97,8 @@
  * receiver's clock, so even a late reply measures the round-trip time. A node retries a sync
  * request a little after the median round-trip time, and <i>suspects</i> the peer after two
  * consecutive timeouts (RFC 6298). Before the first measurement the node waits 10 s instead, so
- * that it does not mistake a slow network for a broken one. A leaf meanwhile asks one more peer
- * after each timeout, to get that measurement.
+ * that it does not mistake a slow network for a broken one. A leaf meanwhile asks one more peer in
+ * each retry interval, to get that measurement.
  *
  * <p>Every item that a surviving node holds eventually reaches all nodes, for these reasons:
  *

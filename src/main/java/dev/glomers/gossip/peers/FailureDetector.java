@@ -73,6 +73,11 @@ public final class FailureDetector {
     return requestedAt != null && isAfter(now, requestedAt.plus(rtt.timeout()));
   }
 
+  /** Returns whether a request has timed out, and has had no reply for at least the given time. */
+  public boolean isSilentFor(Duration period, Duration now) {
+    return consecutiveTimeouts > 0 && isAfter(now, unansweredSince.plus(period));
+  }
+
   /** Records that this node sent the peer a sync request, or retried the outstanding request. */
   public void recordRequest(Duration now) {
     if (requestedAt == null) {

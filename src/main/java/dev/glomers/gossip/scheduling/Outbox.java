@@ -88,22 +88,6 @@ public final class Outbox {
     resetFlushTimer();
   }
 
-  /**
-   * Schedules a batch for a peer that watches this node, once this node has relayed everything.
-   * Like an ack, that news waits for the ack delay, because a batch with items may carry it.
-   */
-  void scheduleEndOfRelaying(Peer peer) {
-    if (peer.announcesRelaying()
-        && !peer.progress().needsBatch()
-        && !membership.isRelayingFor(peer)) {
-      peer.progress().requestBatch();
-      if (ackDeadline == null) {
-        ackDeadline = now().plus(config.ackDelay());
-        resetFlushTimer();
-      }
-    }
-  }
-
   private void resetFlushTimer() {
     if (flushTimer != null) {
       flushTimer.cancel();
@@ -153,9 +137,9 @@ public final class Outbox {
     return config.interval().isZero() ? "it has an update to send" : "an interval is over";
   }
 
-  /** Sends the peer its missing arrivals at once, after a sync reply has revealed them. */
-  void sendBatchNow(Peer peer) {
-    bus.because("the peer's sync reply shows that the peer is behind");
+  /** Sends the peer a batch at once. The visualizer shows the reason after the word "because". */
+  void sendBatchNow(Peer peer, String reason) {
+    bus.because(reason);
     sendBatchOrPage(peer, now());
   }
 

@@ -54,6 +54,12 @@ public final class Repair {
   /** When a node that is still {@link #bootstrapping} begins to ask its peers for items. */
   private final Duration bootstrapRequestsAt;
 
+  /**
+   * How long after its last batch a hub reports the end of relaying. The leaves' acks need the
+   * first part of that time. The report only saves a probe, so it is as unhurried as the probes.
+   */
+  private final Duration endOfRelayingDelay;
+
   /** The catch-ups that are in progress, oldest first. */
   private final List<CatchUp> catchUps = new ArrayList<>();
 
@@ -75,6 +81,8 @@ public final class Repair {
     this.membership = membership;
     this.outbox = outbox;
     bootstrapRequestsAt = scheduler.now().plus(config.catchUpDelay());
+    endOfRelayingDelay =
+        max(config.ackDelay(), config.interval()).plus(scale(config.retryInterval(), 2));
     scheduler.every(config.retryInterval(), this::probe);
   }
 
@@ -146,7 +154,7 @@ public final class Repair {
     completeCatchUpIfDone();
     if (peer.progress().pages().isSending()
         || (membership.role().isTarget(peer) && peer.progress().isBehind())) {
-      outbox.sendBatchNow(peer);
+      outbox.sendBatchNow(peer, "the peer's sync reply shows that the peer is behind");
     }
   }
 
@@ -166,9 +174,6 @@ public final class Repair {
         continue;
       }
       boolean isTarget = membership.role().isTarget(peer);
-      if (isTarget) {
-        outbox.scheduleEndOfRelaying(peer);
-      }
       if (detector.isRetryDue(now)) {
         outbox.sendSyncRequest(peer, "the peer's sync reply is overdue");
       } else if (peer.progress().pages().isSending()) {
@@ -177,6 +182,8 @@ public final class Repair {
         requestSync(peer, "it is catching up");
       } else if (isTarget && isAckOverdue(peer, now)) {
         requestSync(peer, "the peer's acknowledgement is overdue");
+      } else if (isTarget && isEndOfRelayingDue(peer, now)) {
+        outbox.sendBatchNow(peer, "all nodes hold its items");
       } else if (isHubSilentWhileRelaying(peer, now)) {
         requestSync(peer, "the hub has not confirmed that all nodes hold its items");
       } else if (!requestedMissingItems) {
@@ -186,17 +193,21 @@ public final class Repair {
     }
   }
 
+  private boolean isEndOfRelayingDue(Peer peer, Duration now) {
+    return peer.announcesRelaying()
+        && peer.traffic().sentNothingFor(endOfRelayingDelay, now)
+        && !membership.isRelayingFor(peer);
+  }
+
   /**
-   * A hub that is relaying sends its next round, or reports the end after two ack delays: one for
-   * the leaves' acks, and one for the report. A longer silence may mean that the hub has failed.
+   * Returns whether the hub's report of the end of relaying is overdue, so that it may have failed.
    */
   private boolean isHubSilentWhileRelaying(Peer peer, Duration now) {
-    if (!peer.progress().isRelaying() || !peer.id().equals(membership.role().hub())) {
-      return false;
-    }
-    Duration expected =
-        max(scale(max(config.ackDelay(), config.interval()), 2), config.retryInterval());
-    return isAfter(peer.traffic().sinceLastReceived(now), expected.plus(peer.rtt().timeout()));
+    return peer.progress().isRelaying()
+        && peer.id().equals(membership.role().hub())
+        && isAfter(
+            peer.traffic().sinceLastReceived(now),
+            endOfRelayingDelay.plus(scale(peer.rtt().timeout(), 2)));
   }
 
   private boolean isAckOverdue(Peer peer, Duration now) {
@@ -234,12 +245,6 @@ public final class Repair {
       completeCatchUpIfDone();
     } else if (!peer.detector().isSuspected()) {
       requestSync(peer, "the peer's sync reply is overdue");
-      if (!peer.rtt().hasEstimate() && peer.id().equals(membership.role().hub())) {
-        // Any peer's reply measures the network, and so ends the hub's long grace period.
-        requestSync(
-            membership.meetPeerAt(++measuringCount),
-            "the hub is silent, and the latency is unknown");
-      }
     }
   }
 
@@ -254,6 +259,21 @@ public final class Repair {
   private void probe() {
     probeForFirstItems();
     probeSuspects();
+    probeForRtt();
+  }
+
+  /**
+   * Asks another peer if the hub is silent and no round trip has been measured. Any peer's reply
+   * measures the network, and so ends the hub's long grace period.
+   */
+  private void probeForRtt() {
+    Peer hub = membership.meetIfPeer(membership.role().hub());
+    if (hub != null
+        && !hub.rtt().hasEstimate()
+        && hub.detector().isSilentFor(config.retryInterval(), scheduler.now())) {
+      requestSync(
+          membership.meetPeerAt(++measuringCount), "the hub is silent, and the latency is unknown");
+    }
   }
 
   /** Asks the next peer for items if this node has received nothing long after its start. */
