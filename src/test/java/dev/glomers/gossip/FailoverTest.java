@@ -155,4 +155,27 @@ class FailoverTest {
             .count();
     assertThat(probes).isBetween(50L, 101L);
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100})
+  void idleLeafGetsAnItemThatTheHubAcknowledgedBeforeItFailedForGood(int intervalMs) {
+    GossipCluster cluster = star(4, intervalMs);
+    cluster.cut(0, 2);
+    long item = cluster.add(3);
+    cluster.run(Duration.ofSeconds(5));
+    cluster.node(0).kill();
+    cluster.run(Duration.ofSeconds(5));
+    assertHeldBy(cluster, item, 1, 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void hubThatNeverRepliedIsReplacedWithinTheGracePeriod(int deadCount) {
+    GossipCluster cluster = GossipCluster.of(5, 1, GossipCluster.config(Topology.STAR, 100));
+    cluster.delay(LATENCY);
+    IntStream.range(0, deadCount).forEach(node -> cluster.node(node).kill());
+    long item = cluster.add(4);
+    cluster.run(Duration.ofSeconds(9));
+    assertHeldBy(cluster, item, 2, 3);
+  }
 }

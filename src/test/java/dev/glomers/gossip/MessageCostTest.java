@@ -58,12 +58,15 @@ class MessageCostTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 5})
-  void singleItemInIdleStarCostsOneBatchAndOneAckPerLeaf(int nodes) {
+  void singleItemInIdleStarCostsABatchAnAckAndTheEndOfRelayingPerLeaf(int nodes) {
     for (int node : new int[] {0, nodes - 1}) {
       GossipCluster cluster = cluster(nodes, Topology.STAR, 10);
       cluster.add(node);
       cluster.run(Duration.ofMinutes(1));
-      assertThat(cluster.sent()).hasSize(2 * (nodes - 1));
+      // The end of relaying goes to each leaf for which some other leaf lacked the item.
+      int lackingLeaves = node == 0 ? nodes - 1 : nodes - 2;
+      int reports = lackingLeaves > 1 ? nodes - 1 : nodes - 2;
+      assertThat(cluster.sent()).hasSize(2 * (nodes - 1) + reports);
     }
   }
 

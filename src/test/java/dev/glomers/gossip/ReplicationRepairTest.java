@@ -47,7 +47,10 @@ class ReplicationRepairTest extends ScriptedPeers {
     Replication node = startLeaf();
     node.onBatch("n2", emptyBatchFromFollower());
     assertThat(sent).containsExactly("sync request to n0");
-    for (int ms = 0; ms < 30_000 && !sent.contains("sync request to n2"); ms++) {
+    for (int ms = 0; ms < 30_000 && !"hub".equals(node.shows().get("role")); ms++) {
+      if (sent.contains("sync request to n2")) {
+        node.onSync("n2", new Sync(false, Map.of(), emptyBatchFromFollower()));
+      }
       advanceMillis(1);
     }
     assertThat(sent).containsExactly("sync request to n2");

@@ -164,4 +164,10 @@ class KafkaTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("glomers.kafka." + property);
   }
+
+  @Test
+  void blockThatWouldOverflowTheOffsetsIsRejected() {
+    assertThatThrownBy(() -> startNode("offset-block", String.valueOf(Long.MAX_VALUE)))
+        .hasMessageContaining("glomers.kafka.offset-block: too large");
+  }
 }

@@ -125,6 +125,14 @@ class DiskJournalTest {
       }
     }
 
+    long number() {
+      return recovery.incarnationNumber();
+    }
+
+    String log() {
+      return replica.ownLog();
+    }
+
     void add(int item) {
       replica.appendOwn(Json.of(item));
       persist();
@@ -174,12 +182,12 @@ class DiskJournalTest {
     Incarnation restarted = new Incarnation();
     assertThat(restarted.liveItems())
         .containsExactly(
-            extent("n1.0", 0, 1),
+            extent(node.log(), 0, 1),
             extent("n2.4", 0, 10),
-            extent("n1.0", 1, 2),
+            extent(node.log(), 1, 2),
             extent("n2.4", 1, 11));
     assertThat(restarted.replica.stableLength("n2.4")).isEqualTo(1);
-    assertThat(restarted.replica.stableLength("n1.0")).isZero();
+    assertThat(restarted.replica.stableLength(node.log())).isZero();
     assertThat(restarted.replica.encodeDurableVersion())
         .isEqualTo(node.replica.encodeDurableVersion());
   }
@@ -193,21 +201,44 @@ class DiskJournalTest {
     node.persist();
     disk.completeWrite();
     assertThat(new Incarnation().liveItems())
-        .containsExactly(extent("n1.0", 0, 1, 2), extent("n2.4", 2, 30));
+        .containsExactly(extent(node.log(), 0, 1, 2), extent("n2.4", 2, 30));
   }
 
   @Test
-  void incarnationNumberAdvancesOnlyAfterACompletedWrite() {
-    for (int number = 0; number < 3; number++) {
-      // This incarnation crashes before its write completes, so its number is reused.
-      new Incarnation().add(0);
-      Incarnation writer = new Incarnation();
-      assertThat(writer.recovery.incarnationNumber()).isEqualTo(number);
-      writer.add(number);
-      disk.completeWrite();
-    }
+  void incarnationNumberGrowsIfTheClockGoesBackward() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    disk.completeWrite();
+    scheduler.setWallClock(scheduler.wallClock().minusSeconds(60));
+    assertThat(new Incarnation().number()).isGreaterThan(node.number());
+  }
+
+  @Test
+  void incarnationNumberGrowsIfTheJournalIsLost() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    disk.completeWrite();
+    disk.records.clear();
+    scheduler.setWallClock(scheduler.wallClock().plusSeconds(1));
+    assertThat(new Incarnation().number()).isGreaterThan(node.number());
+  }
+
+  @Test
+  void tornWriteThatMayOmitDroppedItemsIsDiscardedAsAWhole() {
+    Incarnation node = new Incarnation();
+    node.add(1);
+    node.receive("n2.4", 10);
+    node.receive("n3.4", 20);
+    disk.completeWrite();
+    disk.completeWrite();
+    disk.records.remove(disk.records.size() - 1);
+
+    Incarnation restarted = new Incarnation();
+    restarted.add(2);
+    disk.completeWrite();
+
     assertThat(new Incarnation().liveItems())
-        .containsExactly(extent("n1.0", 0, 0), extent("n1.1", 0, 1), extent("n1.2", 0, 2));
+        .containsExactly(extent(node.log(), 0, 1), extent(restarted.log(), 0, 2));
   }
 
   @Test
@@ -237,7 +268,7 @@ class DiskJournalTest {
     node.add(3);
     assertThat(disk.pendingRecordCount()).isEqualTo(2);
     disk.completeWrite();
-    assertThat(disk.pendingRecordCount()).isEqualTo(3);
+    assertThat(disk.pendingRecordCount()).as("a marker and three items").isEqualTo(4);
     disk.completeWrite();
     assertThat(disk.pendingRecordCount()).isZero();
     assertThat(node.durableReports).isEqualTo(2);
@@ -260,8 +291,9 @@ class DiskJournalTest {
     assertThat(node.isFull()).isFalse();
     assertThat(node.replica.durableCount()).isEqualTo(2);
     Incarnation restarted = new Incarnation();
-    assertThat(restarted.recovery.incarnationNumber()).isEqualTo(1);
-    assertThat(restarted.liveItems()).containsExactly(extent("n1.0", 0, 1), extent("n2.4", 0, 10));
+    assertThat(restarted.number()).isGreaterThan(node.number());
+    assertThat(restarted.liveItems())
+        .containsExactly(extent(node.log(), 0, 1), extent("n2.4", 0, 10));
   }
 
   @Test
@@ -270,11 +302,11 @@ class DiskJournalTest {
     List<Integer> keptItems = new ArrayList<>();
     int maxRecords = 0;
     for (int item = 1; item <= 50_000; item++) {
-      int before = node.replica.length("n1.0");
+      int before = node.replica.length(node.log());
       node.add(item);
       // Every hundredth item is kept, and all others are dropped.
       if (before > 0 && before % 100 != 0) {
-        node.replica.drop("n1.0", before);
+        node.replica.drop(node.log(), before);
       } else if (before > 0) {
         keptItems.add(before);
       }
@@ -284,8 +316,8 @@ class DiskJournalTest {
     keptItems.add(50_000);
     assertThat(maxRecords).isLessThan(5000);
     Incarnation restarted = new Incarnation();
-    assertThat(restarted.recovery.incarnationNumber()).isEqualTo(1);
-    assertThat(restarted.replica.length("n1.0")).isEqualTo(50_000);
+    assertThat(restarted.number()).isGreaterThan(node.number());
+    assertThat(restarted.replica.length(node.log())).isEqualTo(50_000);
     assertThat(restarted.liveItems())
         .flatExtracting(Extent::items)
         .containsSubsequence(keptItems.stream().map(Json::of).toList());
@@ -302,7 +334,7 @@ class DiskJournalTest {
     }
     assertThat(compactions).isBetween(1, 5);
     Incarnation restarted = new Incarnation();
-    assertThat(restarted.replica.length("n1.0")).isEqualTo(50_000);
+    assertThat(restarted.replica.length(node.log())).isEqualTo(50_000);
     restarted.add(1);
     assertThat(disk.pendingRecordCount()).as("the start marker and the item").isEqualTo(2);
   }
@@ -319,7 +351,7 @@ class DiskJournalTest {
     int length = node.replica.durableCount();
     disk.refuseWrite();
     assertThat(node.isFull()).isTrue();
-    assertThat(new Incarnation().replica.length("n1.0")).isEqualTo(length);
+    assertThat(new Incarnation().replica.length(node.log())).isEqualTo(length);
   }
 
   @Test
@@ -327,14 +359,14 @@ class DiskJournalTest {
     Incarnation node = new Incarnation();
     node.add(1);
     disk.completeWrite();
-    node.replica.markStable("n1.0", 1);
+    node.replica.markStable(node.log(), 1);
     node.persist();
     assertThat(disk.pendingRecordCount()).isZero();
     assertThat(node.replica.durableCount()).isEqualTo(2);
     node.add(2);
-    assertThat(disk.pendingRecordCount()).as("the stability notice and the item").isEqualTo(2);
+    assertThat(disk.pendingRecordCount()).as("a marker, the notice and the item").isEqualTo(3);
     disk.completeWrite();
-    assertThat(new Incarnation().replica.stableLength("n1.0")).isEqualTo(1);
+    assertThat(new Incarnation().replica.stableLength(node.log())).isEqualTo(1);
   }
 
   @Test
@@ -360,7 +392,7 @@ class DiskJournalTest {
     }
     assertThat(disk.records).as("the start marker and the items").hasSize(4001);
     Incarnation node = new Incarnation();
-    IntStream.range(1, 4000).forEach(end -> node.replica.drop("n1.0", end));
+    IntStream.range(1, 4000).forEach(end -> node.replica.drop(earlier.log(), end));
     int appended = 0;
     for (node.add(0); !disk.replaces; node.add(0)) {
       appended++;

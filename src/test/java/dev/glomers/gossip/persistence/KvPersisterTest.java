@@ -2,6 +2,7 @@ package dev.glomers.gossip.persistence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.gossip.logs.Arrival;
 import dev.glomers.gossip.logs.Arrival.Item;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
@@ -304,5 +305,19 @@ class KvPersisterTest {
     persister.persist();
     scheduler.advance(WRITE_DELAY);
     assertThat(takeRequest()).endsWith("62]]],'full':false}");
+  }
+
+  @Test
+  void itemIsStoredWithItsCausesIfTheApplicationWantsThat() {
+    completeFirstStart();
+    persister =
+        recovery
+            .join()
+            .persisterFactory()
+            .create(replica, /* storesCauses= */ true, replica::markDurable);
+    replica.addIfNew(new Arrival.Item("n2.0", 1, Json.of(10)));
+    add(20);
+    scheduler.advance(WRITE_DELAY);
+    assertThat(takeRequest()).endsWith(chunk(0, "['n2.0',0,[10]],['n1.0',0,[20]]", false));
   }
 }
