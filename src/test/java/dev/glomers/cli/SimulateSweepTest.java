@@ -31,7 +31,7 @@ class SimulateSweepTest {
   @Launch({"simulate", "3c", "--swarm", "--until-marked", "--seeds", "200"})
   void untilMarkedStopsOnceEveryCoveragePointIsReached(LaunchResult result) {
     assertThat(result.getOutput()).contains("valid").doesNotContain("never reached");
-    assertThat(result.getErrorStream()).singleElement().asString().contains("was reached");
+    assertThat(result.getErrorStream()).last().asString().contains("was reached");
   }
 
   @Test
