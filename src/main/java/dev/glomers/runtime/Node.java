@@ -1,6 +1,5 @@
 package dev.glomers.runtime;
 
-
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Message;
 import dev.glomers.protocol.RpcException;
