@@ -123,7 +123,7 @@ final class FileStorage implements Storage {
               : temporaryDirectories.locate(TemporaryDirectories.parentPid(), node);
       try (FileChannel lockFile = disk.open(files.lockFile(), CREATE, WRITE)) {
         acquireLock(lockFile, files.lockFile());
-        JournalFile journal = new JournalFile(disk, files.journal(), challenge, replay);
+        JournalFile journal = new JournalFile(disk, files.journal(), challenge, replay, log);
         eventLoop.accept(() -> opened.complete(null));
         if (dataDirectory.isEmpty()) {
           temporaryDirectories.deleteAbandoned();

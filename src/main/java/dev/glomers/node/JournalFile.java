@@ -53,9 +53,12 @@ final class JournalFile {
    * durable when this constructor returns. A missing journal is created atomically, so a file
    * without a complete header line always counts as damaged.
    *
+   * @param log receives a line before every truncation, because damage to a synced last write can
+   *     look like a torn write
    * @throws StorageException if {@link JournalReader#replay} rejects the file
    */
-  JournalFile(Disk disk, Path path, String challenge, Consumer<Json> replay) throws IOException {
+  JournalFile(Disk disk, Path path, String challenge, Consumer<Json> replay, Consumer<String> log)
+      throws IOException {
     this.disk = disk;
     this.path = path;
     this.headerLine = JournalFormat.headerLine(challenge);
@@ -64,6 +67,11 @@ final class JournalFile {
     this.file = Files.notExists(path) ? installNewFile(List.of()) : disk.open(path, READ, WRITE);
     this.endOffset = new JournalReader(path, file).replay(challenge, replay);
     if (endOffset < file.size()) {
+      log.accept(
+          ("%s: truncating the journal from %s to %s bytes, because its last write is incomplete"
+                  + " or damaged. Unless a crash interrupted that write, this node has lost data"
+                  + " that it may have acknowledged.")
+              .formatted(path, file.size(), endOffset));
       disk.truncate(file, endOffset);
     }
     // The previous process may have been killed between a write and its sync, so the replayed

@@ -30,11 +30,17 @@ import java.util.function.Consumer;
  * the journal cannot be opened, or if its contents on disk become uncertain (after a failed sync,
  * for example), the node prints the reason and exits with status 3. No stage completes successfully
  * after such a failure.
+ *
+ * <p>A crash never loses a durable record, but a faulty disk or an operator can. A journal still
+ * opens if it was deleted, restored from an older copy, cut short or damaged in its last record.
+ * The node then replays a prefix of what the journal once held, which may end among the records of
+ * one {@link #append} or {@link #replace}. Only the node's peers can know what is missing.
  */
 public interface Storage {
   /**
    * Opens or creates the node's journal and replays its records. Call this method once, before any
-   * other method. An incomplete or damaged write at the end of the journal is truncated.
+   * other method. An incomplete or damaged write at the end of the journal is truncated, and the
+   * node logs the truncation.
    *
    * <p>The stage fails with a {@link StorageException} if another process has the journal open, if
    * the journal belongs to another challenge, or if the journal is damaged before its end. Any

@@ -73,7 +73,7 @@ class FileStorageTest {
   /** Reads the records in n1's journal file directly, without taking its lock. */
   private List<Json> readJournalFile() throws IOException {
     List<Json> records = new ArrayList<>();
-    new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", records::add);
+    new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", records::add, line -> {});
     return records;
   }
 
@@ -93,6 +93,28 @@ class FileStorageTest {
         };
     await(newStorage(withoutLocks).open("n1", replayed::add));
     assertThat(replayed).isEqualTo(records(1, 2, 3));
+  }
+
+  @Test
+  void truncationOfADamagedLastRecordIsLogged() throws Exception {
+    Path path = directory.resolve("n1.journal");
+    JournalFile journal = new JournalFile(new Disk(), path, "kafka", record -> {}, log::add);
+    journal.append(records(1));
+    long validSize = Files.size(path);
+    journal.append(records(2));
+    byte[] bytes = Files.readAllBytes(path);
+    bytes[bytes.length - 1] ^= 1;
+    Files.write(path, bytes);
+
+    open();
+
+    assertThat(replayed).isEqualTo(records(1));
+    assertThat(log)
+        .singleElement()
+        .asString()
+        .startsWith(
+            "%s: truncating the journal from %s to %s bytes"
+                .formatted(path, bytes.length, validSize));
   }
 
   @Test
@@ -135,7 +157,7 @@ class FileStorageTest {
 
   @Test
   void causeOfRefusedWritesIsLoggedOnceUntilAWriteSucceeds() throws Exception {
-    new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", record -> {});
+    new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", record -> {}, line -> {});
     Disk readOnlyDirectory =
         new Disk() {
           @Override
@@ -284,7 +306,7 @@ class FileStorageTest {
   @Test
   void openingADamagedJournalEndsTheNode() throws Exception {
     Path path = directory.resolve("n1.journal");
-    JournalFile journal = new JournalFile(new Disk(), path, "kafka", record -> {});
+    JournalFile journal = new JournalFile(new Disk(), path, "kafka", record -> {}, line -> {});
     journal.append(records(1));
     journal.append(records(2));
     journal.append(records(3));
@@ -308,7 +330,8 @@ class FileStorageTest {
   @Test
   void exceptionFromTheReplayCallbackEndsTheNode() throws Exception {
     JournalFile journal =
-        new JournalFile(new Disk(), directory.resolve("n1.journal"), "kafka", record -> {});
+        new JournalFile(
+            new Disk(), directory.resolve("n1.journal"), "kafka", record -> {}, line -> {});
     journal.append(records(1));
     CompletionStage<Void> opened =
         storage.open(

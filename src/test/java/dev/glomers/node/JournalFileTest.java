@@ -35,13 +35,13 @@ class JournalFileTest {
   }
 
   private JournalFile open() throws IOException {
-    return new JournalFile(disk, path, "kafka", record -> {});
+    return new JournalFile(disk, path, "kafka", record -> {}, line -> {});
   }
 
   /** Opens the journal as a restarted node would, and returns the replayed records. */
   private List<Json> reopen() throws IOException {
     List<Json> records = new ArrayList<>();
-    new JournalFile(new Disk(), path, "kafka", records::add);
+    new JournalFile(new Disk(), path, "kafka", records::add, line -> {});
     return records;
   }
 
@@ -298,7 +298,7 @@ class JournalFileTest {
   @Test
   void journalOfAnotherChallengeIsRejectedAndLeftUnchanged() throws IOException {
     open().replace(records("a"));
-    assertThatThrownBy(() -> new JournalFile(disk, path, "counter", record -> {}))
+    assertThatThrownBy(() -> new JournalFile(disk, path, "counter", record -> {}, line -> {}))
         .isInstanceOf(StorageException.class)
         .hasMessageContaining("a journal of the challenge kafka, not of counter");
     assertThat(reopen()).isEqualTo(records("a"));

@@ -98,7 +98,8 @@ class ReleasedJournalsTest {
     @Override
     public CompletionStage<Void> open(String node, Consumer<Json> replay) {
       try {
-        new JournalFile(new Disk(), new NodeFiles(directory, node).journal(), challenge, replay);
+        new JournalFile(
+            new Disk(), new NodeFiles(directory, node).journal(), challenge, replay, line -> {});
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
