@@ -98,6 +98,7 @@ class FaultsTest {
     }
     assertThat(effects).contains("damaged-record: cut off", "damaged-record: lost a node");
     assertThat(log).anyMatch(line -> line.contains("the journal is damaged"));
+    assertThat(log).anyMatch(line -> line.contains("truncating the journal"));
   }
 
   @Test

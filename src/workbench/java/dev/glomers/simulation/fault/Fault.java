@@ -145,8 +145,8 @@ public enum Fault {
   DAMAGED_RECORD(
       "damaged-record",
       "Makes some crashes damage the node's journal, so it needs `kill` or `failing-sync`."
-          + " If the damage hits a synced record, the node never starts again, and only safety is"
-          + " checked.",
+          + " The node truncates a torn last record, logs that and starts. After damage to an"
+          + " earlier record, the node never starts again, and only safety is checked.",
       "designs that are unsafe once a node is lost for good",
       Set.of(NodeKind.JAVA),
       InMaelstrom.NO,

@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The disk of a simulated node, which holds the node's journal (its write-ahead log) across kills.
@@ -27,9 +28,9 @@ import java.util.function.Consumer;
  *   <li>A kill loses a random suffix of the records that are not synced yet. A partly written
  *       (torn) record is lost as a whole, because its checksum would fail.
  *   <li>A replacement of the whole journal takes effect completely or not at all.
- *   <li>If the last record is damaged and was never durable, opening the journal discards it.
- *   <li>If a durable record is damaged, every process that opens the journal crashes. The node
- *       cannot start with an empty journal instead, because it would reuse incarnation numbers.
+ *   <li>Opening the journal truncates an invalid last record, and logs the truncation.
+ *   <li>If the journal is {@linkplain SimulatedJournal#isCorrupt corrupt}, every process that opens
+ *       it crashes.
  * </ul>
  */
 final class SimulatedDisk {
@@ -39,14 +40,6 @@ final class SimulatedDisk {
   /** One in this many cases of damage hits a durable record, rather than the unsynced tail. */
   private static final int DURABLE_DAMAGE_ODDS = 8;
 
-  private enum Damage {
-    NONE,
-    /** The journal ends with a torn record that was never durable. Opening the journal fixes it. */
-    TORN_TAIL,
-    /** A durable record is corrupt. This is permanent. */
-    CORRUPT
-  }
-
   private enum WriteMode {
     APPEND,
     REPLACE
@@ -54,29 +47,41 @@ final class SimulatedDisk {
 
   private record PendingWrite(WriteMode mode, List<Json> records, CompletableFuture<Void> synced) {}
 
+  private record PendingOpen(Consumer<Json> recordConsumer, CompletableFuture<Void> opened) {}
+
+  private final SimulatedJournal journal;
   private final ActiveFaults faults;
   private final SplittableRandom random;
   private final Consumer<String> crashProcess;
-  private final List<Json> durableRecords = new ArrayList<>();
+  private final Consumer<String> log;
 
   /** The writes of the running process that are not synced yet, oldest first. */
   private final Queue<PendingWrite> pendingWrites = new ArrayDeque<>();
 
-  private Damage damage = Damage.NONE;
+  /** The running process's call of {@link Storage#open}, until the journal has been replayed. */
+  private @Nullable PendingOpen pendingOpen;
+
   private boolean syncInProgress;
 
   /** Whether the running process has called {@link Storage#open}. */
   private boolean openCalled;
 
   /**
-   * Creates an empty disk.
+   * Creates a disk that holds a journal.
    *
    * @param crashProcess crashes the process that uses the disk, and takes the reason for the log
    */
-  SimulatedDisk(ActiveFaults faults, SplittableRandom random, Consumer<String> crashProcess) {
+  SimulatedDisk(
+      SimulatedJournal journal,
+      ActiveFaults faults,
+      SplittableRandom random,
+      Consumer<String> crashProcess,
+      Consumer<String> log) {
+    this.journal = journal;
     this.faults = faults;
     this.random = random;
     this.crashProcess = crashProcess;
+    this.log = log;
   }
 
   /**
@@ -92,7 +97,8 @@ final class SimulatedDisk {
         }
         openCalled = true;
         CompletableFuture<Void> opened = new NonBlockingFuture<>();
-        scheduler.after(drawAccessTime(), () -> replay(recordConsumer, opened));
+        pendingOpen = new PendingOpen(recordConsumer, opened);
+        scheduler.after(drawAccessTime(), SimulatedDisk.this::finishOpen);
         return opened;
       }
 
@@ -108,22 +114,29 @@ final class SimulatedDisk {
     };
   }
 
-  private void replay(Consumer<Json> recordConsumer, CompletableFuture<Void> opened) {
-    if (damage == Damage.CORRUPT) {
+  /** Recovers and replays the journal, unless the running process has done so already. */
+  private void finishOpen() {
+    PendingOpen open = pendingOpen;
+    if (open == null) {
+      return;
+    }
+    pendingOpen = null;
+    if (journal.isCorrupt()) {
       crashProcess.accept("the journal is damaged");
       return;
     }
-    if (damage == Damage.TORN_TAIL) {
+    if (!journal.isIntact()) {
       faults.countEffect("damaged-record: cut off");
-      damage = Damage.NONE;
+      log.accept("truncating the journal, because its last write is incomplete or damaged");
+      journal.truncate(journal.validPrefixSize());
     }
     try {
-      durableRecords.forEach(recordConsumer);
+      journal.validPrefix().forEach(open.recordConsumer);
     } catch (RuntimeException e) {
-      opened.completeExceptionally(e);
+      open.opened.completeExceptionally(e);
       throw e;
     }
-    opened.complete(null);
+    open.opened.complete(null);
   }
 
   private CompletionStage<Void> write(WriteMode mode, List<?> records, Scheduler scheduler) {
@@ -147,6 +160,11 @@ final class SimulatedDisk {
   }
 
   private void finishSync(int writeCount, Scheduler scheduler) {
+    // A node may write without waiting for the journal to open, but no write overtakes the replay.
+    finishOpen();
+    if (journal.isCorrupt()) {
+      return;
+    }
     if (random.nextDouble() < faults.probability(Hazard.SYNC_FAILURE)) {
       faults.countEffect("failing-sync: ended a process");
       crashProcess.accept("a sync failed");
@@ -176,53 +194,60 @@ final class SimulatedDisk {
   /** Makes the first {@code recordCount} records of a write durable. */
   private void persist(PendingWrite write, int recordCount) {
     if (write.mode == WriteMode.REPLACE) {
-      durableRecords.clear();
+      journal.truncate(0);
     }
-    durableRecords.addAll(write.records.subList(0, recordCount));
+    journal.append(write.records.subList(0, recordCount));
   }
 
   /** Applies a kill: persists a random prefix of the pending writes, and may damage a record. */
   void onProcessKilled() {
-    boolean restIsLost = faults.isDiskFull();
-    boolean appendInterrupted = false;
+    // A journal that is not intact was never opened by this process, so no write has reached it.
+    boolean restIsLost = faults.isDiskFull() || !journal.isIntact();
+    Json interruptedRecord = null;
     for (PendingWrite write : pendingWrites) {
-      int size = write.records.size();
+      // A replacement is one atomic step, and an append takes one step for each record.
+      int steps = write.mode == WriteMode.REPLACE ? 1 : write.records.size();
       // The draw is made for lost writes too. Skipping it would change the runs of saved seeds.
-      int survivingCount =
-          write.mode == WriteMode.REPLACE ? random.nextInt(2) * size : random.nextInt(size + 1);
+      int completedSteps = random.nextInt(steps + 1);
       if (restIsLost) {
         continue;
       }
-      if (survivingCount > 0) {
-        persist(write, survivingCount);
-      }
-      if (survivingCount < size) {
-        restIsLost = true;
-        appendInterrupted = write.mode == WriteMode.APPEND;
+      restIsLost = completedSteps < steps;
+      if (!restIsLost) {
+        persist(write, write.records.size());
+      } else if (write.mode == WriteMode.APPEND) {
+        persist(write, completedSteps);
+        interruptedRecord = write.records.get(completedSteps);
       }
     }
     pendingWrites.clear();
+    pendingOpen = null;
     openCalled = false;
     syncInProgress = false;
-    maybeDamageRecord(appendInterrupted);
+    maybeDamageRecord(interruptedRecord);
   }
 
-  private void maybeDamageRecord(boolean appendInterrupted) {
+  /**
+   * May tear the record that a kill interrupted, or damage a record before the last one. The fault
+   * spares a synced last record, because its truncation would lose an acknowledged write, and the
+   * checkers would blame the node for that loss.
+   */
+  private void maybeDamageRecord(@Nullable Json interruptedRecord) {
     double probability = faults.probability(Hazard.RECORD_DAMAGE);
-    if (probability == 0 || damage != Damage.NONE || random.nextDouble() >= probability) {
+    if (probability == 0 || !journal.isIntact() || random.nextDouble() >= probability) {
       return;
     }
-    if (random.nextInt(DURABLE_DAMAGE_ODDS) == 0 && durableRecords.size() > 1) {
+    if (random.nextInt(DURABLE_DAMAGE_ODDS) == 0 && journal.validPrefixSize() > 1) {
       faults.countEffect("damaged-record: lost a node");
-      damage = Damage.CORRUPT;
-    } else if (appendInterrupted) {
-      damage = Damage.TORN_TAIL;
+      journal.damageRecord(0);
+    } else if (interruptedRecord != null) {
+      journal.appendTorn(interruptedRecord);
     }
   }
 
-  /** Returns whether a durable record is damaged, so that no process can open the journal again. */
+  /** Returns whether the journal is so damaged that no process can open it again. */
   boolean isCorrupt() {
-    return damage == Damage.CORRUPT;
+    return journal.isCorrupt();
   }
 
   /** Draws the time that one sync takes, or the time to open the journal. */

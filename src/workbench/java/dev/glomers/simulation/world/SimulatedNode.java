@@ -146,7 +146,9 @@ public final class SimulatedNode extends ServerNode {
   private SimulatedDisk attachDisk() {
     if (disk == null) {
       Consumer<String> crashSoon = reason -> world.clock.after(0, () -> crash(reason));
-      disk = new SimulatedDisk(world.faults(), random.split(), crashSoon);
+      Consumer<String> log = line -> world.log(id(), id() + ": " + line);
+      disk =
+          new SimulatedDisk(new SimulatedJournal(), world.faults(), random.split(), crashSoon, log);
     }
     return disk;
   }
