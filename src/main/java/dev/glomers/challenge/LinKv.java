@@ -10,6 +10,7 @@ import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.Handlers;
 import jakarta.inject.Named;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
@@ -45,6 +46,9 @@ import java.util.Optional;
 @Singleton
 @Named("lin-kv")
 public final class LinKv implements Challenge {
+  /** How long this workload's clients wait for a reply on a fast network. */
+  private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(1);
+
   private final Consensus consensus;
 
   public LinKv(Consensus consensus) {
@@ -78,7 +82,7 @@ public final class LinKv implements Challenge {
 
   @Override
   public void start(Cluster cluster, Handlers on) {
-    Agreement<Json> store = consensus.start(cluster, on, LinKv::apply);
+    Agreement<Json> store = consensus.start(cluster, on, CLIENT_TIMEOUT, LinKv::apply);
     on.request(Read.class, (client, read) -> store.submitFor(client, read).thenApply(ReadOk::new));
     on.request(
         Write.class,

@@ -167,9 +167,13 @@ public final class Agreement<R> {
     List.copyOf(proposed).forEach(submission -> submission.fail(ErrorCode.CRASH, reason));
   }
 
-  /** Records that the log is committed up to an index, and applies the new entries (§5.3). */
-  void commitUpTo(long index) {
-    if (commitIndex < index) {
+  /**
+   * Records that the log is committed up to an index, and applies the new entries (§5.3).
+   *
+   * @param discardableIndex the index of the last entry that a snapshot may remove from the log
+   */
+  void commitUpTo(long index, long discardableIndex) {
+    if (commitIndex < index && latestSnapshot.lastIncludedIndex() <= discardableIndex) {
       takeSnapshotIfDue();
     }
     while (commitIndex < index) {

@@ -45,10 +45,12 @@ import java.util.function.BiFunction;
  *
  * <ul>
  *   <li>{@link Messages} and {@link PersistentState} are the RPCs and the state of figure 2.
- *   <li>{@link Raft} is one server. It tracks terms and runs elections.
+ *   <li>{@link Raft} is one server. It tracks terms and runs elections, whose votes {@link
+ *       VoteTally} counts.
  *   <li>{@link Leader} and {@link Follower} are the two sides of log replication.
  *   <li>{@link Agreement} accepts commands, applies the committed ones and takes snapshots.
- *   <li>{@link TimingPolicy} and {@link ActiveClients} decide when messages are sent.
+ *   <li>{@link TimingPolicy} and {@link ActiveClients} decide when messages are sent, and {@link
+ *       MessageLimits} bounds their size.
  *   <li>{@link SafetyInvariants} lets the simulator check the safety properties of figure 3.
  * </ul>
  *
@@ -104,9 +106,16 @@ import java.util.function.BiFunction;
  * depends on. The leader sends entries while it is still writing them, but counts itself toward a
  * quorum only once they are durable (dissertation, 10.2.1). A node takes a snapshot once the
  * commands since its last snapshot are twice as large as that snapshot (§7; dissertation, 5.1.2).
+ *
+ * <p>Raft's proof assumes that a node never forgets what it has persisted. If a node does forget,
+ * the leader repairs its log, and {@link VoteTally} guards the elections until then. That guard
+ * depends on a timeout. The manual's {@code solutions.md} states what it guarantees.
  */
 @Singleton
 public final class Consensus {
+  /** Most of Maelstrom's clients wait for 5 s, and a node withholds a reply after 4.5 s. */
+  private static final Duration DEFAULT_CLIENT_TIMEOUT = Duration.ofMillis(4500);
+
   private final MessageBus bus;
   private final Scheduler scheduler;
   private final Provider<Storage> storage;
@@ -141,6 +150,20 @@ public final class Consensus {
    */
   public <R> Agreement<R> start(
       Cluster cluster, Handlers on, BiFunction<Map<Json, Json>, Json, R> machine) {
+    return start(cluster, on, DEFAULT_CLIENT_TIMEOUT, machine);
+  }
+
+  /**
+   * Starts a replica like {@link #start(Cluster, Handlers, BiFunction)}, for clients with another
+   * timeout than Maelstrom's usual one.
+   *
+   * @param clientTimeout the node prints a warning if its batching can delay a reply for this long
+   */
+  public <R> Agreement<R> start(
+      Cluster cluster,
+      Handlers on,
+      Duration clientTimeout,
+      BiFunction<Map<Json, Json>, Json, R> machine) {
     Storage disk = config.durability() == Durability.DISK ? storage.get() : null;
     PersistentState state = new PersistentState(disk, scheduler);
     ActiveClients clients = new ActiveClients(scheduler);
@@ -158,6 +181,7 @@ public final class Consensus {
         new Agreement<>(machine, state, clients, session, config.snapshotBytes(), onSubmit);
     TimingPolicy timing =
         new TimingPolicy(config.interval(), config.shortInterval(), cluster.size());
+    timing.timeoutWarning(clientTimeout).ifPresent(ConfigChecks::warn);
     Raft raft = new Raft(cluster, bus, scheduler, state, agreement, timing);
 
     on.observe(new SafetyInvariants(raft));

@@ -103,7 +103,7 @@ final class Follower {
     }
 
     // A follower that is behind replies at once, so that the leader can repair its log quickly.
-    boolean isCaughtUp = lastMessageMatched && message.snapshot().isEmpty();
+    boolean isCaughtUp = lastMessageMatched && message.snapshot().isEmpty() && !message.hasMore();
     hasWithheldReply = isCaughtUp && !message.expectsReply() && !agreement.hasCommandsToPropose();
     if (!hasWithheldReply) {
       replyWithin(isCaughtUp ? timing.replyDelay() : Duration.ZERO);
@@ -138,7 +138,10 @@ final class Follower {
     }
     matchIndex = Math.max(matchIndex, index);
     long commitIndex = Math.min(message.leaderCommit(), index);
-    raft.whenDurableInSameRole(() -> agreement.commitUpTo(commitIndex));
+    raft.whenDurableInSameRole(() -> agreement.commitUpTo(commitIndex, commitIndex));
+    if (!message.hasMore()) {
+      raft.finishRecovery();
+    }
   }
 
   private void replyEarlyIfAllClientsWait() {
@@ -174,7 +177,7 @@ final class Follower {
                   scheduler.now().minus(lastMessageReceivedAt).toNanos(),
                   success,
                   index,
-                  agreement.prepareProposal(),
+                  agreement.prepareProposal().firstBatch(),
                   agreement.allClientsWaiting());
           String reason =
               hasExtraReply ? "it has client commands to forward" : "the leader expects a reply";

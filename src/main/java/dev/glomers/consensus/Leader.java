@@ -6,9 +6,9 @@ import dev.glomers.consensus.Messages.AppendEntries;
 import dev.glomers.consensus.Messages.Appended;
 import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.PersistentState.LogEntry;
-import dev.glomers.consensus.PersistentState.Snapshot;
 import dev.glomers.protocol.Json;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.support.text.Notice;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,7 +23,9 @@ import java.util.function.ToLongFunction;
  * its log, sends them to the followers, and commits the entries that a quorum has persisted.
  *
  * <p>One message carries all entries since the previous message (batching), and the leader does not
- * wait for the previous message to be acknowledged (pipelining; dissertation, 10.2).
+ * wait for the previous message to be acknowledged (pipelining; dissertation, 10.2). A backlog that
+ * exceeds {@link MessageLimits one batch} is the exception: the leader sends each part once the
+ * follower has acknowledged the previous part.
  *
  * <p>The leader is <i>thrifty</i>: it sends a follower a batch only if a client is waiting for the
  * effect of that message. There are two such cases:
@@ -69,8 +71,17 @@ final class Leader {
     /** The index of the next entry to send to the follower (figure 2). */
     long nextIndex;
 
-    /** The index of the highest entry that the follower is known to have persisted (figure 2). */
+    /**
+     * The index of the highest entry that the follower is known to have persisted (figure 2).
+     * Unlike in the paper, a rejection lowers it, because the follower may have forgotten entries.
+     */
     long matchIndex;
+
+    /** Whether the last message ended before the leader's log did, and is still unacknowledged. */
+    boolean hasBacklog;
+
+    /** Whether the leader has logged that it cannot send its snapshot to the follower. */
+    boolean hasLoggedOversizedSnapshot;
 
     /**
      * The log indices for whose commit the follower's clients are waiting, in ascending order. An
@@ -193,29 +204,72 @@ final class Leader {
     if (reply.success()) {
       follower.matchIndex = Math.max(follower.matchIndex, reply.matchIndex());
       follower.nextIndex = Math.max(follower.nextIndex, follower.matchIndex + 1);
+      if (follower.hasBacklog && follower.nextIndex == follower.matchIndex + 1) {
+        continueRepair(follower, "the follower is ready for more of its backlog");
+      }
     } else if (reply.requestSentAtNanos() >= follower.lastRepairAt.toNanos()) {
       // Instead of decrementing nextIndex step by step (§5.3), go straight back to the follower's
       // commit index, where the two logs are certain to match.
-      follower.nextIndex = reply.matchIndex() + 1;
+      follower.nextIndex = Math.min(reply.matchIndex(), state.lastLogIndex()) + 1;
+      follower.matchIndex = Math.min(follower.matchIndex, reply.matchIndex());
       follower.lastRepairAt = now;
-      sendAppendEntries(follower, "the follower's log does not match");
+      continueRepair(follower, "the follower's log does not match");
     }
     appendForwardedCommands(follower, reply.proposal());
     persistAndReplicate();
   }
 
+  /** Sends a follower the next part of the log at once, unless that part is too large to send. */
+  private void continueRepair(Progress follower, String reason) {
+    follower.hasBacklog = needsSnapshot(follower) && isSnapshotOversized();
+    if (!follower.hasBacklog) {
+      sendAppendEntries(follower, reason);
+    } else if (!follower.hasLoggedOversizedSnapshot) {
+      follower.hasLoggedOversizedSnapshot = true;
+      Notice.print(
+          follower.followerId
+              + " cannot catch up, because the Raft snapshot has "
+              + state.snapshot().data().length()
+              + " bytes and a message can carry only "
+              + MessageLimits.MAX_SNAPSHOT_BYTES
+              + "; store less data");
+    }
+  }
+
+  /** Returns whether the leader has discarded the follower's next entry (§7). */
+  private boolean needsSnapshot(Progress follower) {
+    return follower.nextIndex <= state.snapshot().lastIncludedIndex();
+  }
+
+  private boolean isSnapshotOversized() {
+    return state.snapshot().data().length() > MessageLimits.MAX_SNAPSHOT_BYTES;
+  }
+
   private void commitAndScheduleSend() {
-    agreement.commitUpTo(commitIndexGiven(follower -> follower.matchIndex));
+    agreement.commitUpTo(commitIndexGiven(follower -> follower.matchIndex), discardableIndex());
     scheduleNextSend();
   }
 
   /**
-   * Returns the commit index that will hold once the given follower has persisted the leader's
-   * whole log. Sending this index with the entries lets the follower commit a round trip earlier.
+   * Returns the index up to which no active follower needs the log. A follower that received a
+   * snapshot instead of the entries could not give its clients their results.
    */
-  private long commitIndexOnceReplicatedTo(Progress receiver) {
-    return commitIndexGiven(
-        follower -> follower == receiver ? state.lastLogIndex() : follower.matchIndex);
+  private long discardableIndex() {
+    long index = state.lastLogIndex();
+    for (Progress follower : followers.values()) {
+      if (isActive(follower) && !needsSnapshot(follower)) {
+        index = Math.min(index, follower.matchIndex);
+      }
+    }
+    return index;
+  }
+
+  /**
+   * Returns the commit index that will hold once the given follower has persisted the log up to an
+   * index. Sending the result with the entries lets the follower commit a round trip earlier.
+   */
+  private long commitIndexOnceReplicatedTo(Progress receiver, long index) {
+    return commitIndexGiven(follower -> follower == receiver ? index : follower.matchIndex);
   }
 
   /**
@@ -259,13 +313,15 @@ final class Leader {
 
   /** Returns whether a client is waiting for the effect of the next message to a follower. */
   private boolean needsBatch(Progress follower) {
-    return canCommitForwardedCommands(follower) || isAcknowledgementNeededFrom(follower);
+    return !follower.hasBacklog
+        && (canCommitForwardedCommands(follower) || isAcknowledgementNeededFrom(follower));
   }
 
   /** Returns whether the next message would let a follower commit more of its clients' commands. */
   private boolean canCommitForwardedCommands(Progress follower) {
     return !follower.awaitedCommits.isEmpty()
-        && follower.awaitedCommits.get(0) <= commitIndexOnceReplicatedTo(follower);
+        && follower.awaitedCommits.get(0)
+            <= commitIndexOnceReplicatedTo(follower, state.lastLogIndex());
   }
 
   /** Returns whether a follower lacks an awaited entry and is chosen to complete its quorum. */
@@ -305,12 +361,11 @@ final class Leader {
 
   /** Returns whether the leader and the followers that replied recently still form a quorum. */
   private boolean isInContactWithQuorum() {
-    Duration cutoff = scheduler.now().minus(timing.quorumTimeout());
-    long activeFollowers =
-        followers.values().stream()
-            .filter(follower -> follower.lastReplyAt.compareTo(cutoff) >= 0)
-            .count();
-    return 1 + activeFollowers >= raft.quorumSize();
+    return 1 + followers.values().stream().filter(this::isActive).count() >= raft.quorumSize();
+  }
+
+  private boolean isActive(Progress follower) {
+    return follower.lastReplyAt.plus(timing.quorumTimeout()).compareTo(scheduler.now()) >= 0;
   }
 
   /**
@@ -324,31 +379,50 @@ final class Leader {
         || !timing.canSkipReplyAfter(silence);
   }
 
-  /** Sends a follower the entries that it lacks, preceded by the snapshot if it needs that too. */
+  /** Returns the index after which a batch begins. It repeats entries only if it has room. */
+  private long prevLogIndexFor(Progress follower) {
+    long snapshotIndex = state.snapshot().lastIncludedIndex();
+    long lastSent = Math.max(follower.nextIndex - 1, snapshotIndex);
+    long lastOmitted =
+        Math.max(Math.max(follower.matchIndex, snapshotIndex), lastSent - MAX_REPEATED_ENTRIES);
+    boolean hasRoom =
+        !follower.hasBacklog
+            && lastOmitted + state.batchFrom(lastOmitted + 1).size() == state.lastLogIndex();
+    return hasRoom ? lastOmitted : lastSent;
+  }
+
+  /**
+   * Sends a follower its next batch, preceded by the snapshot if it needs that too. While a part of
+   * a backlog is unacknowledged, the message is empty. The follower rejects it if that part was
+   * lost.
+   */
   private void sendAppendEntries(Progress follower, String reason) {
     Duration now = scheduler.now();
-    Snapshot snapshot = state.snapshot();
-    // The follower needs the snapshot if the leader has discarded its next entry (§7).
-    boolean needsSnapshot = follower.nextIndex <= snapshot.lastIncludedIndex();
-    if (needsSnapshot) {
+    boolean isProbe = follower.hasBacklog || (needsSnapshot(follower) && isSnapshotOversized());
+    boolean sendsSnapshot = !isProbe && needsSnapshot(follower);
+    if (sendsSnapshot) {
       follower.lastRepairAt = now;
     }
-    long lastOmittedIndex =
-        Math.max(follower.matchIndex, follower.nextIndex - 1 - MAX_REPEATED_ENTRIES);
-    long prevLogIndex = Math.max(lastOmittedIndex, snapshot.lastIncludedIndex());
+    long prevLogIndex = prevLogIndexFor(follower);
+    boolean isFull =
+        sendsSnapshot && state.snapshot().data().length() > MessageLimits.MAX_BATCH_BYTES;
+    List<LogEntry> entries = isProbe || isFull ? List.of() : state.batchFrom(prevLogIndex + 1);
+    long lastIndex = prevLogIndex + entries.size();
+    follower.hasBacklog = lastIndex < state.lastLogIndex();
     AppendEntries message =
         new AppendEntries(
             state.currentTerm(),
             now.toNanos(),
-            needsSnapshot ? List.of(snapshot) : List.of(),
+            sendsSnapshot ? List.of(state.snapshot()) : List.of(),
             prevLogIndex,
             state.termAt(prevLogIndex),
-            state.entriesFrom(prevLogIndex + 1),
-            commitIndexOnceReplicatedTo(follower),
+            entries,
+            Math.min(lastIndex, commitIndexOnceReplicatedTo(follower, lastIndex)),
             timing.roundTripEstimate().toNanos(),
-            expectsReplyFrom(follower));
+            expectsReplyFrom(follower),
+            follower.hasBacklog);
     // Pipelining: the leader assumes that the message will arrive (dissertation, 10.2.2).
-    follower.nextIndex = state.lastLogIndex() + 1;
+    follower.nextIndex = lastIndex + 1;
     follower.awaitedCommits.removeIf(index -> index <= message.leaderCommit());
     raft.send(follower.followerId, message, reason);
   }

@@ -35,11 +35,13 @@ final class Messages {
    * The reply to a {@link RequestVote} (figure 2).
    *
    * @param term the voter's current term
+   * @param recovering whether the voter has yet to catch up with a leader since it started
    */
   record Vote(
       @JsonProperty("asked") RequestVote request,
       long term,
-      @JsonProperty("granted") boolean voteGranted) {}
+      @JsonProperty("granted") boolean voteGranted,
+      boolean recovering) {}
 
   /**
    * The leader's message to a follower, which replicates log entries and serves as a heartbeat. It
@@ -56,6 +58,7 @@ final class Messages {
    * @param roundTripNanos the leader's estimate of how long a round trip may take
    * @param expectsReply whether the leader needs an acknowledgement of this message. If it does
    *     not, the follower acknowledges the entries in whichever reply it sends next
+   * @param hasMore whether the leader's log continues after these entries
    */
   record AppendEntries(
       long term,
@@ -66,7 +69,8 @@ final class Messages {
       List<LogEntry> entries,
       @JsonProperty("commit") long leaderCommit,
       @JsonProperty("trip_nanos") long roundTripNanos,
-      @JsonProperty("expects_reply") boolean expectsReply) {}
+      @JsonProperty("expects_reply") boolean expectsReply,
+      @JsonProperty("has_more") boolean hasMore) {}
 
   /**
    * A follower's reply to the latest {@link AppendEntries} that it has received (figure 2). The
@@ -104,5 +108,11 @@ final class Messages {
   record Proposal(
       String session, @JsonProperty("present") long prevSerialNumber, List<Json> commands) {
     static final Proposal EMPTY = new Proposal("", 0, List.of());
+
+    /** Returns the beginning of this proposal that fits into one message. */
+    Proposal firstBatch() {
+      return new Proposal(
+          session, prevSerialNumber, MessageLimits.firstBatch(commands, command -> command));
+    }
   }
 }

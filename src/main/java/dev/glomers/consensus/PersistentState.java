@@ -222,6 +222,12 @@ final class PersistentState {
     return List.copyOf(log.subList(listPosition(index), log.size()));
   }
 
+  /** Returns as many entries from an index on as fit into one message. */
+  List<LogEntry> batchFrom(long index) {
+    return MessageLimits.firstBatch(
+        log.subList(listPosition(index), log.size()), LogEntry::command);
+  }
+
   /** Converts a Raft log index to a position in the list of entries that follow the snapshot. */
   private int listPosition(long index) {
     return (int) (index - snapshot.lastIncludedIndex() - 1);

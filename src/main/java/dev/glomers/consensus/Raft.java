@@ -7,12 +7,12 @@ import dev.glomers.consensus.Messages.Appended;
 import dev.glomers.consensus.Messages.Proposal;
 import dev.glomers.consensus.Messages.RequestVote;
 import dev.glomers.consensus.Messages.Vote;
+import dev.glomers.consensus.PersistentState.LogEntry;
 import dev.glomers.runtime.Cluster;
 import dev.glomers.runtime.MessageBus;
 import dev.glomers.runtime.Scheduler;
+import dev.glomers.support.text.Notice;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +43,16 @@ final class Raft {
    */
   private static final int ELECTIONS_UNTIL_ISOLATED = 2;
 
+  /**
+   * A candidate yields to this many vetoes without finding a leader, and ignores further ones. The
+   * refusing server has then had ample time to win an election, and evidently reaches no quorum.
+   */
+  private static final int MAX_VETOES = 8;
+
+  private static final String STOP_REASON =
+      "this node has stopped serving, because the leader contradicts its log;"
+          + " some node has forgotten its Raft state, and acknowledged writes may be lost";
+
   final Cluster cluster;
   final Scheduler scheduler;
   final PersistentState state;
@@ -59,8 +69,20 @@ final class Raft {
   /** The latest request for votes or pre-votes, or null if this server is not collecting any. */
   private @Nullable RequestVote voteRequest;
 
-  /** The servers, including this one, that have granted the current request for (pre-)votes. */
-  private final Set<String> votesGranted = new HashSet<>();
+  /** The replies to the current request for (pre-)votes, including this server's own vote. */
+  private VoteTally tally;
+
+  /** The number of elections that this server has lost to a veto since it last knew of a leader. */
+  private int vetoesWithoutLeader;
+
+  /**
+   * Whether this server has yet to catch up with a leader since it started. No server can tell that
+   * its journal is complete, so every server starts as recovering.
+   */
+  private boolean isRecovering = true;
+
+  /** Whether this server has seen a violation of Raft's safety, and so ignores all messages. */
+  private boolean isStopped;
 
   /** The number of elections that this server has started since it last knew of a leader. */
   private int electionsWithoutLeader;
@@ -87,6 +109,7 @@ final class Raft {
     this.state = state;
     this.agreement = agreement;
     this.timing = timing;
+    tally = new VoteTally(cluster.size(), quorumSize());
   }
 
   /**
@@ -103,7 +126,9 @@ final class Raft {
 
   /** Passes a newly submitted command toward the leader, or rejects it if that is hopeless. */
   void onCommandSubmitted() {
-    if (state.isDiskFull()) {
+    if (isStopped) {
+      agreement.rejectQueuedCommands(STOP_REASON);
+    } else if (state.isDiskFull()) {
       agreement.rejectQueuedCommands(state.writeFailure());
     } else if (seemsIsolated()) {
       scheduleRejection();
@@ -143,7 +168,7 @@ final class Raft {
 
   /** Adopts a term that is higher than this server's, and gives up the current role (§5.1). */
   private void adoptTermIfHigher(long term) {
-    if (term > state.currentTerm()) {
+    if (term > state.currentTerm() && !isStopped) {
       state.setTermAndVote(term, NO_VOTE);
       becomeLeaderless();
     }
@@ -184,7 +209,7 @@ final class Raft {
     state.whenDurable(
         () -> {
           // A message with a higher term may have arrived during the write.
-          if (term == state.currentTerm()) {
+          if (term == state.currentTerm() && !isStopped) {
             bus.because("an election began");
             collectVotes(term, /* preVote= */ false);
           }
@@ -192,9 +217,9 @@ final class Raft {
   }
 
   private void collectVotes(long term, boolean preVote) {
-    votesGranted.clear();
+    tally = new VoteTally(cluster.size(), quorumSize());
     RequestVote request = requestMissingVotes(term, preVote);
-    countVote(request, cluster.self());
+    countVote(request, cluster.self(), isRecovering);
   }
 
   /** Sends a RequestVote to every peer that has not granted its vote yet, and returns it. */
@@ -204,7 +229,7 @@ final class Raft {
             term, scheduler.now().toNanos(), preVote, state.lastLogIndex(), state.lastLogTerm());
     voteRequest = request;
     for (String peer : cluster.peers()) {
-      if (!votesGranted.contains(peer)) {
+      if (!tally.hasGranted(peer)) {
         bus.send(peer, request);
       }
     }
@@ -224,12 +249,37 @@ final class Raft {
     }
   }
 
-  /** Counts a granted vote or pre-vote, and moves on to the next role once there is a quorum. */
-  private void countVote(RequestVote request, String voter) {
-    votesGranted.add(voter);
-    if (votesGranted.size() < quorumSize()) {
-      return;
+  /** Counts a granted vote or pre-vote, and moves on to the next role if that decides the vote. */
+  private void countVote(RequestVote request, String voter, boolean isVoterRecovering) {
+    boolean hadQuorum = tally.hasQuorum();
+    // A new cluster has nothing to forget, so its first election does not wait for slow starters.
+    tally.recordGrant(voter, isVoterRecovering && request.term() > 1);
+    if (tally.isConclusive()) {
+      winVote(request);
+    } else if (tally.hasQuorum() && !hadQuorum) {
+      awaitVeto(request);
     }
+  }
+
+  /** Lets an inconclusive quorum win after a timeout, so that a majority still makes progress. */
+  private void awaitVeto(RequestVote request) {
+    VoteTally awaited = tally;
+    Duration deadline = timing.vetoTimeout().plusNanos(request.sentAtNanos());
+    scheduler.after(
+        deadline.minus(scheduler.now()),
+        () -> {
+          if (voteRequest == null || tally != awaited) {
+            return;
+          }
+          if (tally.hasVeto() && vetoesWithoutLeader < MAX_VETOES) {
+            vetoesWithoutLeader++;
+          } else {
+            winVote(request);
+          }
+        });
+  }
+
+  private void winVote(RequestVote request) {
     if (request.preVote()) {
       becomeCandidate(request.term());
     } else {
@@ -240,14 +290,24 @@ final class Raft {
   private void becomeLeader() {
     voteRequest = null;
     electionsWithoutLeader = 0;
+    vetoesWithoutLeader = 0;
     timer.cancel();
+    finishRecovery();
     leader = new Leader(this);
     leader.start();
   }
 
+  /** Records that this server holds a leader's whole log, and with it all committed entries. */
+  void finishRecovery() {
+    isRecovering = false;
+  }
+
   void onRequestVote(String candidate, RequestVote request) {
+    if (isStopped) {
+      return;
+    }
     boolean voteGranted = request.preVote() ? wouldVoteFor(request) : tryVote(candidate, request);
-    Vote vote = new Vote(request, state.currentTerm(), voteGranted);
+    Vote vote = new Vote(request, state.currentTerm(), voteGranted, isRecovering);
     state.whenDurable(() -> send(candidate, vote, "a candidate requested its vote"));
   }
 
@@ -286,23 +346,67 @@ final class Raft {
         voteRequest != null
             && request.term() == voteRequest.term()
             && request.preVote() == voteRequest.preVote();
-    if (vote.voteGranted() && isForCurrentRequest) {
-      countVote(request, voter);
+    if (!isForCurrentRequest) {
+      return;
+    }
+    if (vote.voteGranted()) {
+      countVote(request, voter, vote.recovering());
+    } else {
+      tally.recordRefusal(voter);
     }
   }
 
   void onAppendEntries(String sender, AppendEntries message) {
+    if (isStopped) {
+      return;
+    }
     adoptTermIfHigher(message.term());
     if (message.term() < state.currentTerm()) {
       rejectStaleLeader(sender, message);
       return;
     }
+    if (leader != null || contradictsCommittedLog(message)) {
+      stop();
+      return;
+    }
     electionsWithoutLeader = 0;
+    vetoesWithoutLeader = 0;
     resetElectionTimer();
     if (follower == null) {
       follower = new Follower(this, sender);
     }
     follower.onAppendEntries(message);
+  }
+
+  /** Returns whether a leader's message proves that the leader lacks a committed entry (§5.4). */
+  private boolean contradictsCommittedLog(AppendEntries message) {
+    long index = message.prevLogIndex();
+    boolean contradicts = contradictsCommittedEntry(index, message.prevLogTerm());
+    for (LogEntry entry : message.entries()) {
+      index++;
+      contradicts |= contradictsCommittedEntry(index, entry.term());
+    }
+    return contradicts;
+  }
+
+  private boolean contradictsCommittedEntry(long index, long term) {
+    long commitIndex = agreement.commitIndex();
+    // The terms inside a snapshot are unknown, but terms never decrease along a log.
+    return index <= commitIndex
+        && (!state.containsEntry(index, term) || term > state.termAt(commitIndex));
+  }
+
+  /** Leaves the cluster, because this server's state machine would diverge from the leader's. */
+  private void stop() {
+    isStopped = true;
+    becomeLeaderless();
+    timer.cancel();
+    Notice.print(STOP_REASON + ". To rejoin, restart this node without its journal.");
+    agreement.failPendingCommands(STOP_REASON);
+  }
+
+  boolean isStopped() {
+    return isStopped;
   }
 
   /** Sends the current term to the leader of an earlier term, which makes it step down (§5.1). */

@@ -38,6 +38,7 @@ final class SafetyInvariants implements Observed {
     always.grows("the current term", state.currentTerm());
     always.grows("the commit index", commitIndex);
     always.holds("the log contains all committed entries", commitIndex <= state.lastLogIndex());
+    always.holds("no leader contradicts a committed entry or another leader", !raft.isStopped());
     if (raft.isLeader()) {
       hasBeenLeader = true;
       checkLeader(always);

@@ -4,6 +4,7 @@ import dev.glomers.runtime.TimeoutEstimator;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Derives Raft's batching delays and timeouts from the configured intervals and the measured
@@ -31,6 +32,7 @@ final class TimingPolicy {
    */
   private static final Duration MAX_ROUND_TRIP = Duration.ofSeconds(2);
 
+  private final int nodeCount;
   private final Duration regularInterval;
   private final Duration shortInterval;
 
@@ -47,6 +49,7 @@ final class TimingPolicy {
   private Duration latestRoundTrip = Duration.ZERO;
 
   TimingPolicy(Duration interval, Duration shortInterval, int nodeCount) {
+    this.nodeCount = nodeCount;
     regularInterval = interval;
     this.shortInterval = Collections.min(List.of(interval, shortInterval));
     // With three nodes, the leader and any one follower form a quorum. A follower can then commit
@@ -152,6 +155,34 @@ final class TimingPolicy {
    */
   Duration quorumTimeout() {
     return electionTimeout().plus(roundTripEstimate);
+  }
+
+  /** Returns how long a candidate waits for a veto. The wait ends before the election times out. */
+  Duration vetoTimeout() {
+    return maxHeartbeatInterval.plus(roundTripEstimate);
+  }
+
+  /** Returns a warning if batching alone can delay a reply until its client has timed out. */
+  Optional<String> timeoutWarning(Duration clientTimeout) {
+    // A follower holds a command for up to one and a half intervals, and the leader for one more.
+    // A larger quorum adds an interval for the acknowledgements and another for the commit index.
+    int halfIntervals = nodeCount <= 3 ? 5 : 9;
+    Duration wait = fastNetworkInterval.multipliedBy(halfIntervals).dividedBy(2);
+    if (nodeCount == 1 || wait.compareTo(clientTimeout) < 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "with glomers.consensus.interval="
+            + regularInterval.toMillis()
+            + "ms and glomers.consensus.short-interval="
+            + shortInterval.toMillis()
+            + "ms, a request to "
+            + nodeCount
+            + " nodes can wait for up to "
+            + wait.toMillis()
+            + " ms, so clients may time out; choose an interval below "
+            + clientTimeout.multipliedBy(2).dividedBy(halfIntervals).toMillis()
+            + "ms");
   }
 
   Duration roundTripEstimate() {

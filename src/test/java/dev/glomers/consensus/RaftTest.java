@@ -58,6 +58,7 @@ class RaftTest {
     state.appendAt(2, entry(2, 2));
     state.setTermAndVote(3, PersistentState.NO_VOTE);
     raft = startServer(state);
+    raft.finishRecovery();
     sent.clear();
   }
 
@@ -103,7 +104,7 @@ class RaftTest {
   @Test
   void candidateResendsRequestVoteOnlyToPeersWhoseVoteIsMissing() {
     Raft candidate = startServer(new PersistentState(null, scheduler));
-    candidate.onVote("n2", new Vote((RequestVote) sent.get(0), 0, true));
+    candidate.onVote("n2", new Vote((RequestVote) sent.get(0), 0, true, false));
     sent.clear();
     scheduler.advance(Duration.ofMillis(250));
     assertThat(sentOfType(RequestVote.class)).filteredOn(request -> request.term() == 1).hasSize(3);
@@ -155,6 +156,80 @@ class RaftTest {
     assertThat(view.shows().get("commands")).isEqualTo(Map.of("1", "1", "2", "2", "3", ""));
   }
 
+  @Test
+  void candidateThatDependsOnARecoveringVoterWaitsForAVeto() {
+    grantPreVotesWithOneRecoveringVoter();
+    assertThat(raft.isCandidate()).isFalse();
+    scheduler.advance(raft.timing.vetoTimeout());
+    assertThat(raft.isCandidate()).isTrue();
+  }
+
+  @Test
+  void refusalVetoesACandidateThatDependsOnARecoveringVoter() {
+    RequestVote request = grantPreVotesWithOneRecoveringVoter();
+    raft.onVote("n4", new Vote(request, 3, false, /* recovering= */ false));
+    scheduler.advance(ELECTION_TIMEOUT);
+    assertThat(state.currentTerm()).isEqualTo(3);
+  }
+
+  private RequestVote grantPreVotesWithOneRecoveringVoter() {
+    RequestVote request = new RequestVote(NEXT_TERM, scheduler.now().toNanos(), true, 2, 2);
+    raft.onVote("n2", new Vote(request, 3, true, /* recovering= */ false));
+    raft.onVote("n3", new Vote(request, 3, true, /* recovering= */ true));
+    return request;
+  }
+
+  @Test
+  void followerStopsRatherThanReplaceACommittedEntry() {
+    raft.agreement.commitUpTo(2, 2);
+    raft.onAppendEntries("n2", appendEntries(0, 1, 1, List.of(entry(NEXT_TERM, 7)), 2));
+    CompletionStage<?> result = raft.agreement.submit(1);
+    raft.onCommandSubmitted();
+    scheduler.advance(ELECTION_TIMEOUT);
+    assertThat(result).isCompletedExceptionally();
+    assertThat(state.entry(2)).isEqualTo(entry(2, 2));
+    assertThat(sent).isEmpty();
+  }
+
+  @Test
+  void partOfABacklogDoesNotCommitEntriesOfEarlierTerms() {
+    state.appendAt(
+        2, new LogEntry(2, "n9.0", 2, Json.of("x".repeat(MessageLimits.MAX_BATCH_BYTES))));
+    winElection();
+    acknowledge("n2", 3);
+    sent.clear();
+    reject("n3");
+    assertThat(sentOfType(AppendEntries.class))
+        .singleElement()
+        .satisfies(
+            message -> {
+              assertThat(message.entries()).hasSize(1);
+              assertThat(message.leaderCommit()).isZero();
+            });
+  }
+
+  @Test
+  void followerThatNeedsAnOversizedSnapshotGetsOnlyHeartbeats() {
+    raft.agreement.commitUpTo(2, 2);
+    Json data = Json.of("x".repeat(MessageLimits.MAX_SNAPSHOT_BYTES));
+    state.replaceLog(new PersistentState.Snapshot(2, 2, Map.of(), data), List.of());
+    winElection();
+    scheduler.advance(Duration.ZERO);
+    sent.clear();
+    reject("n2");
+    assertThat(sent.size()).isZero();
+    scheduler.advance(Duration.ofMillis(250));
+    assertThat(sentOfType(AppendEntries.class))
+        .extracting(message -> message.snapshot().size())
+        .containsExactly(0, 0, 0, 0);
+  }
+
+  /** Delivers the rejection of a follower whose log is empty. */
+  private void reject(String follower) {
+    long now = scheduler.now().toNanos();
+    raft.onAppended(follower, new Appended(NEXT_TERM, now, 0, false, 0, Proposal.EMPTY, false));
+  }
+
   private Raft startServer(PersistentState initialState) {
     Cluster cluster = new Cluster("n1", List.of("n1", "n2", "n3", "n4", "n5"));
     Agreement<Json> agreement =
@@ -195,7 +270,8 @@ class RaftTest {
         entries,
         leaderCommit,
         /* roundTripNanos= */ 0,
-        /* expectsReply= */ true);
+        /* expectsReply= */ true,
+        /* hasMore= */ false);
   }
 
   /** Makes the server under test the leader of term 4. Its no-op entry gets log index 3. */
@@ -215,7 +291,8 @@ class RaftTest {
         sentOfType(RequestVote.class).stream()
             .filter(request -> request.preVote() == preVote)
             .toList();
-    raft.onVote(voter, new Vote(requests.get(requests.size() - 1), state.currentTerm(), true));
+    raft.onVote(
+        voter, new Vote(requests.get(requests.size() - 1), state.currentTerm(), true, false));
   }
 
   /** Delivers a follower's reply that it has persisted the leader's log up to an index. */
@@ -229,8 +306,8 @@ class RaftTest {
   private boolean requestVote(String candidate, long lastLogIndex, long lastLogTerm) {
     RequestVote request = new RequestVote(NEXT_TERM, 0, false, lastLogIndex, lastLogTerm);
     raft.onRequestVote(candidate, request);
-    Vote granted = new Vote(request, NEXT_TERM, true);
-    Vote denied = new Vote(request, NEXT_TERM, false);
+    Vote granted = new Vote(request, NEXT_TERM, true, /* recovering= */ false);
+    Vote denied = new Vote(request, NEXT_TERM, false, /* recovering= */ false);
     Record reply = sent.get(sent.size() - 1);
     assertThat(reply).isIn(granted, denied);
     return reply.equals(granted);
@@ -245,7 +322,7 @@ class RaftTest {
     sent.clear();
     RequestVote request = new RequestVote(NEXT_TERM, 0, false, 9, 9);
     server.onRequestVote(candidate, request);
-    Vote granted = new Vote(request, NEXT_TERM, true);
+    Vote granted = new Vote(request, NEXT_TERM, true, /* recovering= */ true);
     assertThat(sent).as("messages sent before the vote is durable").doesNotContain(granted);
     scheduler.advance(Duration.ofMillis(50));
     return sent.contains(granted);

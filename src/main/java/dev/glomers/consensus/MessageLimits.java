@@ -1,0 +1,33 @@
+package dev.glomers.consensus;
+
+import dev.glomers.protocol.Json;
+import java.util.List;
+import java.util.function.Function;
+
+/** Bounds the size of Raft's messages, because a node reads no line above 64 MiB. */
+final class MessageLimits {
+  /** The size of a batch of commands. Only a batch with a single command may be larger. */
+  static final int MAX_BATCH_BYTES = 1 << 20;
+
+  /** The size of the largest state machine that a leader can send as a snapshot. */
+  static final int MAX_SNAPSHOT_BYTES = 63 << 20;
+
+  /** An allowance for the term, the session and the serial number that accompany a command. */
+  private static final int ENTRY_OVERHEAD_BYTES = 80;
+
+  private MessageLimits() {}
+
+  /** Returns the longest prefix that fits into a batch, but at least the first item. */
+  static <T> List<T> firstBatch(List<T> items, Function<T, Json> commandOf) {
+    long bytes = 0;
+    int count = 0;
+    for (T item : items) {
+      bytes += commandOf.apply(item).length() + ENTRY_OVERHEAD_BYTES;
+      if (count > 0 && bytes > MAX_BATCH_BYTES) {
+        break;
+      }
+      count++;
+    }
+    return List.copyOf(items.subList(0, count));
+  }
+}
