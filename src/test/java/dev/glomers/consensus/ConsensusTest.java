@@ -186,6 +186,17 @@ class ConsensusTest {
   }
 
   @Test
+  void constantSnapshotsNeverOvertakeAnActiveFollower() {
+    TestCluster<RaftCounter> cluster = startCluster(3, 1, Duration.ZERO, 0);
+    int leader = findLeader(cluster);
+    for (int i = 0; i < 50; i++) {
+      add(cluster, leader, 1_000_000_000);
+      cluster.run(Duration.ofMillis(10));
+    }
+    assertThat(cluster.sent()).noneMatch(message -> message.toString().contains("\"snapshot\":[["));
+  }
+
+  @Test
   void commandIsAppliedOnceDespiteLostAndDuplicatedMessages() {
     TestCluster<RaftCounter> cluster = startCluster(3, 2);
     cluster.disturb(Duration.ofMillis(500), 0.2, 0.5);
