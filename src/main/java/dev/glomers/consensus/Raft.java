@@ -401,7 +401,7 @@ final class Raft {
     isStopped = true;
     becomeLeaderless();
     timer.cancel();
-    Notice.print(STOP_REASON + ". To rejoin, restart this node without its journal.");
+    Notice.printOnce(STOP_REASON + ". To rejoin, restart this node without its journal.");
     agreement.failPendingCommands(STOP_REASON);
   }
 
