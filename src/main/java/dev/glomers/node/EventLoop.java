@@ -19,8 +19,9 @@ import java.util.function.Consumer;
  * The main loop of a real node. It runs all message handlers and timers on a single thread, one at
  * a time. Other threads hand it their tasks as timers without a delay.
  *
- * <p>The loop is fair. Each turn handles messages for one time slice, runs due timers for another,
- * and then flushes the output. Neither kind of event can starve the other, however slow it is.
+ * <p>The loop is fair. Each turn handles messages for a limited time, runs due timers for a limited
+ * time, and then flushes the output. Neither kind of event can starve the other, however slow it
+ * is.
  */
 final class EventLoop {
   /** The time after which events of one kind yield to the other kind. */
@@ -138,22 +139,32 @@ final class EventLoop {
     wait.forPermit(wakeUps, scheduler.nanosUntilNextTimer(maxWaitNanos));
     wakeUps.drainPermits();
     writer.setBuffering(true);
-    // Messages go first, so that a timeout does not fire while its reply is already queued.
-    deliverMessages();
+    // Messages go first, and get a second slice if they overrun the first. One slow handler then
+    // does not make a request time out while its reply is waiting in the inbox.
+    boolean isInboxEmpty = false;
+    for (int slice = 0; slice < 2 && !isInboxEmpty; slice++) {
+      isInboxEmpty = deliverMessages();
+    }
+    if (!isInboxEmpty) {
+      wakeUps.release();
+    }
     runDueTimers();
     writer.setBuffering(false);
   }
 
-  /** Delivers messages for one slice, or for as long as the timers took if that is longer. */
-  private void deliverMessages() {
+  /**
+   * Delivers messages for one slice, or for as long as the timers took if that is longer. Returns
+   * false if messages may remain.
+   */
+  private boolean deliverMessages() {
     long endNanos = scheduler.nowNanos() + Math.max(SLICE_NANOS, lastTimersNanos);
     while (batch.hasNext() || takeNextBatch()) {
       deliver(batch.next());
       if (scheduler.nowNanos() >= endNanos) {
-        wakeUps.release(); // The next turn must not wait, because messages may remain.
-        return;
+        return false;
       }
     }
+    return true;
   }
 
   private boolean takeNextBatch() {

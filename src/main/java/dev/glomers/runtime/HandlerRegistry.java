@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -37,7 +36,7 @@ final class HandlerRegistry implements Handlers {
   private final Scheduler scheduler;
 
   private record ExitTask(
-      String purpose, Supplier<CompletionStage<?>> work, AtomicBoolean succeeded) {}
+      String purpose, Supplier<CompletionStage<?>> work, CompletableFuture<Void> outcome) {}
 
   HandlerRegistry(Scheduler scheduler) {
     this.scheduler = scheduler;
@@ -120,23 +119,33 @@ final class HandlerRegistry implements Handlers {
 
   @Override
   public void beforeExit(String purpose, Supplier<CompletionStage<?>> task) {
-    exitTasks.add(new ExitTask(purpose, task, new AtomicBoolean()));
+    exitTasks.add(new ExitTask(purpose, task, new CompletableFuture<>()));
   }
 
   void startExitTasks() {
     for (ExitTask task : exitTasks) {
-      // Each task is an event of its own, so that its exception stops no other task.
-      scheduler.after(
-          Duration.ZERO, () -> task.work().get().thenRun(() -> task.succeeded().set(true)));
+      Deferred.forward(
+          Deferred.start(scheduler, () -> task.work().get().thenRun(() -> {})), task.outcome());
     }
   }
 
-  /** Returns the purposes of the exit tasks that have not succeeded. */
-  List<String> unfinishedExitTasks() {
-    return exitTasks.stream()
-        .filter(task -> !task.succeeded().get())
-        .map(ExitTask::purpose)
-        .toList();
+  boolean hasRunningExitTask() {
+    return exitTasks.stream().anyMatch(task -> !task.outcome().isDone());
+  }
+
+  /** Returns the purposes of the exit tasks that have not succeeded, each with any failure. */
+  List<String> describeUnfinishedExitTasks() {
+    List<String> descriptions = new ArrayList<>();
+    for (ExitTask task : exitTasks) {
+      if (!task.outcome().isDone()) {
+        descriptions.add(task.purpose());
+      } else if (task.outcome().isCompletedExceptionally()) {
+        RpcException error =
+            task.outcome().handle((unused, failure) -> RpcException.from(failure)).join();
+        descriptions.add(task.purpose() + ": " + error.getMessage());
+      }
+    }
+    return descriptions;
   }
 
   private void markOneWay(Class<?> bodyType) {

@@ -7,6 +7,7 @@ import dev.glomers.protocol.RpcException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -112,9 +113,11 @@ public final class KvClient {
    * {@link ErrorCode#PRECONDITION_FAILED} although an earlier copy of the request succeeded.
    *
    * <p>An {@link #update(Object, Class, Function) update} whose compare-and-set gets no reply may
-   * have taken effect. It is retried only if its function is idempotent, like a maximum or the
+   * have taken effect. It is retried only if its function seems idempotent, like a maximum or the
    * union of sets. The client tests this by applying the function to its own result. Any other
-   * update, such as an increment, then fails with the indefinite error {@link ErrorCode#CRASH}.
+   * update, such as an increment, then fails with the indefinite error {@link ErrorCode#CRASH}. The
+   * test can mistake a function that changes only some values, such as a withdrawal that stops at
+   * zero. Use the ordinary client for such a function.
    */
   public KvClient untilAnswered() {
     return new KvClient(service, bus, scheduler, OnTimeout.RESEND, null);
@@ -184,26 +187,28 @@ public final class KvClient {
    * @return a stage of the value that was written
    */
   public <T> CompletionStage<T> update(Object key, Class<T> type, Function<Optional<T>, T> change) {
-    return new Update<T>(key, stored -> change.apply(stored.map(json -> json.as(type)))).run();
+    return new Update<T>(key, json -> json.as(type), change).run();
   }
 
   /** Updates a value of a generic type, like {@link #update(Object, Class, Function)}. */
   public <T> CompletionStage<T> update(
       Object key, TypeReference<T> type, Function<Optional<T>, T> change) {
-    return new Update<T>(key, stored -> change.apply(stored.map(json -> json.as(type)))).run();
+    return new Update<T>(key, json -> json.as(type), change).run();
   }
 
   /** One read-modify-write loop. */
   private final class Update<T> {
     private final Json key;
+    private final Function<Json, T> convert;
     private final Function<Optional<Json>, T> change;
 
     /** The new value of the last compare-and-set that may have succeeded without a reply. */
     private @Nullable Json possiblyWritten;
 
-    Update(Object key, Function<Optional<Json>, T> change) {
+    Update(Object key, Function<Json, T> convert, Function<Optional<T>, T> change) {
       this.key = Json.of(key);
-      this.change = change;
+      this.convert = convert;
+      this.change = stored -> change.apply(stored.map(convert));
     }
 
     CompletionStage<T> run() {
@@ -248,7 +253,9 @@ public final class KvClient {
     }
 
     private boolean isFixedPoint(Json value) {
-      return Json.of(change.apply(Optional.of(value))).equals(value);
+      T result = change.apply(Optional.of(value));
+      // Equal sets can differ in the order of their JSON, and arrays have no equals method.
+      return Objects.equals(result, convert.apply(value)) || Json.of(result).equals(value);
     }
 
     /** Also keeps a definite error from denying that an earlier attempt may have taken effect. */

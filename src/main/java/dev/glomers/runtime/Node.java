@@ -112,9 +112,9 @@ public final class Node {
     handlers.startExitTasks();
   }
 
-  /** Returns whether a handler or a task of {@link #beginExit} has not succeeded yet. */
+  /** Returns whether a handler or a task of {@link #beginExit} is still running. */
   public boolean hasPendingWork() {
-    return pendingRequestCount() > 0 || !handlers.unfinishedExitTasks().isEmpty();
+    return pendingRequestCount() > 0 || handlers.hasRunningExitTask();
   }
 
   /** Logs the work that is lost if the process exits now. */
@@ -122,7 +122,7 @@ public final class Node {
     if (pendingRequestCount() > 0) {
       log("exits before it has finished handling " + pendingRequestCount() + " of its messages");
     }
-    for (String purpose : handlers.unfinishedExitTasks()) {
+    for (String purpose : handlers.describeUnfinishedExitTasks()) {
       log("exits before it could " + purpose);
     }
   }

@@ -261,7 +261,10 @@ class EventLoopPropertyTest {
       }
       // A stall during a timer counts as that timer's time, and so lengthens the messages' turn.
       int limit =
-          2 * (longestHandler + longestTimer) + Math.min(stalls.up(), stalls.down()) + SLACK;
+          2 * longestHandler
+              + 3 * longestTimer
+              + 2 * Math.min(stalls.up(), stalls.down())
+              + 2 * SLACK;
       messages.step(handledCount < requestCount, limit, "messages");
       timers.step(!timerDueTimes.isEmpty() && timerDueTimes.element() <= now, limit, "timers");
       output.step(!unwrittenNotes.isEmpty() && isReadingOutput(), SLACK, "the output");

@@ -20,11 +20,13 @@ import java.io.PipedOutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -38,7 +40,9 @@ class EventLoopTest {
   private static final Challenge PING_CHALLENGE =
       (cluster, on) -> on.request(Ping.class, ping -> new PingOk());
 
-  private final RealScheduler scheduler = new RealScheduler();
+  private final AtomicLong skippedNanos = new AtomicLong();
+  private final RealScheduler scheduler =
+      new RealScheduler(() -> System.nanoTime() + skippedNanos.get());
   private final List<String> log = new CopyOnWriteArrayList<>();
   private final List<String> newTests = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -409,5 +413,25 @@ class EventLoopTest {
     run(PING_CHALLENGE, input("garbage\n", INIT, "\n", "{}\n", ping(2)), out, ONE_MINUTE);
     assertThat(output().lines()).hasSize(2);
     assertThat(log).hasSize(3);
+  }
+
+  @Test
+  void messageBehindOneSlowHandlerIsHandledBeforeATimeout() {
+    List<String> events = new ArrayList<>();
+    Challenge slow =
+        (cluster, on) -> {
+          on.message(PingOk.class, (src, ok) -> events.add("message"));
+          scheduler.after(Duration.ofSeconds(1), () -> events.add("timeout"));
+          skippedNanos.addAndGet(Duration.ofSeconds(2).toNanos());
+        };
+    run(slow, input(INIT, message("'type':'ping_ok'")), out, ONE_MINUTE);
+    assertThat(events).containsExactly("message", "timeout");
+  }
+
+  @Test
+  void failedExitTaskIsLoggedWithItsCauseAndNotAwaited() {
+    CompletionStage<?> failed = CompletableFuture.failedStage(new IOException("no space"));
+    run((cluster, on) -> on.beforeExit("save", () -> failed), input(INIT), out, ONE_MINUTE);
+    assertThat(log).singleElement().asString().contains("exits before it could save", "no space");
   }
 }

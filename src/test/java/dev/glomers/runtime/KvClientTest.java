@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -282,5 +283,24 @@ class KvClientTest {
     node.drainSent();
     reply("'type':'read_ok','value':5");
     assertThat(takeSentFields()).startsWith("'key':['k']");
+  }
+
+  @Test
+  void untilAnsweredRetriesAUnionWhoseOrderChanges() {
+    CompletionStage<Set<Integer>> update =
+        kv.untilAnswered()
+            .update(
+                "k",
+                new TypeReference<Set<Integer>>() {},
+                stored -> {
+                  TreeSet<Integer> union = new TreeSet<>(stored.orElseThrow());
+                  return union.add(2) ? union : union.descendingSet();
+                });
+    reply("'type':'read_ok','value':[1]");
+    skipRequest();
+    scheduler.advance(Duration.ofMillis(1500));
+    reply("'type':'read_ok','value':[1]");
+    reply("'type':'cas_ok'");
+    assertThat(update).isCompletedWithValue(Set.of(1, 2));
   }
 }
