@@ -27,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  * replicates the set by anti-entropy:
  *
  * <ol>
- *   <li>A node appends each new value from a client to its own gossip log.
+ *   <li>A node appends each value from a client to its own gossip log.
  *   <li>The node keeps a version vector for each peer, which says how much of each node's log that
  *       peer is known to hold.
  *   <li>The node sends a peer one batch with all values that the peer is not known to hold, and the

@@ -128,7 +128,7 @@ public final class Gossip {
     }
     // Recovery may send requests. It is deferred only to let the reply to init go first.
     CompletionStage<Recovery> recovered = Deferred.start(scheduler, recoveryProcedure(cluster));
-    return startAfter(recovered, cluster, on, items);
+    return startAfter(recovered, isDurable(), cluster, on, items);
   }
 
   /**
@@ -146,7 +146,17 @@ public final class Gossip {
       Handlers on,
       CompletionStage<Long> incarnationNumber,
       Function<Replication, I> items) {
-    return startAfter(incarnationNumber.thenApply(Recovery::inMemory), cluster, on, items);
+    if (config.durability() != Durability.MEMORY) {
+      ConfigChecks.warn(
+          "glomers.durability has no effect, because the challenge passes its own incarnation"
+              + " number to Gossip.start");
+    }
+    return startAfter(
+        incarnationNumber.thenApply(Recovery::inMemory),
+        /* persistBeforeSending= */ false,
+        cluster,
+        on,
+        items);
   }
 
   /** Returns the action that reads this node's persisted items from the disk or key-value store. */
@@ -161,6 +171,7 @@ public final class Gossip {
 
   private <I extends Items> CompletionStage<I> startAfter(
       CompletionStage<Recovery> recovered,
+      boolean persistBeforeSending,
       Cluster cluster,
       Handlers on,
       Function<Replication, I> createItems) {
@@ -189,7 +200,7 @@ public final class Gossip {
                       bus,
                       scheduler,
                       config,
-                      isDurable(),
+                      persistBeforeSending,
                       cluster,
                       new Incarnations(incarnation),
                       recovery,

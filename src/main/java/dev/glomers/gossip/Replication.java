@@ -114,7 +114,8 @@ public final class Replication implements Observed {
    */
   private void announceIncarnation() {
     if (items.wantStability()) {
-      add(Json.NULL);
+      // Even a full disk must not refuse the placeholder, because nobody would add it again.
+      append(Json.NULL);
     }
   }
 
@@ -151,6 +152,10 @@ public final class Replication implements Observed {
    */
   public CompletionStage<Void> add(Json item) {
     requireRoom();
+    return append(item);
+  }
+
+  private CompletionStage<Void> append(Json item) {
     Arrival added = replica.appendOwn(item);
     persister.persist();
     // If the item is not durable yet, onDurable schedules the batch later.

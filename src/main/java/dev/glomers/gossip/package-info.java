@@ -50,7 +50,8 @@
  *
  * <p>A message carries at most 1 MiB of arrivals, plus one item. A larger backlog goes ahead of its
  * batch in <i>pages</i>, one for each round trip, and the receiver applies the pages and the batch
- * in one step. A single item must stay below 63 MiB, because a node reads no line above 64 MiB.
+ * in one step. The transfer ends once the pages outpace the new items. A single item must stay
+ * below 63 MiB, because a node reads no line above 64 MiB.
  *
  * <h2>Normal operation</h2>
  *
@@ -117,8 +118,9 @@
  *       arrivals, and then sends one unmarked batch. Until then, a leaf sends a sync request after
  *       a long silence. A hub that fails in the middle of a round is therefore replaced even in an
  *       idle cluster.
- *   <li>While a suspected target lacks arrivals, a root keeps probing that target. The root also
- *       probes responsive peers, which may have received items from across the partition.
+ *   <li>While a suspected target lacks arrivals or has never sent a batch, a root keeps probing
+ *       that target. The root also probes responsive peers, which may have received items from
+ *       across the partition.
  * </ol>
  *
  * <h2>Restarts</h2>
@@ -148,9 +150,9 @@
  *
  * <p>An arrival is <i>durable</i> if the node's next incarnation will recover it. A journal on disk
  * saves all of a node's arrivals. A key-value store saves the items that each node added itself,
- * and a restarted node reads the saved items of all nodes. A node forwards and acknowledges only
- * durable arrivals, in arrival order. (The exception is a key-value store combined with {@code
- * acknowledge=received}.) Consequently:
+ * with their causes if the application asks for them, and a restarted node reads the saved items of
+ * all nodes. A node forwards and acknowledges only durable arrivals, in arrival order. (The
+ * exception is a key-value store combined with {@code acknowledge=received}.) Consequently:
  *
  * <ol>
  *   <li>A restarted node holds everything that its earlier incarnations sent or acknowledged.

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.glomers.challenge.Configs;
+import dev.glomers.challenge.ReplicatedSet;
 import dev.glomers.gossip.GossipConfig.Topology;
 import dev.glomers.gossip.logs.Extent;
 import dev.glomers.gossip.logs.Incarnations;
@@ -152,5 +153,21 @@ class GossipTest {
     assertThat(caughtUp).isNotCompleted();
     cluster.run(Duration.ofMillis(1));
     assertThat(caughtUp).isCompleted();
+  }
+
+  @Test
+  void engineWithItsOwnIncarnationNumberDoesNotWaitForADiskThatItNeverUses() {
+    TestScheduler clock = new TestScheduler();
+    TestNode host = new TestNode(clock);
+    Gossip gossip =
+        Configs.gossip(Map.of("durability", "disk"))
+            .apply(new Collaborators(host.bus(), clock, Configs.NO_STORAGE));
+    CompletableFuture<ReplicatedSet> set = new CompletableFuture<>();
+    host.start(
+        (cluster, on) ->
+            gossip
+                .start(cluster, on, CompletableFuture.completedStage(0L), ReplicatedSet::new)
+                .thenAccept(set::complete));
+    assertThat(set.join().add(Json.of(1))).isCompleted();
   }
 }

@@ -101,4 +101,18 @@ class RestartTest {
     cluster.run(DISK_TIME);
     assertThat(cluster.gossip(0).pendingAcks()).isZero();
   }
+
+  @ParameterizedTest
+  @EnumSource(Topology.class)
+  void nodeThatRestartsEmptyInALongPartitionCatchesUpInAnIdleCluster(Topology topology) {
+    GossipCluster cluster = GossipCluster.of(2, 1, GossipCluster.config(topology, 100));
+    long item = cluster.add(0);
+    cluster.run(Duration.ofSeconds(5));
+    cluster.cut(0, 1);
+    cluster.node(1).restart();
+    cluster.run(Duration.ofMinutes(1));
+    cluster.heal();
+    cluster.run(Duration.ofSeconds(5));
+    cluster.assertAllNodesHold(item);
+  }
 }

@@ -34,7 +34,7 @@ public final class Incarnations {
     observe(own);
   }
 
-  /** Derives an incarnation number from the wall clock, for a node without persistent state. */
+  /** Derives an incarnation number from the wall clock, for a node whose state may be lost. */
   public static long numberFromClock(Instant now, RandomGenerator random) {
     return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
   }

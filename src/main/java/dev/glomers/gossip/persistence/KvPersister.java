@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Those reads are no atomic snapshot, so they can find a new item of one node and miss its cause
  * among the items of another. If the application wants the causal order, each write therefore
  * includes the items from peers too. One node's chunks then hold a state of that node, and a union
- * of such states lacks no cause.
+ * of such states lacks no cause. Such a write cannot be split, so the live items that arrive
+ * between two writes must stay below 63 MiB, or no node can read the chunk again.
  */
 public final class KvPersister {
   /**

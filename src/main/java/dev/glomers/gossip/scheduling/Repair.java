@@ -299,8 +299,9 @@ public final class Repair {
     }
   }
 
+  /** A suspect that has sent no batch yet may hold items that this node has forgotten. */
   private boolean mustReach(Peer suspect) {
-    return suspect.progress().isBehind() || isAwaitedByCatchUp(suspect);
+    return suspect.progress().isBehind() || !suspect.progress().hasAppliedBatch();
   }
 
   /** Probes one of the peers in turn, even if a request is outstanding, since that may be lost. */
