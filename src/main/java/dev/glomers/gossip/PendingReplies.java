@@ -5,8 +5,9 @@ import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.RpcException;
 import dev.glomers.runtime.Deferred;
 import dev.glomers.runtime.NonBlockingFuture;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -14,8 +15,10 @@ import java.util.concurrent.CompletionStage;
 final class PendingReplies {
   private final Persister persister;
 
-  /** The incomplete replies, oldest first, each with the error code that it would fail with. */
-  private final Map<CompletableFuture<?>, ErrorCode> replies = new LinkedHashMap<>();
+  /** An incomplete reply, with the error code that it would fail with. */
+  private record Pending(CompletableFuture<?> reply, ErrorCode code) {}
+
+  private final Set<Pending> replies = new LinkedHashSet<>();
 
   PendingReplies(Persister persister) {
     this.persister = persister;
@@ -24,8 +27,9 @@ final class PendingReplies {
   /** Returns a stage with the operation's outcome, unless the disk refuses a write first. */
   <T> CompletionStage<T> add(CompletionStage<T> operation, ErrorCode code) {
     CompletableFuture<T> reply = new NonBlockingFuture<>();
-    replies.put(reply, code);
-    operation.whenComplete((result, failure) -> replies.remove(reply));
+    Pending pending = new Pending(reply, code);
+    replies.add(pending);
+    operation.whenComplete((result, failure) -> replies.remove(pending));
     Deferred.forward(operation, reply);
     failIfDiskIsFull();
     return reply;
@@ -37,9 +41,11 @@ final class PendingReplies {
     } catch (RpcException refusal) {
       String reason = String.valueOf(refusal.getMessage());
       // The copy lets a callback add another reply.
-      Map<CompletableFuture<?>, ErrorCode> failed = new LinkedHashMap<>(replies);
+      List<Pending> failed = List.copyOf(replies);
       replies.clear();
-      failed.forEach((reply, code) -> reply.completeExceptionally(new RpcException(code, reason)));
+      for (Pending pending : failed) {
+        pending.reply().completeExceptionally(new RpcException(pending.code(), reason));
+      }
     }
   }
 }

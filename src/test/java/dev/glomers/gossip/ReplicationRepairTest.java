@@ -59,6 +59,8 @@ class ReplicationRepairTest extends ScriptedPeers {
   @Test
   void recoveryOfOneSuspectTriggersSyncRequestsToOtherSuspects() {
     Replication node = startMeshNode();
+    deliverEmptyBatch(node, "n0");
+    deliverEmptyBatch(node, "n2");
     node.onBatch("n0", timedBatchFrom("n0").to("n1.0").build());
     node.onBatch("n2", timedBatchFrom("n2").to("n1.0").build());
     time.advance(Duration.ofSeconds(30));
@@ -140,6 +142,7 @@ class ReplicationRepairTest extends ScriptedPeers {
   @Test
   void batchFromSuspectTriggersSyncRequestAndOnlyTheReplyClearsSuspicion() {
     Replication node = startNode(Topology.MESH, Acknowledge.REACHABLE);
+    deliverEmptyBatch(node, "n2");
     node.informed();
     deliverSyncReply(node, "n0");
     for (int step = 0; step < 300; step++) {
@@ -148,7 +151,7 @@ class ReplicationRepairTest extends ScriptedPeers {
       }
     }
     assertThat(node.shows().get("suspects")).isEqualTo(List.of("n2"));
-    // The suspect n2 lacks no items, so the node does not probe it.
+    // The suspect n2 has sent a batch and lacks no items, so the node does not probe it.
     assertThat(advanceMillis(60_000)).isEmpty();
     deliverEmptyBatch(node, "n2");
     assertThat(sent).containsExactly("sync request to n2");

@@ -43,6 +43,7 @@ class RestartTest {
     cluster.run(SETTLE_TIME);
     added.forEach(cluster::assertAllNodesHold);
     cluster.assertConverged();
+    cluster.run(SETTLE_TIME); // The hub still has to report the end of relaying.
     cluster.assertQuiescent();
   }
 
