@@ -218,7 +218,13 @@ public final class Kafka implements Challenge {
     OffsetReservation reservation = new OffsetReservation(linKv, scheduler, config.offsetBlock());
     Function<Replication, KafkaReplica> newReplica =
         replication ->
-            new KafkaReplica(replication, gossip.acknowledge(), scheduler, reservation, logs);
+            new KafkaReplica(
+                replication,
+                gossip.acknowledge(),
+                gossip.durability(),
+                scheduler,
+                reservation,
+                logs);
     boolean isInStore = gossip.isDurable() && gossip.durability() != Durability.DISK;
     if (isInStore || cluster.size() == 1) {
       return gossip.start(cluster, on, newReplica);

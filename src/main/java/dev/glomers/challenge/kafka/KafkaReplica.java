@@ -7,6 +7,7 @@ import dev.glomers.gossip.Replication;
 import dev.glomers.protocol.ErrorCode;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.RpcException;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.Invariants;
 import dev.glomers.runtime.NonBlockingFuture;
 import dev.glomers.runtime.Scheduler;
@@ -27,6 +28,7 @@ final class KafkaReplica implements Items {
 
   private final Replication replication;
   private final Acknowledge acknowledge;
+  private final Durability durability;
   private final Scheduler scheduler;
   private final OffsetReservation reservation;
   private final MergedLogs logs;
@@ -37,14 +39,19 @@ final class KafkaReplica implements Items {
    */
   private final Map<String, Long> highestLoggedCommits = new HashMap<>();
 
+  /** Whether another incarnation's commit has taken effect here without waiting for stability. */
+  private boolean hasAppliedCommitOnArrival;
+
   KafkaReplica(
       Replication replication,
       Acknowledge acknowledge,
+      Durability durability,
       Scheduler scheduler,
       OffsetReservation reservation,
       MergedLogs logs) {
     this.replication = replication;
     this.acknowledge = acknowledge;
+    this.durability = durability;
     this.scheduler = scheduler;
     this.reservation = reservation;
     this.logs = logs;
@@ -94,9 +101,7 @@ final class KafkaReplica implements Items {
       return recheck.thenCompose(unused -> commit(offsets));
     }
     List<Item> commits = logs.effectiveCommits(offsets);
-    // The client may repeat a commit that came from a peer. Two copies of that commit satisfy the
-    // lower levels, and at ALL it took effect only when it was stable. REACHABLE needs a barrier.
-    boolean needsBarrier = acknowledge == Acknowledge.REACHABLE && commits.size() < offsets.size();
+    boolean needsBarrier = commits.size() < offsets.size() && mayHaveCommitBelowLevel();
     try {
       commits.forEach(this::logCommit);
       if (needsBarrier) {
@@ -113,6 +118,16 @@ final class KafkaReplica implements Items {
             : replication.whenAllReplicated();
     return replication.failOnFullDisk(
         acknowledged.thenRun(() -> commits.forEach(logs::applyCommit)), ErrorCode.CRASH);
+  }
+
+  /**
+   * Returns whether a commit that has taken effect here may still be missing from this node's
+   * neighbors or journal, although the level requires it there. A client that repeats such a commit
+   * must wait for a barrier.
+   */
+  private boolean mayHaveCommitBelowLevel() {
+    return acknowledge == Acknowledge.REACHABLE
+        || (durability == Durability.DISK && hasAppliedCommitOnArrival);
   }
 
   /**
@@ -146,6 +161,7 @@ final class KafkaReplica implements Items {
     // At level ALL, a commit takes effect only when it becomes stable: when all nodes hold it.
     if (item.isCommit() && acknowledge != Acknowledge.ALL) {
       logs.applyCommit(item);
+      hasAppliedCommitOnArrival = true;
     }
   }
 

@@ -9,6 +9,8 @@ import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
 import dev.glomers.simulation.Collaborators;
+import dev.glomers.simulation.TestCluster;
+import dev.glomers.simulation.TestReply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +18,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests a single Kafka node that keeps its log in a journal on disk, across restarts and while the
- * disk is full.
+ * Tests Kafka nodes that keep their logs in journals on disk, across restarts and while the disk is
+ * full.
  */
 class KafkaOnDiskTest {
   private final TestScheduler scheduler = new TestScheduler();
@@ -133,6 +136,27 @@ class KafkaOnDiskTest {
     isDiskFull = false;
     scheduler.advance(Duration.ofSeconds(1));
     assertThat(poll(node)).singleElement().asString().contains("[3,7]");
+  }
+
+  @Test
+  void repeatedCommitOfAPeerIsAcknowledgedOnlyOnceItIsInTheJournal() {
+    Function<Collaborators, Kafka> nodes =
+        KafkaCluster.nodeFactory(Map.of("durability", "disk"), Map.of());
+    TestCluster<Kafka> cluster = new TestCluster<>(2, nodes);
+    cluster.request(0, "{'type':'send','key':'k','msg':7}");
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    String commit = "{'type':'commit_offsets','offsets':{'k':0}}";
+    cluster.node(1).pause();
+    cluster.request(0, commit);
+    cluster.run(Duration.ofMillis(50));
+    // The node receives the commit now, but no time passes in which its disk could sync.
+    cluster.node(1).resume();
+
+    TestReply repeated = cluster.request(1, commit);
+
+    assertThat(repeated.arrived()).isFalse();
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    assertThat(repeated.isOk()).isTrue();
   }
 
   @Test
