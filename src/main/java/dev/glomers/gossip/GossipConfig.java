@@ -45,39 +45,35 @@ public interface GossipConfig extends SchedulingConfig {
     STAR
   }
 
-  /** The condition that a new item must meet before the client's request is acknowledged. */
+  /**
+   * The condition that a new item must meet before the client's request is acknowledged. A table in
+   * {@code src/docs/solutions.md} lists the failures that the item then survives.
+   */
   enum Acknowledge {
     /**
-     * The node replies as soon as it holds the item. <b>A crash loses the items that have reached
-     * neither a peer nor the key-value store.</b> These are normally the items of the last
-     * interval, but more during a partition. With the durability {@code disk}, the node syncs the
-     * item before it replies, so a crash loses nothing.
+     * The node replies as soon as it holds the item, and writes to a key-value store afterward.
+     * With the durability {@code disk}, this level is the same as {@link #STORED}.
      */
     RECEIVED,
     /**
-     * The node replies once its disk or the key-value store holds the item. <b>A crash loses
-     * nothing, even if all nodes crash.</b> With the durability {@code memory}, however, this level
-     * is the same as {@link #RECEIVED}.
+     * The node replies once its disk or the key-value store holds the item. With the durability
+     * {@code memory}, this level is the same as {@link #RECEIVED}.
      */
     STORED,
     /**
-     * The node replies once the item is {@link #STORED} and one other node holds it too. <b>Even in
-     * memory, the item survives the crash of any single node</b>, but not the crash of both nodes
-     * that hold it. Requests wait while the node can reach no peer. The only node of a cluster
-     * waits for no peer.
+     * The node replies once the item is {@link #STORED} and one other node holds it too. Requests
+     * wait while the node can reach no peer. The only node of a cluster waits for no peer.
      */
     REPLICATED,
     /**
      * The node replies once the item is {@link #STORED} and every responsive peer that the node
      * sends to holds it. Those peers are all other nodes in a mesh, the hub for a leaf, and all
-     * leaves for the hub. A node that can reach no peer still replies, so <b>in memory, a crash
-     * during a partition can lose the item</b>.
+     * leaves for the hub. A node that can reach no peer still replies.
      */
     REACHABLE,
     /**
-     * The node replies once the item is {@link #STORED} and every node holds it. <b>In memory, the
-     * item is lost only if all nodes crash</b> before any of them has recovered it from a peer.
-     * Requests wait while any node is unreachable.
+     * The node replies once the item is {@link #STORED} and every node holds it. Requests wait
+     * while any node is unreachable.
      */
     ALL;
 
