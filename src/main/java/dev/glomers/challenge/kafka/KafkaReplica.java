@@ -95,10 +95,22 @@ final class KafkaReplica implements Items {
    * holds but has not made visible yet, the commit first waits until that entry is visible.
    */
   CompletionStage<Void> commit(Map<String, Long> offsets) {
+    if (durability != Durability.DISK || logs.isVisibleUpTo(offsets)) {
+      return commitOnceVisible(offsets);
+    }
+    // The client may name an entry that this node has lost with its journal.
+    return reservation
+        .whenStarted()
+        .thenCompose(
+            unused -> reservation.floor() > 0 ? replication.catchUp() : NonBlockingFuture.done())
+        .thenCompose(unused -> commitOnceVisible(offsets));
+  }
+
+  private CompletionStage<Void> commitOnceVisible(Map<String, Long> offsets) {
     if (logs.hasPendingEntryAt(offsets)) {
       CompletableFuture<Void> recheck = new NonBlockingFuture<>();
       scheduler.after(COMMIT_RECHECK_INTERVAL, () -> recheck.complete(null));
-      return recheck.thenCompose(unused -> commit(offsets));
+      return recheck.thenCompose(unused -> commitOnceVisible(offsets));
     }
     List<Item> commits = logs.effectiveCommits(offsets);
     boolean needsBarrier = commits.size() < offsets.size() && mayHaveCommitBelowLevel();

@@ -9,6 +9,7 @@ import dev.glomers.runtime.StorageException;
 import dev.glomers.runtime.TestNode;
 import dev.glomers.runtime.TestScheduler;
 import dev.glomers.simulation.Collaborators;
+import dev.glomers.simulation.ForgetfulDisks;
 import dev.glomers.simulation.TestCluster;
 import dev.glomers.simulation.TestReply;
 import java.time.Duration;
@@ -157,6 +158,31 @@ class KafkaOnDiskTest {
     assertThat(repeated.arrived()).isFalse();
     cluster.run(KafkaCluster.SETTLE_TIME);
     assertThat(repeated.isOk()).isTrue();
+  }
+
+  @Test
+  void commitOfAnEntryThatTheJournalHasLostTakesEffect() {
+    ForgetfulDisks disks = new ForgetfulDisks(1).atNextRestart("n1", ForgetfulDisks.Loss.MISSING);
+    Function<Collaborators, Kafka> nodes =
+        KafkaCluster.nodeFactory(Map.of("durability", "disk", "acknowledge", "all"), Map.of());
+    TestCluster<Kafka> cluster =
+        new TestCluster<>(
+            2,
+            node ->
+                nodes.apply(
+                    new Collaborators(
+                        node.bus(), node.scheduler(), () -> disks.apply(node.storage().get()))));
+    cluster.request(0, "{'type':'send','key':'k','msg':7}");
+    cluster.run(KafkaCluster.SETTLE_TIME);
+    cluster.node(1).restart();
+
+    TestReply commit = cluster.request(1, "{'type':'commit_offsets','offsets':{'k':0}}");
+    cluster.run(KafkaCluster.SETTLE_TIME);
+
+    assertThat(disks.incidents()).hasSize(1);
+    assertThat(commit.isOk()).isTrue();
+    TestReply listed = cluster.request(0, "{'type':'list_committed_offsets','keys':['k']}");
+    assertThat(KafkaCluster.offsetsIn(listed)).containsEntry("k", 0L);
   }
 
   @Test
