@@ -39,6 +39,15 @@ public final class Incarnations {
     return now.toEpochMilli() * RANDOM_RANGE + random.nextInt(RANDOM_RANGE);
   }
 
+  /**
+   * Returns a number above the last number that a node remembers. If the clock has gone backward,
+   * the step is random, because a forgotten incarnation may have started from the same number.
+   */
+  public static long numberAfter(long last, Instant now, RandomGenerator random) {
+    long fromClock = numberFromClock(now, random);
+    return fromClock > last ? fromClock : last + 1 + random.nextInt(RANDOM_RANGE * RANDOM_RANGE);
+  }
+
   public static String name(String node, long number) {
     return node + "." + Long.toString(number, RADIX);
   }

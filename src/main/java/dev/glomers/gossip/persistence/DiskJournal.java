@@ -74,13 +74,13 @@ public final class DiskJournal implements Persister {
   }
 
   private static Recovery recoveryFrom(List<Extent> records, Storage storage, Scheduler scheduler) {
-    long nextIncarnation = Incarnations.numberFromClock(scheduler.wallClock(), scheduler.random());
+    long lastIncarnation = -1;
     List<Extent> data = new ArrayList<>();
     List<Extent> group = new ArrayList<>();
     int missingCount = 0;
     for (Extent record : records) {
       if (Encoding.isStartMarker(record)) {
-        nextIncarnation = Math.max(nextIncarnation, Incarnations.numberOf(record.name()) + 1);
+        lastIncarnation = Math.max(lastIncarnation, Incarnations.numberOf(record.name()));
         group.clear();
         missingCount = Encoding.groupSize(record);
       } else {
@@ -94,7 +94,7 @@ public final class DiskJournal implements Persister {
     }
     int size = Extent.totalSize(records);
     return new Recovery(
-        nextIncarnation,
+        Incarnations.numberAfter(lastIncarnation, scheduler.wallClock(), scheduler.random()),
         data,
         (replica, storesCauses, onDurable) ->
             new DiskJournal(storage, scheduler, size, replica, onDurable));

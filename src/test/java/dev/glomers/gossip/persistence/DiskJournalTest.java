@@ -214,6 +214,18 @@ class DiskJournalTest {
   }
 
   @Test
+  void twoStartsFromOneCopyOfAJournalDifferEvenIfTheClockHasGoneBackward() {
+    long futureNumber = Long.MAX_VALUE / 2;
+    disk.records.add(Json.of(Encoding.startMarker(Incarnations.name("n1", futureNumber), 0)));
+
+    long forgottenNumber = new Incarnation().number();
+
+    assertThat(new Incarnation().number())
+        .isGreaterThan(futureNumber)
+        .isNotEqualTo(forgottenNumber);
+  }
+
+  @Test
   void incarnationNumberGrowsIfTheJournalIsLost() {
     Incarnation node = new Incarnation();
     node.add(1);
