@@ -125,6 +125,9 @@ public final class Kafka implements Challenge {
   /** With blocks of this size, the offsets overflow only after a thousand restarts. */
   private static final long MAX_OFFSET_BLOCK = 1L << 52;
 
+  /** Of n nodes, each uses every n-th offset of a block. A smaller share causes a warning. */
+  private static final long MIN_OFFSETS_PER_NODE = 4;
+
   private final KafkaConfig config;
   private final Gossip gossip;
   private final Scheduler scheduler;
@@ -229,10 +232,26 @@ public final class Kafka implements Challenge {
     if (isInStore || cluster.size() == 1) {
       return gossip.start(cluster, on, newReplica);
     }
+    offsetBlockWarnings(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletionStage<Long> firstOffset = reservation.start(cluster.self());
     return gossip.durability() == Durability.MEMORY
         ? gossip.start(cluster, on, firstOffset, newReplica)
         : gossip.start(cluster, on, newReplica);
+  }
+
+  /** Returns a warning if the nodes would compete for the ceiling in lin-kv at most sends. */
+  public static List<String> offsetBlockWarnings(KafkaConfig config, int nodeCount) {
+    long minBlock = MIN_OFFSETS_PER_NODE * nodeCount;
+    if (config.offsetBlock() >= minBlock) {
+      return List.of();
+    }
+    return List.of(
+        "with glomers.kafka.offset-block="
+            + config.offsetBlock()
+            + " and "
+            + nodeCount
+            + " nodes, most sends wait for lin-kv, so clients may time out; choose at least "
+            + minBlock);
   }
 
   private static void requireValidOffsets(Map<String, Long> offsets) {

@@ -50,6 +50,17 @@ class KafkaTest {
   }
 
   @Test
+  void warnsOfABlockWithTooFewOffsetsForEachNode() {
+    KafkaConfig config = Configs.withOverrides(KafkaConfig.class, Map.of("offset-block", "8"));
+
+    assertThat(Kafka.offsetBlockWarnings(config, 2)).isEmpty();
+    assertThat(Kafka.offsetBlockWarnings(config, 3))
+        .singleElement()
+        .asString()
+        .contains("glomers.kafka.offset-block=8", "at least 12");
+  }
+
+  @Test
   void offsetsOfEachKeyStartAtZero() {
     assertThat(send("a", "1")).isEqualTo("'offset':0");
     assertThat(send("a", "2")).isEqualTo("'offset':1");
