@@ -72,4 +72,26 @@ class GSetTest {
     cluster.run(CONVERGENCE_TIME);
     assertThat(read(cluster, 1)).isEqualTo("[1]");
   }
+
+  @Test
+  void nodeThatNeverReturnsDoesNotKeepAnotherSuspectFromBeingProbed() {
+    var gossip = Configs.gossip(Map.of("topology", "mesh"));
+    for (int dead = 2; dead <= 3; dead++) {
+      int isolated = dead == 2 ? 3 : 2;
+      TestCluster<GSet> nodes = new TestCluster<>(4, node -> new GSet(gossip.apply(node)));
+      nodes.request(0, "{'type':'add','element':1}");
+      nodes.run(Duration.ofSeconds(10));
+      nodes.node(dead).kill();
+      nodes.cut(0, isolated);
+      nodes.cut(1, isolated);
+      nodes.request(0, "{'type':'add','element':2}");
+      nodes.run(Duration.ofSeconds(30));
+
+      nodes.heal();
+      nodes.run(Duration.ofSeconds(10));
+
+      assertThat(nodes.request(isolated, "{'type':'read'}").body(GSet.ReadOk.class).value())
+          .hasSize(2);
+    }
+  }
 }

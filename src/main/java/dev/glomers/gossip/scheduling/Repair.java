@@ -296,6 +296,8 @@ public final class Repair {
       probeNextOf(suspects, "the suspected peer may be reachable again");
       // All peers are targets here, because this node is its own hub.
       probeNextOf(membership.responsiveTargets(), "the peer may hold items of an unreachable node");
+      // One step for both lists, because two steps would skip half of an even number of peers.
+      probeCount++;
     }
   }
 
@@ -307,7 +309,7 @@ public final class Repair {
   /** Probes one of the peers in turn, even if a request is outstanding, since that may be lost. */
   private void probeNextOf(List<Peer> peers, String reason) {
     if (!peers.isEmpty()) {
-      outbox.sendSyncRequest(peers.get(probeCount++ % peers.size()), reason);
+      outbox.sendSyncRequest(peers.get(probeCount % peers.size()), reason);
     }
   }
 
