@@ -234,9 +234,13 @@ public final class Kafka implements Challenge {
     }
     offsetBlockWarnings(config, cluster.size()).forEach(ConfigChecks::warn);
     CompletionStage<Long> firstOffset = reservation.start(cluster.self());
-    return gossip.durability() == Durability.MEMORY
-        ? gossip.start(cluster, on, firstOffset, newReplica)
-        : gossip.start(cluster, on, newReplica);
+    if (gossip.durability() == Durability.MEMORY) {
+      return gossip.start(cluster, on, firstOffset, newReplica);
+    }
+    CompletionStage<KafkaReplica> started = gossip.start(cluster, on, newReplica);
+    // A journal can be older than lin-kv's ceiling, which must cover the recovered offsets too.
+    started.thenCompose(unused -> reservation.reserve(logs.highestOffset()));
+    return started;
   }
 
   /** Returns a warning if the nodes would compete for the ceiling in lin-kv at most sends. */

@@ -110,7 +110,9 @@ final class KafkaReplica implements Items {
     if (logs.hasPendingEntryAt(offsets)) {
       CompletableFuture<Void> recheck = new NonBlockingFuture<>();
       scheduler.after(COMMIT_RECHECK_INTERVAL, () -> recheck.complete(null));
-      return recheck.thenCompose(unused -> commitOnceVisible(offsets));
+      return replication
+          .failOnFullDisk(recheck, ErrorCode.CRASH)
+          .thenCompose(unused -> commitOnceVisible(offsets));
     }
     List<Item> commits = logs.effectiveCommits(offsets);
     boolean needsBarrier = commits.size() < offsets.size() && mayHaveCommitBelowLevel();

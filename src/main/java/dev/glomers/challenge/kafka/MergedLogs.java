@@ -148,6 +148,11 @@ final class MergedLogs {
     return Item.append(key, offset, message);
   }
 
+  /** Returns the highest offset that this node has seen for any key, or -1 if it has seen none. */
+  long highestOffset() {
+    return keyLogs.values().stream().mapToLong(log -> log.clock - 1).max().orElse(NO_OFFSET);
+  }
+
   /** Records an append or commit that is at the given position of an incarnation's gossip log. */
   void add(String incarnation, int position, Item item) {
     GossipLog gossipLog = getOrCreateGossipLog(incarnation);

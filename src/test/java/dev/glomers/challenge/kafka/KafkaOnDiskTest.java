@@ -55,11 +55,15 @@ class KafkaOnDiskTest {
       };
 
   private TestNode startNode() {
+    return startNode("'n1'");
+  }
+
+  private TestNode startNode(String nodeIds) {
     TestNode node = new TestNode(scheduler);
     node.host(
         KafkaCluster.nodeFactory(Map.of("durability", "disk"), Map.of())
             .apply(new Collaborators(node.bus(), scheduler, () -> disk)));
-    node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':['n1']");
+    node.receive("c0", "'type':'init','msg_id':1,'node_id':'n1','node_ids':[" + nodeIds + "]");
     scheduler.advance(Duration.ZERO);
     return node;
   }
@@ -195,5 +199,25 @@ class KafkaOnDiskTest {
     scheduler.advance(Duration.ofSeconds(1));
     send(node);
     assertThat(poll(node)).singleElement().asString().contains("'k':[[0,7],[2,7]]");
+  }
+
+  @Test
+  void commitOfAnUnwrittenEntryFailsPromptlyOnAFullDisk() {
+    TestNode node = startNode();
+    isDiskFull = true;
+    send(node);
+    assertThat(request(node, "'type':'commit_offsets','offsets':{'k':0}"))
+        .singleElement()
+        .asString()
+        .contains("'code':13");
+  }
+
+  @Test
+  void nodeWithPeersRaisesTheCeilingAboveTheOffsetsInItsJournal() {
+    records.add(Json.ofTrustedText("[\"n1.0\",0,[[\"k\",5000,7]]]"));
+    TestNode node = startNode("'n1','n2'");
+    node.receive("lin-kv", "'type':'cas_ok','in_reply_to':1");
+    node.receive("lin-kv", "'type':'error','code':20,'in_reply_to':2");
+    assertThat(node.drainSent()).last().asString().contains("kafka/ceiling", "'to':5512");
   }
 }
