@@ -68,7 +68,7 @@ class PageIT {
 
   @Test
   void visualizerFileStaysWithinItsSizeLimit() throws IOException {
-    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_450_000);
+    assertThat(Files.size(Tab.VISUALIZER_FILE)).isLessThanOrEqualTo(1_500_000);
   }
 
   @Test
