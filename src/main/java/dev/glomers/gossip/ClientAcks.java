@@ -4,6 +4,7 @@ import dev.glomers.gossip.GossipConfig.Acknowledge;
 import dev.glomers.gossip.logs.Replica;
 import dev.glomers.gossip.peers.Peer;
 import dev.glomers.gossip.scheduling.Membership;
+import dev.glomers.runtime.Durability;
 import dev.glomers.runtime.NonBlockingFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -23,8 +24,12 @@ final class ClientAcks {
   /** The requests that still wait for replication, oldest first. */
   private final Queue<Waiter> waiters = new ArrayDeque<>();
 
-  /** A request that waits for the replication of the first {@code end} items of a log. */
-  private record Waiter(String log, int end, CompletableFuture<Void> done) {}
+  /**
+   * A request that waits for the replication of the first {@code end} items of a log.
+   *
+   * @param arrivalCount the number of arrivals that the request may have read
+   */
+  private record Waiter(String log, int end, int arrivalCount, CompletableFuture<Void> done) {}
 
   ClientAcks(
       GossipConfig config, Replica replica, Membership membership, StabilityTracker stability) {
@@ -40,7 +45,7 @@ final class ClientAcks {
    */
   CompletionStage<Void> await(String log, int end) {
     CompletableFuture<Void> done = new NonBlockingFuture<>();
-    waiters.add(new Waiter(log, end, done));
+    waiters.add(new Waiter(log, end, replica.arrivalCount(), done));
     completeSatisfied();
     return done;
   }
@@ -61,6 +66,11 @@ final class ClientAcks {
   }
 
   private boolean isSatisfied(Waiter waiter) {
+    // A node restarts from its journal alone, so a reply must not show an item that is not there
+    // yet.
+    if (config.durability() == Durability.DISK && replica.durableCount() < waiter.arrivalCount()) {
+      return false;
+    }
     String log = waiter.log();
     int end = waiter.end();
     boolean isDurableHere = replica.durableVersion().length(log) >= end;

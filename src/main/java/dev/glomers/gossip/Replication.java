@@ -171,7 +171,8 @@ public final class Replication implements Observed {
 
   /**
    * Returns a stage that completes once all items that this incarnation has added so far are
-   * replicated as widely as {@link GossipConfig#acknowledge()} requires.
+   * replicated as widely as {@link GossipConfig#acknowledge()} requires. With a journal, the stage
+   * also waits until the journal holds all items received so far.
    */
   public CompletionStage<Void> whenAllReplicated() {
     return clientAcks.await(incarnation(), length(incarnation()));

@@ -103,7 +103,7 @@ final class LwwRegisters implements Items {
         results.add(operation);
       }
     }
-    // A read-only transaction waits too, because it may have read an unacknowledged local commit.
+    // A read-only transaction waits too, because it may have read a commit that a crash can undo.
     CompletionStage<Void> acknowledged =
         writeSet.isEmpty() ? replication.whenAllReplicated() : commit(writeSet);
     ErrorCode code = writeSet.isEmpty() ? ErrorCode.TEMPORARILY_UNAVAILABLE : ErrorCode.CRASH;

@@ -48,4 +48,10 @@ class GuaranteesTest {
     }
     assertThat(combinations).hasSize(200);
   }
+
+  /** In this seed, a node crashes after it has read a peer's commit that its full disk lacks. */
+  @Test
+  void readOfAPeersCommitWaitsForTheJournal() {
+    assertThat(ScenarioCheck.violationsOf(Scenario.draw(15967))).isEmpty();
+  }
 }
