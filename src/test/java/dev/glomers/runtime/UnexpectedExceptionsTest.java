@@ -64,4 +64,16 @@ class UnexpectedExceptionsTest {
         .withThrowableThat()
         .withMessageContaining("second attempt");
   }
+
+  @Test
+  void errorThatACallbackSwallowsEndsASimulatedNodeToo() {
+    Error error = new StackOverflowError();
+    Runnable fail =
+        () -> {
+          throw error;
+        };
+    Challenge swallowing = (cluster, on) -> NonBlockingFuture.done().thenRun(fail);
+    assertThatThrownBy(() -> new TestCluster<>(1, unused -> swallowing).run(Duration.ofSeconds(1)))
+        .isSameAs(error);
+  }
 }
