@@ -276,9 +276,10 @@ class KillIT {
         sendWrite(node, client);
         for (Message reply : node.call(client.readRequest())) {
           if ("error".equals(reply.type())) {
-            assertThat(reply.body(ErrorBody.class).code())
-                .isEqualTo(ErrorCode.TEMPORARILY_UNAVAILABLE.code());
-            rejectedSends++;
+            // A send that the node accepted before the disk refused it may still take effect.
+            int code = reply.body(ErrorBody.class).code();
+            assertThat(code).isIn(ErrorCode.TEMPORARILY_UNAVAILABLE.code(), ErrorCode.CRASH.code());
+            rejectedSends += code == ErrorCode.TEMPORARILY_UNAVAILABLE.code() ? 1 : 0;
           } else if ("send_ok".equals(reply.type())) {
             recordAck(client, reply);
           } else if ("poll_ok".equals(reply.type())) {
