@@ -36,6 +36,8 @@ var behaviors = map[string]func(*Node){
 	"deadlock":      deadlockedBroadcast,
 	"endless-retry": endlessRetry,
 	"origins":       origins,
+	"early-timer":   impatientBroadcast,
+	"wrapping-ids":  wrappingIDs,
 
 	// Nodes on which the simulator must not give a verdict
 	"ids-from-tool":  idsFromProgram,

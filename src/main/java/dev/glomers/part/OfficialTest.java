@@ -283,9 +283,13 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     return flags;
   }
 
-  /** Returns whether every option that Maelstrom lacks is at its default. */
+  /**
+   * Returns whether every option that Maelstrom lacks is at its default. {@link TestOption#STARTUP}
+   * does not count, because Maelstrom always needs some time to start.
+   */
   public boolean usesOnlyMaelstromOptions() {
     return TestOption.nonMaelstromOptions().stream()
+        .filter(option -> !option.equals(TestOption.STARTUP))
         .allMatch(option -> Objects.equals(values.get(option), option.defaultValue()));
   }
 

@@ -51,8 +51,11 @@ public record TestOption<T>(
    */
   private static final int MAX_KEYS = 60;
 
-  /** A longer jitter would make the clients of a correct node time out. */
+  /** A longer jitter or stall would make the clients of a correct node time out. */
   private static final int MAX_JITTER_MILLIS = 100;
+
+  /** A longer start would leave a node too little of its 10 seconds for {@code init}. */
+  private static final int MAX_STARTUP_MILLIS = 5000;
 
   private static final AllowedRange<Integer> POSITIVE = between(1, Integer.MAX_VALUE);
   private static final AllowedRange<Double> RATES =
@@ -261,8 +264,29 @@ public record TestOption<T>(
           INTEGER,
           null,
           between(0, MAX_JITTER_MILLIS),
-          "The longest time for which a message waits before it enters the network, as it does in a"
-              + " pipe or on a busy machine. The messages of each node, client and service keep their order.");
+          "The longest time for which every message waits before it enters the network."
+              + " The messages of each node, client and service keep their order.");
+
+  public static final TestOption<Integer> STALLS =
+      declare(
+          "stalls",
+          "<ms>",
+          INTEGER,
+          null,
+          between(0, MAX_JITTER_MILLIS),
+          "The longest time for which a node, client or service stalls now and then, as on a busy"
+              + " machine. Its messages wait meanwhile. Each of them is stalled for at most a fifth"
+              + " of the time, and only until the time limit.");
+
+  public static final TestOption<Integer> STARTUP =
+      declare(
+          "startup",
+          "<ms>",
+          INTEGER,
+          null,
+          between(0, MAX_STARTUP_MILLIS),
+          "The longest time that launching the nodes and sending them init and topology adds to"
+              + " the start, as under Maelstrom. The official limits still apply with this option.");
 
   public static final TestOption<List<String>> FAULTS =
       declare(
@@ -357,7 +381,8 @@ public record TestOption<T>(
 
   /** Returns the options that this project adds to those of {@code maelstrom test}. */
   static List<TestOption<?>> nonMaelstromOptions() {
-    return List.of(VICTIMS, HEAL, RECOVERY, NO_WRAP_AROUND, JITTER, FAULTS, OPERATIONS);
+    return List.of(
+        VICTIMS, HEAL, RECOVERY, NO_WRAP_AROUND, JITTER, STALLS, STARTUP, FAULTS, OPERATIONS);
   }
 
   /**

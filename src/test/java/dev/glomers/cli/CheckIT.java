@@ -143,6 +143,27 @@ class CheckIT extends LauncherFixture {
   @Test
   @Tag("long")
   @Requires({Tool.GO, Tool.NODE})
+  void timerThatFiresBeforeALateTopologyFailsThePart() throws Exception {
+    useGoNodes("3.bin=nodes.wasm\n3.args=early-timer");
+
+    assertThat(outputWithStatus(1, "check", "3b")).contains("slow start", "no neighbors yet");
+  }
+
+  @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
+  void failureOfALargeRunIsNamedBeforeItsExplanation() throws Exception {
+    useGoNodes("2.bin=nodes.wasm\n2.args=wrapping-ids");
+
+    // The whole test would have 30,000 operations.
+    assertThat(outputWithStatus(1, "check", "2"))
+        .contains("the official test has the anomaly duplicate")
+        .doesNotContainPattern("[23]\\d,?\\d{3} operations");
+  }
+
+  @Test
+  @Tag("long")
+  @Requires({Tool.GO, Tool.NODE})
   void partStaysPassedWhileItsProgramChangesForTheNextPart() throws Exception {
     useGoNodes("3.bin=nodes.wasm\n3.args=broadcast");
     outputWithStatus(0, "check", "3a");

@@ -7,6 +7,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.session.check.OfficialRun;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
 import dev.glomers.simulation.Run;
@@ -52,7 +53,11 @@ class ResultsReferenceTest {
             """);
     for (Lesson lesson : Course.lessons()) {
       Part part = Parts.find().get(lesson.number());
-      Figures figures = measure(part.with(Map.of("glomers.solution", "textbook")));
+      OfficialTest test = OfficialRun.withUsualStartup(part.tests().get(0));
+      Figures figures =
+          Simulation.of(part.with(Map.of("glomers.solution", "textbook")), test)
+              .run(OfficialRun.worstSeedOf(test))
+              .measured();
       table.append(
           "| %s | %s | %.0f | %.0f |\n"
               .formatted(

@@ -225,7 +225,7 @@ final class Execution {
   }
 
   private Run runToCompletion() {
-    startNodes();
+    new Startup(test, world, servers, clients).run();
     runMainPhase();
     // The message counts cover what Maelstrom would have run. Its test ends here unless the
     // workload has final operations.
@@ -246,16 +246,11 @@ final class Execution {
     return checkCompleteRun(counts, healedNodes, healedNodes);
   }
 
-  private void startNodes() {
-    servers.nodes().forEach(ServerNode::start);
-    clock.runUntilSettled(
-        ServerNode.MAX_STARTUP_NANOS + NANOS_PER_SECOND, servers::areAllNodesReady);
-    clients.setUp();
-  }
-
   private void runMainPhase() {
     long timeLimitNanos = test.timeLimit() * NANOS_PER_SECOND;
     world.trace().phase(clock.nowNanos(), Trace.MAIN_PHASE);
+    int maxStallMillis = test.find(TestOption.STALLS).orElse(0);
+    world.network().stallSenders(maxStallMillis, clock.nowNanos() + timeLimitNanos);
     nemesis.start();
     clients.startMainPhase(timeLimitNanos);
     if (watcher != null) {

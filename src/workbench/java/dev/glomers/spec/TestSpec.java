@@ -128,7 +128,10 @@ public record TestSpec(
 
   /** Returns whether the official test is unchanged, so that the part's limits apply. */
   public boolean isOfficial() {
-    return options.isEmpty() && !has(Mode.SWARM) && interventions.isEmpty();
+    // The official command leaves it to the machine how long the start takes.
+    return options.keySet().stream().allMatch(TestOption.STARTUP::equals)
+        && !has(Mode.SWARM)
+        && interventions.isEmpty();
   }
 
   /** Returns whether this test lists its faults and operations, as the result of shrinking does. */

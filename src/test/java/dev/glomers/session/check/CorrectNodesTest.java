@@ -84,7 +84,8 @@ class CorrectNodesTest {
     Set<String> known = WEAKNESSES.getOrDefault(node.name(), Set.of());
     for (Trial trial : new Ladder(part).official()) {
       Simulation simulation = new FactoryNodes(node.nodes()).simulation(part, trial.test());
-      Figures limits = part.tests().contains(trial.test()) ? part.limit() : Figures.NONE;
+      Figures limits =
+          new Ladder(part).indexInPart(trial.test()) >= 0 ? part.limit() : Figures.NONE;
       LongStream.rangeClosed(1, Suite.seeds(200))
           .parallel()
           .mapToObj(simulation::runWithoutHistory)

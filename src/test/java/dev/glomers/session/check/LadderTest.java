@@ -20,9 +20,12 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
+import dev.glomers.workload.freedom.CorrectNode;
+import dev.glomers.workload.freedom.CorrectNodes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -150,18 +153,6 @@ class LadderTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3c", "3d", "4", "6b", "6c"})
-  @Tag("long")
-  void partitionsOfTheOfficialSeedDropMessages(String number) {
-    Part part = Parts.find().get(number);
-    List<Trial> official = new Ladder(part).official();
-    Trial last = official.get(official.size() - 1);
-
-    assertThat(Simulation.of(part, last.test()).run(last.seed()).effects())
-        .containsKey("partition: dropped");
-  }
-
-  @ParameterizedTest
   @CsvSource({
     "2, textbook-counting-ids",
     "3b, textbook-local-broadcast",
@@ -181,7 +172,7 @@ class LadderTest {
   /** The official test passes the solution of 6b, although that is not read committed. */
   @Test
   @Tag("long")
-  void jitterExposesWritesThatReplicateOneByOne() throws Exception {
+  void stallsExposeWritesThatReplicateOneByOne() throws Exception {
     assertThat(labelOf(check("6c", "textbook-replicated-txn"))).isEqualTo("FAILED");
   }
 
@@ -204,6 +195,27 @@ class LadderTest {
           .extracting(testCase -> testCase.test().options())
           .containsOnly(trial.test().options());
     }
+  }
+
+  @Test
+  @Tag("long")
+  void longestRunOnABusyMachineLetsAChainOfReadsFinish() {
+    Ladder ladder = new Ladder(Parts.find().get("5b"));
+    Trial longest =
+        LongStream.range(100, 200)
+            .boxed()
+            .flatMap(round -> ladder.conditions().round(round).stream())
+            .filter(trial -> trial.description().contains("busy machine"))
+            .max(Comparator.comparingInt(trial -> trial.test().timeLimit()))
+            .orElseThrow();
+    CorrectNode node =
+        CorrectNodes.all().stream()
+            .filter(each -> each.name().equals("kafka-sequential-reads"))
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(Simulation.of(longest.test(), node.nodes()).run(longest.seed()).anomalies())
+        .isEmpty();
   }
 
   @Test

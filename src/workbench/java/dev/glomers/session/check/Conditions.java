@@ -3,7 +3,7 @@ package dev.glomers.session.check;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Fault;
-import dev.glomers.simulation.fault.Partition;
+import dev.glomers.simulation.fault.FirstPartition;
 import dev.glomers.simulation.network.RandomDraws;
 import dev.glomers.simulation.network.RandomStreams;
 import java.util.ArrayList;
@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * breaks in such a trial can therefore break under Maelstrom too.
  *
  * <p>Consecutive seeds take the {@link Kind}s in turn. In the first round, each kind has its most
- * revealing settings. The later rounds draw the size, the jitter and the pace of the faults. Most
+ * revealing settings. The later rounds draw the size, the stalls and the pace of the faults. Most
  * of their runs are small, because a bug that shows only at the end of a run needs many runs.
  */
 final class Conditions {
@@ -27,7 +27,7 @@ final class Conditions {
     /** The official load, in which messages take a moment, so that requests overlap. */
     OVERLAP,
 
-    /** Nodes that wait for a processor, and whose threads are preempted. */
+    /** Nodes that start slowly and wait for a processor, and whose threads are preempted. */
     BUSY_MACHINE,
 
     /** Partitions that come and go while messages are in flight. */
@@ -35,10 +35,10 @@ final class Conditions {
   }
 
   /** The longest time for which a busy machine leaves a process waiting for a processor. */
-  private static final int STALL_MILLIS = 40;
+  private static final int LONG_STALL_MILLIS = 100;
 
-  /** The first element is the jitter of the first round. */
-  private static final List<Integer> JITTER_MILLIS = List.of(2, 1, 5);
+  /** The first element is the longest stall of the first round. */
+  private static final List<Integer> SHORT_STALL_MILLIS = List.of(3, 1, 10);
 
   /** The work of an operation grows with the cluster, so a larger cluster gets fewer operations. */
   private static final double OPERATIONS_TIMES_NODES = 2000;
@@ -89,7 +89,7 @@ final class Conditions {
       // Other shapes leave a path around the partition, or on few nodes block no link at all.
       while (number == 0
           && kind == Kind.LONG_PARTITION
-          && !Partition.firstIsolatesANode(official.nodeIds(), seed)) {
+          && new FirstPartition(official, seed).isolatedNodes().isEmpty()) {
         seed++;
       }
       trials.add(draw(kind, number, seed));
@@ -109,12 +109,12 @@ final class Conditions {
             ? OPERATIONS_TIMES_NODES / Math.max(2, official.nodeCount())
             : official.rate() * official.timeLimit();
     double operations = RandomDraws.logUniform(MIN_OPERATIONS, maxOperations, random);
-    int jitter = RandomDraws.pick(JITTER_MILLIS, random);
+    int stallMillis = RandomDraws.pick(SHORT_STALL_MILLIS, random);
     if (round == 0) {
       operations = kind == Kind.LONG_PARTITION ? LONG_PARTITION_OPERATIONS : maxOperations;
-      jitter = JITTER_MILLIS.get(0);
+      stallMillis = SHORT_STALL_MILLIS.get(0);
     }
-    OfficialTest.Builder test = official.but().with(TestOption.JITTER, jitter);
+    OfficialTest.Builder test = official.but().with(TestOption.STALLS, stallMillis);
     int secondsAtFullRate =
         (int) Math.min(official.timeLimit(), Math.ceil(operations / official.rate()));
     String description =
@@ -128,15 +128,16 @@ final class Conditions {
           }
           case OVERLAP -> {
             spread(test, operations, secondsAtFullRate).nemesis(List.of());
-            yield "a test whose messages take up to %d ms longer".formatted(jitter);
+            yield "a test whose messages take up to %d ms longer".formatted(stallMillis);
           }
           case BUSY_MACHINE -> {
             spread(test, operations, secondsAtFullRate)
-                .with(TestOption.JITTER, STALL_MILLIS)
+                .with(TestOption.STALLS, LONG_STALL_MILLIS)
+                .with(TestOption.STARTUP, OfficialRun.SLOW_STARTUP_MILLIS)
                 .nemesis(canBePreempted ? List.of(Fault.PREEMPTION.id()) : List.of())
                 .nemesisInterval(ENDLESS_INTERVAL_SECONDS);
-            yield "a test on a simulated busy machine (with stalls of up to %d ms)"
-                .formatted(STALL_MILLIS);
+            yield "a test on a simulated busy machine (with a slow start, and stalls of up to %d ms)"
+                .formatted(LONG_STALL_MILLIS);
           }
           case CHANGING_PARTITIONS -> {
             double interval =

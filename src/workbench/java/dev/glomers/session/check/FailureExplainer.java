@@ -33,6 +33,9 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   /** Shrinking counts its work, so this limit only stops nodes that compute for very long. */
   private static final Duration MAX_SHRINK_TIME = Duration.ofSeconds(10);
 
+  /** Repeating a run of this size takes seconds, so the user learns its anomaly beforehand. */
+  private static final long MESSAGES_OF_SLOW_EXPLANATION = 10_000;
+
   private static final List<AnomalyKind> KINDS_OF_WHOLE_RUNS =
       List.of(
           CommonAnomalies.REJECTED,
@@ -110,6 +113,16 @@ record FailureExplainer(Part part, TrialRunner runner, FindingFiles files) {
   }
 
   private FailureReport shrinkAndExplain(Outcome outcome) throws IOException {
+    if (outcome.run().messages() > MESSAGES_OF_SLOW_EXPLANATION) {
+      Anomaly anomaly = outcome.run().gravestAnomaly();
+      Notice.print(
+          "%s: %s has the anomaly %s: %s. The explanation follows."
+              .formatted(
+                  part,
+                  outcome.trial().description(),
+                  anomaly.kind(),
+                  anomaly.evidence().summary()));
+    }
     Simulation simulation = runner.simulationOf(outcome.trial().test());
     SimulatedTest test = new SimulatedTest(outcome.sweep(), seed -> simulation);
     Optional<FailureReport> unrepeatable =

@@ -6,15 +6,18 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.workload.Evidence;
+import dev.glomers.workload.Certainty;
 import dev.glomers.workload.catalog.AnomalyKinds;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
@@ -30,9 +33,6 @@ import java.util.stream.Stream;
  * Maelstrom's command cannot cause, so its failure is only a weakness.
  */
 final class Ladder {
-  /** The partitions of this seed drop messages in every official test that has partitions. */
-  private static final long OFFICIAL_SEED = 1;
-
   private static final String SMALL = "a small test";
   private static final int TINY_NODE_COUNT = 2;
   private static final double TINY_RATE = 10;
@@ -62,6 +62,11 @@ final class Ladder {
   /** The work of a broadcast grows with the number of nodes, so a larger cluster gets less load. */
   private static final double BUSY_RATE_TIMES_NODES = 5000;
 
+  private static final int OPERATIONS_OF_LARGE_BACKLOG = 1500;
+
+  /** Nodes that can just keep up with the official rate need a third of this for any backlog. */
+  private static final double BACKLOG_SECONDS = 60;
+
   private final Part part;
   private final boolean isSimulated;
   private final boolean canBePreempted;
@@ -83,22 +88,36 @@ final class Ladder {
     this.isSimulated = isSimulated;
     this.canBePreempted = canBePreempted;
     for (OfficialTest test : part.tests()) {
-      official.add(new Trial("the official test", test, OFFICIAL_SEED));
+      addOfficial("the official test", test);
     }
     PartConfig.Check settings = part.config(PartConfig.class).check();
     requiredFaults = settings.requiredFaults().orElse(List.of());
+    OfficialTest hardest = part.tests().get(part.tests().size() - 1);
     if (!requiredFaults.isEmpty()) {
-      addOfficialTestWith(requiredFaults);
+      hardest = hardest.but().nemesis(requiredFaults).build();
+      addOfficial("the official test with " + describe(requiredFaults), hardest);
     }
     advisedFaults = settings.advisedFaults().orElse(List.of());
-    OfficialTest last = lastOfficialTest();
     brief =
-        last.but().timeLimit(1).rate(Math.min(last.rate(), SMALL_RATE)).nemesis(List.of()).build();
+        hardest
+            .but()
+            .timeLimit(1)
+            .rate(Math.min(hardest.rate(), SMALL_RATE))
+            .nemesis(List.of())
+            .build();
   }
 
-  private void addOfficialTestWith(List<String> faults) {
-    OfficialTest test = lastOfficialTest().but().nemesis(faults).build();
-    official.add(new Trial("the official test with " + describe(faults), test, OFFICIAL_SEED));
+  private void addOfficial(String description, OfficialTest test) {
+    // Real processes start at different moments by themselves.
+    OfficialTest started = isSimulated ? OfficialRun.withUsualStartup(test) : test;
+    // A limit describes a typical run, and not the worst one.
+    boolean hasLimits = part.tests().contains(test) && !part.limit().values().isEmpty();
+    official.add(new Trial(description, started, hasLimits ? 1 : OfficialRun.worstSeedOf(test)));
+  }
+
+  /** Returns the index in {@link Part#tests} of a trial's test, or -1 if it is none of those. */
+  int indexInPart(OfficialTest test) {
+    return official.stream().limit(part.tests().size()).map(Trial::test).toList().indexOf(test);
   }
 
   private OfficialTest lastOfficialTest() {
@@ -139,8 +158,14 @@ final class Ladder {
     }
     if (isSimulated) {
       trials.addAll(conditions().firstRound());
-    } else if (last.rate() > brief.rate()) {
-      trials.add(new Trial(SMALL, brief.but().rate(last.rate()).build(), 3));
+    } else {
+      OfficialTest slowStart =
+          brief
+              .but()
+              .rate(last.rate())
+              .with(TestOption.STARTUP, OfficialRun.SLOW_STARTUP_MILLIS)
+              .build();
+      trials.add(new Trial(SMALL + " with a slow start", slowStart, 3));
     }
     return List.copyOf(trials);
   }
@@ -190,6 +215,29 @@ final class Ladder {
         .isPresent();
   }
 
+  /**
+   * Returns a trial with more time for its recovery, if its run may be invalid only because the
+   * nodes are slow to work off a large backlog. No rule sets a deadline for that where Maelstrom
+   * checks none.
+   */
+  Optional<Trial> withTimeForBacklog(Trial trial, Run run) {
+    boolean hadBacklog =
+        trial.test().nemesis().contains(Fault.PARTITION.id())
+            && run.operations() >= OPERATIONS_OF_LARGE_BACKLOG;
+    if (run.valid() || !hadBacklog || !hasOnlyOurDeadline(run.gravestAnomaly())) {
+      return Optional.empty();
+    }
+    OfficialTest patient = trial.test().but().with(TestOption.RECOVERY, BACKLOG_SECONDS).build();
+    return Optional.of(new Trial(trial.description(), patient, trial.seed()));
+  }
+
+  private boolean hasOnlyOurDeadline(Anomaly anomaly) {
+    return AnomalyKinds.find(brief.workload(), anomaly.kind())
+        .filter(
+            kind -> kind.certainty() == Certainty.AFTER_RECOVERY && !kind.isCheckedByMaelstrom())
+        .isPresent();
+  }
+
   /** Returns whether a trial has fewer nodes than the official test. */
   boolean hasFewerNodes(Trial trial) {
     return trial.test().nodeCount() < brief.nodeCount();
@@ -201,7 +249,7 @@ final class Ladder {
 
   /** Returns whether a trial is judged by its latency, which other runs beside it would distort. */
   boolean limitsLatency(Trial trial) {
-    return part.tests().contains(trial.test())
+    return indexInPart(trial.test()) >= 0
         && Stream.of(Figure.LATENCY_MEDIAN, Figure.LATENCY_MAX, Figure.WORST_LAG)
             .anyMatch(figure -> part.limit().find(figure).isPresent());
   }

@@ -6,9 +6,11 @@ import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
+import dev.glomers.part.TestOption;
 import dev.glomers.session.check.PartResult.Failed;
 import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.Trial.Outcome;
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
 import dev.glomers.simulation.search.Recurrence;
 import dev.glomers.simulation.workload.Anomaly;
@@ -244,7 +246,11 @@ final class LadderRun {
   }
 
   private void noteCaveats(List<Outcome> official) {
-    official.forEach(outcome -> caveats.addAll(outcome.sweep().caveats()));
+    for (Outcome outcome : official) {
+      caveats.addAll(outcome.sweep().caveats());
+      OfficialAdvice.describeNarrowMargin(outcome.run().measured(), outcome.sweep().limits())
+          .ifPresent(caveats::add);
+    }
     runner
         .preemptionObstacle()
         .ifPresent(reason -> caveats.add("not checked: preemption, because " + reason));
@@ -301,7 +307,26 @@ final class LadderRun {
     }
   }
 
+  /** Runs a trial, and repeats it with more time if the nodes may only have been slow. */
   private Outcome await(Trial trial) throws IOException {
+    Outcome outcome = awaitOnce(trial);
+    Run withoutKnown = outcome.run().without(anomaly -> weakOutcomes.containsKey(anomaly.kind()));
+    Optional<Trial> patient = ladder.withTimeForBacklog(trial, withoutKnown);
+    if (patient.isEmpty()) {
+      return outcome;
+    }
+    Outcome withMoreTime = awaitOnce(patient.get());
+    String kind = withoutKnown.gravestAnomaly().kind();
+    if (withMoreTime.run().anomalies().stream().map(Anomaly::kind).anyMatch(kind::equals)) {
+      return outcome;
+    }
+    caveats.add(
+        "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
+            .formatted(trial.test().get(TestOption.RECOVERY)));
+    return withMoreTime;
+  }
+
+  private Outcome awaitOnce(Trial trial) throws IOException {
     try (Progress progress = Progress.start(part.name())) {
       Outcome outcome = schedule.await(trial, progress);
       latestTranscript = outcome.transcript();

@@ -4,6 +4,7 @@ import dev.glomers.explanation.recording.Call;
 import dev.glomers.explanation.recording.RecordedMessage;
 import dev.glomers.explanation.recording.RecordedRun;
 import dev.glomers.explanation.recording.Transcript;
+import dev.glomers.part.Figures;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
 import dev.glomers.simulation.Run;
@@ -24,7 +25,28 @@ import java.util.Optional;
  * Maelstrom tolerates them, so they leave a run of {@code simulate} or {@code test} valid.
  */
 final class OfficialAdvice {
+  /** Maelstrom's figures vary by this share, because a slower machine issues fewer operations. */
+  private static final double NARROW_MARGIN = 0.15;
+
   private OfficialAdvice() {}
+
+  /** Returns a warning if the figures of a passing run are close to their limits. */
+  static Optional<String> describeNarrowMargin(Figures measured, Figures limits) {
+    List<String> close = new ArrayList<>();
+    limits
+        .values()
+        .forEach(
+            (figure, limit) -> {
+              if (measured.find(figure).orElse(0.0) >= (1 - NARROW_MARGIN) * limit) {
+                close.add(
+                    "%s %s, limit %s"
+                        .formatted(measured.format(figure), figure, limits.format(figure)));
+              }
+            });
+    return close.isEmpty()
+        ? Optional.empty()
+        : Optional.of("a run of Maelstrom may use up this margin: " + String.join("; ", close));
+  }
 
   /** Returns a copy of a run, which must have its history, with these weaknesses as anomalies. */
   static Run addWeaknesses(Part part, Run run, Transcript transcript) {

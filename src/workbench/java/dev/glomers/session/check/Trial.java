@@ -22,6 +22,12 @@ import java.util.TreeMap;
  * @param description names the test for the user, such as {@code a test with message loss}
  */
 record Trial(String description, OfficialTest test, long seed) {
+  /** Returns the beginning of this trial, which is the whole trial if that is no longer. */
+  Trial lasting(int seconds) {
+    return new Trial(
+        description, test.but().timeLimit(Math.min(seconds, test.timeLimit())).build(), seed);
+  }
+
   /** What a run of real processes leaves behind for the report on its failure. */
   record RealRun(Recording recording, Path logDirectory) {}
 

@@ -165,6 +165,15 @@ final class TrialRunner implements AutoCloseable {
     if (StormGuard.hasEnded(run)) {
       return judgeStorm(trial, listener);
     }
+    // No command repeats an early end, but a lower time limit gives the same beginning.
+    Trial beginning =
+        run.endedEarlyAt().map(end -> trial.lasting((int) end.toSeconds() + 1)).orElse(trial);
+    if (!beginning.equals(trial)) {
+      Outcome outcome = run(beginning, listener);
+      if (outcome.hasFailed()) {
+        return outcome;
+      }
+    }
     return Outcome.of(
         trial, sweep, ladder.judge(trial, run, transcript), transcript, Optional.empty());
   }
@@ -206,8 +215,12 @@ final class TrialRunner implements AutoCloseable {
     if (busyLoop.isPresent()) {
       test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
     }
-    Run run =
-        simulationOf(test).run(trial.seed(), Trace.all(trace, new StormGuard(stormLimit(trial))));
+    Simulation simulation = simulationOf(test);
+    // A bean's whole run takes hardly longer than the checks on the way would.
+    if (!simulatesBeans() && ladder.official().contains(trial)) {
+      simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
+    }
+    Run run = simulation.run(trial.seed(), Trace.all(trace, new StormGuard(stormLimit(trial))));
     if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
       return run;
     }
@@ -267,11 +280,12 @@ final class TrialRunner implements AutoCloseable {
 
   /** The part's limits apply only to the sweep of an official test. */
   private Sweep newSweep(OfficialTest test) {
-    List<OfficialTest> officialTests = part.tests();
-    if (officialTests.contains(test)) {
-      return new Sweep(TestCase.allOf(spec, part).get(officialTests.indexOf(test)));
+    int index = ladder.indexInPart(test);
+    if (index >= 0) {
+      TestSpec official = spec.but().optionsOf(test, List.of(part.tests().get(index))).build();
+      return new Sweep(TestCase.allOf(official, part).get(index));
     }
-    TestSpec changed = spec.but().optionsOf(test, officialTests).build();
+    TestSpec changed = spec.but().optionsOf(test, part.tests()).build();
     return new Sweep(new TestCase(changed, part, part.name(), test), /* official= */ false);
   }
 

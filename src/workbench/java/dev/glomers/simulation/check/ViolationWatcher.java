@@ -37,6 +37,8 @@ public final class ViolationWatcher {
    */
   private static final int PAUSE_FACTOR = 2;
 
+  private static final int EVENTS_OF_LONG_HISTORY = 1000;
+
   private final OfficialTest test;
   private final Clock clock;
   private final ProtocolMonitor protocolMonitor;
@@ -100,9 +102,21 @@ public final class ViolationWatcher {
     clock.compute(
         () -> checker.check(history, state).anomalies(),
         anomalies -> {
-          nextCheckNanos = clock.nowNanos() + PAUSE_FACTOR * (clock.nowNanos() - startNanos);
+          nextCheckNanos = clock.nowNanos() + pauseAfterCheck(startNanos);
           reportFirstWatched(anomalies.stream().filter(this::isCertain).toList());
         });
+  }
+
+  /**
+   * A check takes no time on the virtual clock. There, the pauses between the checks of a long
+   * history double, so that all checks together cost at most twice as much as the last one.
+   */
+  private long pauseAfterCheck(long startNanos) {
+    long durationNanos = clock.nowNanos() - startNanos;
+    if (durationNanos == 0 && checkedEventCount > EVENTS_OF_LONG_HISTORY) {
+      return startNanos;
+    }
+    return PAUSE_FACTOR * durationNanos;
   }
 
   private boolean isCertain(Anomaly anomaly) {

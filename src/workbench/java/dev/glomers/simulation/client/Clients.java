@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -137,9 +138,13 @@ public final class Clients {
     return Collections.unmodifiableList(issuedOperations);
   }
 
-  /** Sends every node the workload's set-up request, such as {@code topology}, and waits. */
-  public void setUp() {
-    setUp = SetUp.run(workload, servers, clock);
+  /**
+   * Sends every node the workload's set-up request, such as {@code topology}, and waits.
+   *
+   * @param delayNanos gives the time after which a node's request is sent, by the ID of the node
+   */
+  public void setUp(ToLongFunction<String> delayNanos) {
+    setUp = SetUp.run(workload, servers, clock, delayNanos);
   }
 
   /** Predicts Maelstrom's verdict on the set-up. */

@@ -5,7 +5,9 @@ import dev.glomers.simulation.workload.MaelstromVerdict;
 import dev.glomers.simulation.world.ClientConnection;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.workload.Workload;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** The workload's set-up requests, such as {@code topology}, which precede the first operation. */
 final class SetUp {
@@ -19,13 +21,20 @@ final class SetUp {
   }
 
   /** Sends every node the set-up request, if the workload has one, and waits for the replies. */
-  static SetUp run(Workload workload, Servers servers, Clock clock) {
+  static SetUp run(
+      Workload workload, Servers servers, Clock clock, ToLongFunction<String> delayNanos) {
     List<ClientConnection> connections =
         servers
             .nodes()
             .map(node -> node.connectClient(ClientConnection.NO_PROCESS, workload.timeout()))
             .toList();
-    connections.forEach(workload::setUp);
+    ToLongFunction<ClientConnection> delayOf = each -> delayNanos.applyAsLong(each.node());
+    long startNanos = clock.nowNanos();
+    for (ClientConnection connection :
+        connections.stream().sorted(Comparator.comparingLong(delayOf)).toList()) {
+      clock.runUntil(startNanos + delayOf.applyAsLong(connection));
+      workload.setUp(connection);
+    }
     clock.runUntilSettled(
         TIMEOUT_NANOS, () -> connections.stream().allMatch(ClientConnection::isIdle));
     for (ClientConnection connection : connections) {

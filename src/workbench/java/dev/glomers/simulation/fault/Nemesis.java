@@ -4,6 +4,7 @@ import dev.glomers.part.OfficialTest;
 import dev.glomers.part.TestOption;
 import dev.glomers.simulation.fault.Injection.Target;
 import dev.glomers.simulation.network.RandomDraws;
+import dev.glomers.simulation.network.RandomStreams;
 import dev.glomers.simulation.world.Servers;
 import dev.glomers.simulation.world.World;
 import java.util.ArrayList;
@@ -130,6 +131,15 @@ public final class Nemesis {
     return failures;
   }
 
+  static RandomGenerator intervalsOf(Fault fault, RandomStreams random) {
+    return random.of("times of " + fault.id());
+  }
+
+  /** Draws the time until a fault next starts or stops, in the unit of the mean. */
+  static double drawInterval(double mean, RandomGenerator intervals) {
+    return intervals.nextDouble() * 2 * mean;
+  }
+
   /** The timer that alternately starts and stops one fault. */
   private final class FaultSchedule {
     private final String name;
@@ -144,7 +154,7 @@ public final class Nemesis {
     FaultSchedule(Fault fault) {
       name = fault.id();
       injection = fault.injection();
-      intervalRandom = world.random().of("times of " + name);
+      intervalRandom = intervalsOf(fault, world.random());
     }
 
     void toggle() {
@@ -157,7 +167,7 @@ public final class Nemesis {
         stop();
       }
       toggleCount++;
-      long intervalNanos = (long) (intervalRandom.nextDouble() * 2 * meanIntervalNanos);
+      long intervalNanos = (long) drawInterval(meanIntervalNanos, intervalRandom);
       world.clock.after(intervalNanos, this::toggle);
     }
 

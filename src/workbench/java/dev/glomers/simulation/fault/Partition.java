@@ -1,7 +1,6 @@
 package dev.glomers.simulation.fault;
 
 import dev.glomers.simulation.network.RandomDraws;
-import dev.glomers.simulation.network.RandomStreams;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -45,15 +44,6 @@ public record Partition(String description, Map<String, Set<String>> blockedSend
               "a ring of majorities",
               size <= MAX_EXACT_RING_SIZE ? exactRing(shuffled) : randomRing(shuffled, random));
     };
-  }
-
-  /**
-   * Returns whether the first partition of a run with a seed cuts some node off from all others.
-   */
-  public static boolean firstIsolatesANode(List<String> nodes, long seed) {
-    Partition first = draw(nodes, new RandomStreams(seed).of(NAME, 0));
-    return first.blockedSenders().values().stream()
-        .anyMatch(senders -> senders.size() == nodes.size() - 1);
   }
 
   /** Draws an asymmetric partition: a group of nodes can receive from the rest but not send. */

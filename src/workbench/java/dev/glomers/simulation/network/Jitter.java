@@ -5,9 +5,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * The random time that a message needs to get from its sender into the network. Under Maelstrom,
- * this is the way through a pipe and a reader thread, and the stalls of a busy machine. Most delays
- * are therefore far below the maximum.
+ * The random time that a message needs to get from its sender into the network. Most delays are far
+ * below the maximum.
  *
  * <p>Invariant: the messages of one sender enter the network in the order of their sending. Jitter
  * therefore keeps the order of each link, and no message overtakes a message that has caused it.

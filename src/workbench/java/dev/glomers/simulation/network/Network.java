@@ -10,15 +10,15 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated network, which delivers and counts the messages between nodes, services and
  * clients. As in Maelstrom, "servers" means the nodes and the services together.
  *
- * <p>Messages from or to a client have no latency apart from {@link Jitter}, and network faults do
- * not affect them. Messages from or to a service can be delayed or lost, but the nemesis never
- * partitions a service.
+ * <p>Messages from or to a client normally have no latency, and network faults do not affect them.
+ * Messages from or to a service can be delayed or lost, but the nemesis never partitions a service.
  */
 public final class Network {
   private static final long NANOS_PER_MS = 1_000_000;
@@ -41,10 +41,16 @@ public final class Network {
 
   private LatencyDistribution latency;
 
-  /** Null if messages enter the network at once. */
+  /** Null if the test has no jitter. */
   private @Nullable Jitter jitter;
 
-  /** The number of packets that {@link #jitter} still keeps out of their inboxes. */
+  /** Null if no sender ever stalls. */
+  private @Nullable SenderStalls stalls;
+
+  /** The time that a client's request needs to reach a node, by the ID of that node. */
+  private ToLongFunction<String> requestDelayNanos = node -> 0;
+
+  /** The number of packets that jitter or a stall still keeps out of their inboxes. */
   private long waitingPacketCount;
 
   /** The latest time at which any packet that was sent so far is due. */
@@ -83,6 +89,16 @@ public final class Network {
   /** Makes each later message wait for a random time below a bound; see {@link Jitter}. */
   public void setMaxJitterMillis(int maxMillis) {
     jitter = maxMillis == 0 ? null : new Jitter(maxMillis * NANOS_PER_MS, random);
+  }
+
+  /** Makes every sender stall now and then until a time; see {@link SenderStalls}. */
+  public void stallSenders(int maxMillis, long untilNanos) {
+    stalls = maxMillis == 0 ? null : new SenderStalls(maxMillis * NANOS_PER_MS, untilNanos, random);
+  }
+
+  /** Gives the clients' later requests a latency, which depends on the ID of their node. */
+  public void delayClientRequests(ToLongFunction<String> delayNanos) {
+    requestDelayNanos = delayNanos;
   }
 
   /** Connects a node, service or client, so that {@code receiver} gets the packets for its ID. */
@@ -128,7 +144,7 @@ public final class Network {
   public void send(String src, String dest, byte[] line) {
     messageCount++;
     if (Packet.isClient(src) || Packet.isClient(dest)) {
-      enqueue(src, dest, line, 0);
+      enqueue(src, dest, line, Packet.isClient(src) ? requestDelayNanos.applyAsLong(dest) : 0);
     } else {
       serverMessageCount++;
       sendBetweenServers(src, dest, line);
@@ -188,9 +204,12 @@ public final class Network {
     // A real clock moves on while this method runs, so only absolute times keep the order.
     long nowNanos = clock.nowNanos();
     long departureNanos = jitter == null ? nowNanos : jitter.drawDepartureNanos(src, nowNanos);
+    if (stalls != null) {
+      departureNanos = stalls.drawDepartureNanos(src, departureNanos);
+    }
     Packet packet = createPacket(src, dest, line, departureNanos + delayNanos);
     latestDueNanos = Math.max(latestDueNanos, packet.dueNanos());
-    if (jitter == null) {
+    if (jitter == null && stalls == null) {
       addToInbox(packet);
       return;
     }

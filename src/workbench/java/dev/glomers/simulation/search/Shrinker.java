@@ -300,7 +300,9 @@ public final class Shrinker {
     } else {
       workWithoutGain += attempt.work();
     }
-    if (workWithoutGain >= WORK_BEFORE_PREVIEW && !hasPreviewed) {
+    // Showing a failure repeats its run, so a large failure deserves more attempts first.
+    long patience = Math.max(WORK_BEFORE_PREVIEW, workOfLastGain / 2);
+    if (workWithoutGain >= patience && !hasPreviewed) {
       hasPreviewed = true;
       preview.accept(smallest);
     }
