@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs as an operating-system process. Each incarnation is a new process. */
@@ -47,7 +48,9 @@ final class ProcessNode extends ProgramNode {
   /** Null before the first start. */
   private @Nullable Incarnation latest;
 
-  private Duration cpuTimeBeforeSample = Duration.ZERO;
+  /** Is measured in the background, so that the replies of other nodes do not wait for it. */
+  private CompletableFuture<Duration> cpuTimeBeforeSample =
+      CompletableFuture.completedFuture(Duration.ZERO);
 
   /** The answer to {@link #requestThreadDump}, which a background thread stores. */
   private volatile Optional<ThreadDump> threadDump = Optional.empty();
@@ -77,15 +80,17 @@ final class ProcessNode extends ProgramNode {
         Math.max(0, program.initTimeout().minus(CPU_SAMPLE_TIME).toNanos()),
         () -> {
           if (!isReady()) {
-            cpuTimeBeforeSample = next.process().cpuTime();
+            cpuTimeBeforeSample =
+                CompletableFuture.supplyAsync(
+                    next.process()::cpuTime, task -> startThread("cpu time", task));
           }
         });
   }
 
   @Override
   protected boolean isComputing() {
-    return latest().process().cpuTime().minus(cpuTimeBeforeSample).compareTo(MIN_BUSY_CPU_TIME)
-        >= 0;
+    Duration before = cpuTimeBeforeSample.join();
+    return latest().process().cpuTime().minus(before).compareTo(MIN_BUSY_CPU_TIME) >= 0;
   }
 
   private void startThread(String job, Runnable body) {

@@ -118,9 +118,7 @@ final class ProcessTree {
     if (root.isCancelled() || !root.isDone()) {
       return Duration.ZERO;
     }
-    return withDescendants(root.join()).stream()
-        .flatMap(process -> process.info().totalCpuDuration().stream())
-        .reduce(Duration.ZERO, Duration::plus);
+    return CpuTime.of(withDescendants(root.join()));
   }
 
   private static List<ProcessHandle> withDescendants(Process process) {
