@@ -283,6 +283,15 @@ public record OfficialTest(String workload, Map<TestOption<?>, Object> values) {
     return flags;
   }
 
+  /** Returns a copy of this test in which every option that Maelstrom lacks is at its default. */
+  public OfficialTest withOnlyMaelstromOptions() {
+    Map<TestOption<?>, Object> reset = new HashMap<>(values);
+    for (TestOption<?> option : TestOption.nonMaelstromOptions()) {
+      reset.compute(option, (unused, value) -> option.defaultValue());
+    }
+    return new OfficialTest(workload, reset);
+  }
+
   /**
    * Returns whether every option that Maelstrom lacks is at its default. {@link TestOption#STARTUP}
    * does not count, because Maelstrom always needs some time to start.

@@ -75,6 +75,27 @@ class CheckTest {
   }
 
   @Test
+  void rareFailureThatNativeRunsMissRemainsAWeakness() throws IOException {
+    machine.write(FILE, "go=node");
+    machine.writeGoNode("node", "solves:1 RARE");
+
+    CheckResult result = machine.check("1");
+
+    assertThat(result.exitStatus()).isEqualTo(ExitStatus.OK);
+    assertThat(printed(result)).contains("1-echo weak", "a value is lost", "32 bits");
+  }
+
+  @Test
+  void nativeFailureOfAnotherKindReplacesTheSimulatedFailure() throws IOException {
+    machine.write(FILE, "go=node");
+    machine.writeGoNode("node", "solves:1 RARE CRASH");
+
+    assertThat(printed(machine.check("1")))
+        .contains("FAILED", "a node exited")
+        .doesNotContain("a value is lost");
+  }
+
+  @Test
   void confirmedFailureKeepsTheSimulatorsExplanation() throws IOException {
     machine.write(FILE, "go=node");
     machine.writeGoNode("node", "solves:1 USIZE BUG");

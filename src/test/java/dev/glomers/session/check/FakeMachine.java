@@ -36,7 +36,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  *   <li>{@code solves:3a} passes that part, and answers the requests of its challenge;
  *   <li>{@code SYNTAX} does not build;
  *   <li>{@code STORM} gets no verdict in the simulator;
- *   <li>{@code USIZE} fails in the simulator, in a way that a native build has to confirm;
+ *   <li>{@code USIZE} fails in the simulator, in a way that a native build can refute;
+ *   <li>{@code RARE} fails in the simulator, in a way that a native build can only confirm;
+ *   <li>{@code CRASH} fails as real processes, with another anomaly than all other failures;
  *   <li>{@code BUG} fails every part.
  * </ul>
  *
@@ -176,8 +178,10 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
       throw new CannotSimulateException("a message storm");
     }
     String text = nodes.text + (nodes.isSimulated ? "" : readIfExists(RUNTIME_FILE));
-    boolean needsConfirmation = nodes.isSimulated && text.contains("USIZE");
-    if (text.contains("solves:" + number + " ") && !text.contains("BUG") && !needsConfirmation) {
+    PlatformDoubt doubt = nodes.isSimulated ? doubtAbout(text) : PlatformDoubt.NONE;
+    boolean crashes = !nodes.isSimulated && text.contains("CRASH");
+    boolean fails = text.contains("BUG") || crashes || doubt != PlatformDoubt.NONE;
+    if (text.contains("solves:" + number + " ") && !fails) {
       return new PartResult.Passed(
           Verdict.PASSED,
           nodes.isSimulated,
@@ -187,10 +191,13 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
           List.of(),
           Optional.empty());
     }
-    Anomaly lost = new Anomaly("lost", new Evidence.Text("a value is lost"), false);
+    Anomaly anomaly =
+        crashes
+            ? new Anomaly("crash", new Evidence.Text("a node exited"), false)
+            : new Anomaly("lost", new Evidence.Text("a value is lost"), false);
     FailureReport report =
         new FailureReport(
-            part.name(), false, true, Explainer.withoutMessages(lost), "glomers test", "");
+            part.name(), false, true, Explainer.withoutMessages(anomaly), "glomers test", "");
     return new PartResult.Failed(
         new Finding(
             "a test fails",
@@ -201,7 +208,14 @@ final class FakeMachine implements Builder, Runner, Check.Listener {
             Optional.empty()),
         List.of(),
         Figures.NONE,
-        needsConfirmation);
+        doubt);
+  }
+
+  private static PlatformDoubt doubtAbout(String text) {
+    if (text.contains("USIZE")) {
+      return PlatformDoubt.REFUTABLE;
+    }
+    return text.contains("RARE") ? PlatformDoubt.LASTING : PlatformDoubt.NONE;
   }
 
   @Override

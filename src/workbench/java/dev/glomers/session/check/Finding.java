@@ -37,6 +37,14 @@ record Finding(
         : Optional.of(explanation.hint());
   }
 
+  String kind() {
+    return report.explanation().headline().kind();
+  }
+
+  Finding withSummary(String newSummary) {
+    return new Finding(newSummary, isSimulated, report, crash, runFiles, savedFailure);
+  }
+
   FailureReport reportWithoutSpoiler() {
     return spoiler().isPresent() ? report.with(report.explanation().withoutHint()) : report;
   }
@@ -47,7 +55,7 @@ record Finding(
       return List.of();
     }
     Path directory = savedFailure.get().resolveSibling("../src/test/resources").normalize();
-    String name = part + "-" + report.explanation().headline().kind() + ".json";
+    String name = part + "-" + kind() + ".json";
     return List.of(
         "To keep this run as a JUnit test, copy its file and add a test method:",
         "  " + ShellWords.join(List.of("mkdir", "-p", directory.toString())),

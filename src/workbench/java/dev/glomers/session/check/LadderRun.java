@@ -3,7 +3,6 @@ package dev.glomers.session.check;
 import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Figures;
-import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.PartConfig;
 import dev.glomers.part.TestOption;
@@ -12,7 +11,6 @@ import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.Trial.Outcome;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.evidence.CommonAnomalies;
-import dev.glomers.simulation.search.Recurrence;
 import dev.glomers.simulation.workload.Anomaly;
 import dev.glomers.simulation.world.CannotSimulateException;
 import dev.glomers.support.concurrent.Tasks;
@@ -190,24 +188,7 @@ final class LadderRun {
         explainer.explain(failure, summary),
         handlerFailures.describe(),
         figures,
-        mayComeFromWebAssembly(failure));
-  }
-
-  /** A difference of the platform, such as a narrower {@code usize}, shows in every calm run. */
-  private boolean mayComeFromWebAssembly(Outcome failure) {
-    if (!runner.simulatesRust() || !failure.isIncorrect()) {
-      return false;
-    }
-    OfficialTest test = failure.trial().test();
-    // The smallest tests have so few operations that they miss any failure in some seeds.
-    OfficialTest brief = ladder.brief().test();
-    OfficialTest repeated = test.rate() < brief.rate() ? brief : test;
-    try {
-      return Recurrence.isCertainWithoutFaults(
-          runner.simulationOf(repeated), repeated, failure.run().gravestAnomaly().kind());
-    } catch (CannotSimulateException e) {
-      return true;
-    }
+        PlatformDoubt.about(failure, runner));
   }
 
   /** Explains one weakness of a part that has passed, if it has any, and names the others. */

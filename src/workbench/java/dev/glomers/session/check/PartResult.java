@@ -2,6 +2,7 @@ package dev.glomers.session.check;
 
 import dev.glomers.part.Figures;
 import dev.glomers.sweep.Verdict;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +25,8 @@ sealed interface PartResult {
    *
    * @param verdict {@link Verdict#PASSED}, or {@link Verdict#INCONCLUSIVE}
    * @param basis a phrase that says how many runs have passed; empty for a remembered pass
-   * @param isWeak whether the nodes have broken a rule of ours, or have failed a harder test
+   * @param isWeak whether the nodes have broken a rule of ours, have failed a harder test, or have
+   *     a failure that no native run has confirmed
    * @param caveats sentences that limit what the pass means
    */
   record Passed(
@@ -35,17 +37,30 @@ sealed interface PartResult {
       boolean isWeak,
       List<String> caveats,
       Optional<Finding> finding)
-      implements PartResult {}
+      implements PartResult {
+    /** Returns a copy that explains a weakness, and only names the one that this pass explains. */
+    Passed withWeakness(Finding weakness) {
+      List<String> allCaveats = new ArrayList<>(caveats);
+      finding.ifPresent(
+          other -> allCaveats.add("another weakness is " + StatusText.headlineOf(other)));
+      return new Passed(
+          verdict,
+          isSimulated,
+          basis,
+          figures,
+          /* isWeak= */ true,
+          List.copyOf(allCaveats),
+          Optional.of(weakness));
+    }
+  }
 
   /**
    * The nodes have broken a rule of the challenge, or have exceeded one of its limits.
    *
    * @param handlerFailures a sentence for each distinct failure of a bean's handler
-   * @param needsConfirmation whether WebAssembly itself may be the cause, so that the failure
-   *     counts only if a native build fails too
+   * @param doubt whether the failure counts only if a native build fails too
    */
-  record Failed(
-      Finding failure, List<String> handlerFailures, Figures figures, boolean needsConfirmation)
+  record Failed(Finding failure, List<String> handlerFailures, Figures figures, PlatformDoubt doubt)
       implements PartResult {
     @Override
     public Verdict verdict() {

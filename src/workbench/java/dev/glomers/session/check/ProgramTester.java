@@ -3,6 +3,7 @@ package dev.glomers.session.check;
 import dev.glomers.guest.rust.RustModule;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.PartResult.Failed;
+import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.PartResult.Untested;
 import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.nodes.NodesUnderTest;
@@ -105,7 +106,7 @@ final class ProgramTester implements AutoCloseable {
     Attempt<ResultOfBuild> real =
         () -> runTests(part, program, builds.forProcesses(program.get()), passes);
     ResultOfBuild tested = preferSimulator(program.get(), simulated, real);
-    if (tested.result() instanceof Failed failed && failed.needsConfirmation()) {
+    if (tested.result() instanceof Failed failed && failed.doubt() != PlatformDoubt.NONE) {
       return confirmNatively(part, failed, real).orElse(tested);
     }
     return tested;
@@ -132,18 +133,38 @@ final class ProgramTester implements AutoCloseable {
     return runTests(part, Optional.empty(), builds.beansForProcesses(part), passes);
   }
 
-  /** Returns the result of real processes, unless they fail too. The simulator explains better. */
+  /**
+   * Lets real processes decide a failure that WebAssembly may have caused.
+   *
+   * @return their result, or empty if they fail in the same way, which the simulator explains
+   *     better
+   */
   private Optional<ResultOfBuild> confirmNatively(
       Part part, Failed simulated, Attempt<ResultOfBuild> real) throws IOException {
-    listener.provisional(part, simulated.failure());
+    Finding failure = simulated.failure();
+    listener.provisional(part, failure);
     lookahead.cancel();
     ResultOfBuild confirmation = real.run();
-    if (confirmation.result() instanceof Failed) {
-      return Optional.empty();
+    if (confirmation.result() instanceof Failed failed) {
+      return failed.failure().kind().equals(failure.kind())
+          ? Optional.empty()
+          : Optional.of(confirmation);
+    }
+    if (simulated.doubt() == PlatformDoubt.LASTING
+        && confirmation.result() instanceof Passed pass) {
+      String summary =
+          ("in the simulator %s. That is either a bug that the native runs have missed, such as a"
+                  + " race, or an effect of WebAssembly, where usize has only 32 bits")
+              .formatted(failure.summary());
+      return Optional.of(
+          new ResultOfBuild(
+              pass.withWeakness(failure.withSummary(summary)),
+              confirmation.origin(),
+              confirmation.buildHash()));
     }
     listener.notice(
         "using real processes for %s, because the native build does not have the simulated anomaly (%s). %s"
-            .formatted(part, StatusText.headlineOf(simulated.failure()), RustModule.DIFFERENCES));
+            .formatted(part, StatusText.headlineOf(failure), RustModule.DIFFERENCES));
     return Optional.of(confirmation);
   }
 
