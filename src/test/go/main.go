@@ -39,6 +39,12 @@ var behaviors = map[string]func(*Node){
 	"early-timer":   impatientBroadcast,
 	"wrapping-ids":  wrappingIDs,
 
+	// Nodes whose handlers share state. Only the first is correct.
+	"spinlock":          issueIDs((*sequence).spinAndCollect),
+	"read-after-unlock": issueIDs((*sequence).readAfterUnlock),
+	"load-then-store":   issueIDs((*sequence).loadThenStore),
+	"escaping-map":      escapingMap,
+
 	// Nodes on which the simulator must not give a verdict
 	"ids-from-tool":  idsFromProgram,
 	"spin-select":    beforeEcho(spinOnSelect),

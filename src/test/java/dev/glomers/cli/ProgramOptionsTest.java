@@ -29,6 +29,7 @@ class ProgramOptionsTest extends ModuleFixture {
     "watch 1 --go . --bin node.wasm, --go and --bin",
     "simulate 3c --go . --solution textbook, --solution and --go",
     "simulate 1 stray, unexpected argument: stray",
+    "simulate 1 --nemesis interleaving, Go or Rust node.*--go or --cargo",
     "simulate 1 --nemesis preemption, Go or Rust node.*--go or --cargo"
   })
   void wrongUseIsRefusedInOneLine(String command, String pattern) {

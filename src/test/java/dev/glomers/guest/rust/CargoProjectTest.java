@@ -77,6 +77,14 @@ class CargoProjectTest {
   }
 
   @Test
+  void interleavingFindsARaceOfTwoClientsAndSparesACorrectNode() {
+    OfficialTest test =
+        PREEMPTED_IDS.but().nodeCount(1).concurrency("2").nemesis(List.of("interleaving")).build();
+    assertThat(run(test, "race").anomalies()).extracting(Anomaly::kind).contains("duplicate");
+    assertThat(run(test, "none").anomalies()).isEmpty();
+  }
+
+  @Test
   void preemptionFindsARace() {
     assertThat(run(PREEMPTED_IDS, "race").anomalies())
         .extracting(Anomaly::kind)

@@ -49,7 +49,8 @@ class ThreadsTest {
   private static Step.Result step(String input, double preemption, long seed, long nanos)
       throws IOException {
     return engine.step(
-        new Step.Request(0, 1, preemption, seed, nanos, 1, Step.Mode.RUN, input.getBytes(UTF_8)));
+        new Step.Request(
+            0, 1, preemption, false, seed, nanos, 1, Step.Mode.RUN, input.getBytes(UTF_8)));
   }
 
   private static Step.Result start(String command, double preemption, long seed)

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the {@link GoNodes} in the simulator, without the command line. */
@@ -46,6 +47,13 @@ class WasmPlatformTest {
 
   private static final OfficialTest PREEMPTED_BROADCASTS =
       CONCURRENT_BROADCASTS.but().nemesis(List.of("preemption")).nemesisInterval(100).build();
+
+  private static final OfficialTest INTERLEAVED_IDS =
+      Tests.of("unique-ids", 1, 200, 1, 0, "interleaving")
+          .but()
+          .concurrency("2")
+          .nemesisInterval(86_400)
+          .build();
 
   /** Starting an engine takes longer than most of these tests, so they share their engines. */
   private static final Map<List<String>, EnginePool> POOLS = new HashMap<>();
@@ -111,7 +119,8 @@ class WasmPlatformTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"none", "partition,loss", "kill", "pause", "clock", "preemption"})
+  @ValueSource(
+      strings = {"none", "partition,loss", "kill", "pause", "clock", "preemption", "interleaving"})
   @Tag("long")
   void reusedEngineGivesTheSameTraceAsANewOne(String faults) throws IOException {
     trace(broadcast(faults), shared("broadcast"), 2);
@@ -243,6 +252,27 @@ class WasmPlatformTest {
   @Tag("long")
   void busyWaitThatEndsIsValid() throws IOException {
     assertThat(simulation(ECHO, shared("busy-wait")).run(1).anomalies()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "read-after-unlock, duplicate",
+    "load-then-store, duplicate",
+    "escaping-map, concurrent map"
+  })
+  void interleavingExposesARaceOfTwoClientsRepeatably(String behavior, String symptom)
+      throws IOException {
+    Simulation simulation = simulation(INTERLEAVED_IDS, shared(behavior));
+    Run run = simulation.run(1);
+    assertThat(run.anomalies().toString()).contains(symptom);
+    assertThat(simulation.run(1).anomalies()).hasToString(run.anomalies().toString());
+  }
+
+  @Test
+  void correctNodeWithstandsInterleaving() throws IOException {
+    Run run = simulation(INTERLEAVED_IDS, shared("spinlock")).run(1);
+    assertThat(run.anomalies()).isEmpty();
+    assertThat(run.effects()).containsKey("interleaving: preempted");
   }
 
   @Test

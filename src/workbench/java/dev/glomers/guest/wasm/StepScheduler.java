@@ -42,11 +42,21 @@ final class StepScheduler {
     wakeWithin(timing.drawStartDelayNanos());
   }
 
+  /** While handlers are interleaved, a client's request waits so that other input can join it. */
+  void onClientRequest() {
+    if (waitsForInput && world.faults().isInterleaving()) {
+      wakeWithin(WasmTiming.MAX_BATCH_DELAY_NANOS);
+    } else {
+      onInput();
+    }
+  }
+
   void onInput() {
     if (waitsForInput) {
       waitsForInput = false;
       long stalledNanos = stalls.advanceTo(world.nowNanos());
-      wakeWithin(stalledNanos + timing.drawInputDelayNanos(world.faults().isPreempting()));
+      boolean preempts = world.faults().isPreempting() || world.faults().isInterleaving();
+      wakeWithin(stalledNanos + timing.drawInputDelayNanos(preempts));
     }
   }
 

@@ -11,6 +11,7 @@ import static dev.glomers.guest.wasm.binary.Opcodes.I32;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_ADD;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_CONST;
 import static dev.glomers.guest.wasm.binary.Opcodes.I32_EQZ;
+import static dev.glomers.guest.wasm.binary.Opcodes.I32_OR;
 import static dev.glomers.guest.wasm.binary.Opcodes.I64;
 import static dev.glomers.guest.wasm.binary.Opcodes.IF;
 import static dev.glomers.guest.wasm.binary.Opcodes.LOCAL_GET;
@@ -25,6 +26,7 @@ import dev.glomers.guest.wasm.binary.WasmFunction;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Prepares a module for wasi-threads, so that the engine's {@code threads.mjs} can run all its
@@ -34,7 +36,8 @@ import java.util.Map;
  * <ul>
  *   <li>{@code wait32} and {@code notify} call the engine, through the exported table of hooks.
  *   <li>Any other atomic instruction first counts down the exported time slice, and calls the third
- *       hook when that reaches zero.
+ *       hook when that reaches zero. While the fault {@code interleaving} is active, an instruction
+ *       that may access the state of the node always calls that hook.
  * </ul>
  *
  * <p>A call is padded to the length of the instruction that it replaces, so the module's debug
@@ -52,6 +55,8 @@ final class ThreadEdits {
 
   private static final int LOAD_GROUP = 0;
   private static final int STORE_GROUP = 1;
+  private static final int SUBTRACT_GROUP = 3;
+  private static final int EXCHANGE_GROUP = 7;
   private static final int COMPARE_EXCHANGE_GROUP = 8;
 
   /** The indexes in the table of hooks. */
@@ -61,12 +66,21 @@ final class ThreadEdits {
   private static final int TIME_SLICE_HOOK = 2;
   private static final int HOOK_COUNT = 3;
 
+  /**
+   * The functions of the C library, whose names are not mangled, and those of Rust's system layer,
+   * threads and streams. They execute most atomic instructions, above all to allocate memory, but
+   * hold no state of the node.
+   */
+  private static final Pattern RUNTIME_FUNCTION =
+      Pattern.compile("(?!_ZN|_R)\\w+|(_ZN|_R[A-Za-z\\d]*_)3std(3sys|6thread|2io).*");
+
   /** An atomic instruction apart from its place. */
-  private record Access(int opcode, int alignment, int offset) {}
+  private record Access(int opcode, int alignment, int offset, boolean mayAccessState) {}
 
   private final WasmBinary module;
   private final int hooks;
   private final int timeSlice;
+  private final int interleaves;
   private final Map<Access, Integer> replacements = new HashMap<>();
 
   private ThreadEdits(WasmBinary module) {
@@ -76,6 +90,7 @@ final class ThreadEdits {
     }
     hooks = module.addExportedTable("glomers.hooks", HOOK_COUNT);
     timeSlice = module.addExportedGlobal("glomers.time_slice");
+    interleaves = module.addExportedGlobal("glomers.interleaves");
   }
 
   /** Edits a module that imports a shared memory. */
@@ -89,10 +104,12 @@ final class ThreadEdits {
 
   private void replaceAtomics(WasmFunction function) {
     byte[] code = function.instructions();
+    boolean mayAccessState = !RUNTIME_FUNCTION.matcher(function.name()).matches();
     for (Atomic atomic : Instructions.findAtomics(function)) {
       // No C library uses wait64. On a private memory it traps, so the run gets no verdict.
       if (atomic.opcode() != WAIT64) {
-        Access access = new Access(atomic.opcode(), atomic.alignment(), atomic.offset());
+        Access access =
+            new Access(atomic.opcode(), atomic.alignment(), atomic.offset(), mayAccessState);
         int replacement = replacements.computeIfAbsent(access, this::addReplacement);
         byte[] call = new ByteOutput().bytes(CALL).unsigned(replacement).toByteArray();
         Arrays.fill(code, atomic.position(), atomic.position() + atomic.length(), (byte) NOP);
@@ -132,7 +149,13 @@ final class ThreadEdits {
           default -> new int[] {I32, value};
         };
     ByteOutput body = new ByteOutput().bytes(0);
-    body.bytes(GLOBAL_GET).unsigned(timeSlice).bytes(I32_EQZ, IF, NO_RESULT);
+    body.bytes(GLOBAL_GET).unsigned(timeSlice).bytes(I32_EQZ);
+    // These instructions usually release a lock or a reference. A switch gains nothing before that.
+    boolean releases = group == SUBTRACT_GROUP || group == EXCHANGE_GROUP;
+    if (access.mayAccessState() && !releases) {
+      body.bytes(GLOBAL_GET).unsigned(interleaves).bytes(I32_OR);
+    }
+    body.bytes(IF, NO_RESULT);
     callHook(body, TIME_SLICE_HOOK, functionType(new int[0])).bytes(END);
     body.bytes(GLOBAL_GET).unsigned(timeSlice).bytes(I32_CONST).signed(-1).bytes(I32_ADD);
     body.bytes(GLOBAL_SET).unsigned(timeSlice);

@@ -72,7 +72,11 @@ final class WasmNode extends ProgramNode {
       guest.observations.addInput(packet.id());
     }
     guest.addInput(line);
-    scheduler.onInput();
+    if (packet.involvesClient()) {
+      scheduler.onClientRequest();
+    } else {
+      scheduler.onInput();
+    }
   }
 
   @Override
@@ -93,7 +97,8 @@ final class WasmNode extends ProgramNode {
         new Step.Request(
             index,
             startCount(),
-            world.faults().isPreempting() ? timing.drawPreemptionProbability() : 0,
+            timing.drawPreemptionProbability(world.faults()),
+            world.faults().isInterleaving(),
             random.nextLong(),
             INITIAL_MONOTONIC_NANOS + nowNanos() - guest.startNanos,
             RUN_START_EPOCH_NANOS + nowNanos() + wallClockOffsetNanos,
@@ -105,10 +110,10 @@ final class WasmNode extends ProgramNode {
     refusal = result.refusal();
     guest.isInstantiated = !result.hasEnded();
     guest.observations.addReport(result.observations());
-    scheduler.scheduleEndOfStep(result, () -> endStep(result));
+    scheduler.scheduleEndOfStep(result, () -> endStep(request, result));
   }
 
-  private void endStep(Step.Result result) {
+  private void endStep(Step.Request request, Step.Result result) {
     guest.stderr.add(result.stderr(), result.stderr().length, this::onStderrLine);
     if (result.hasEnded()) {
       guest.stderr.finish(this::onStderrLine);
@@ -118,7 +123,8 @@ final class WasmNode extends ProgramNode {
     }
     guest.stdout.add(result.stdout(), result.stdout().length, this::onStdoutLine);
     if (result.preemptionCount() > 0) {
-      world.faults().countEffect(Fault.PREEMPTION.id() + ": preempted", result.preemptionCount());
+      Fault fault = request.interleaves() ? Fault.INTERLEAVING : Fault.PREEMPTION;
+      world.faults().countEffect(fault.id() + ": preempted", result.preemptionCount());
     }
     switch (result.outcome()) {
       case EXITED -> reportExit(result.exitStatus());

@@ -1,5 +1,6 @@
 package dev.glomers.guest.wasm;
 
+import dev.glomers.simulation.network.ActiveFaults;
 import dev.glomers.simulation.network.RandomDraws;
 import java.util.random.RandomGenerator;
 
@@ -15,8 +16,8 @@ final class WasmTiming {
   /** The longest time that the operating system takes to wake a waiting process. */
   private static final long MAX_WAKE_DELAY_NANOS = 150_000;
 
-  /** The longest time that input waits for a node while preemption is active. */
-  private static final long MAX_BATCH_DELAY_NANOS = 20_000_000;
+  /** The longest time that input waits for further input while a fault preempts threads. */
+  static final long MAX_BATCH_DELAY_NANOS = 20_000_000;
 
   /** A step takes a multiple of this time, so even a node that never sleeps lets time pass. */
   private static final long STEP_UNIT_NANOS = 25_000;
@@ -30,6 +31,11 @@ final class WasmTiming {
   private static final double MIN_PREEMPTION_PROBABILITY = 0.02;
 
   private static final double MAX_PREEMPTION_PROBABILITY = 0.5;
+
+  /** Interleaving has far fewer points at which to switch threads, so it uses each more often. */
+  private static final double MIN_INTERLEAVING_PROBABILITY = 0.3;
+
+  private static final double MAX_INTERLEAVING_PROBABILITY = 0.95;
 
   private final RandomGenerator random;
   private final long minSleepNanos;
@@ -60,8 +66,15 @@ final class WasmTiming {
         + random.nextLong(MAX_WAKE_DELAY_NANOS);
   }
 
-  double drawPreemptionProbability() {
-    return RandomDraws.logUniform(MIN_PREEMPTION_PROBABILITY, MAX_PREEMPTION_PROBABILITY, random);
+  /** Draws the probability for one step, which is 0 unless a fault preempts threads. */
+  double drawPreemptionProbability(ActiveFaults faults) {
+    if (faults.isInterleaving()) {
+      return RandomDraws.logUniform(
+          MIN_INTERLEAVING_PROBABILITY, MAX_INTERLEAVING_PROBABILITY, random);
+    }
+    return faults.isPreempting()
+        ? RandomDraws.logUniform(MIN_PREEMPTION_PROBABILITY, MAX_PREEMPTION_PROBABILITY, random)
+        : 0;
   }
 
   /** Returns the duration of a step during which the guest's clock has advanced this far. */

@@ -28,7 +28,7 @@ public interface NodesUnderTest extends AutoCloseable {
   /** Returns the hash of the compiler's output, or empty if Glomers has not compiled the nodes. */
   Optional<String> buildHash();
 
-  /** Returns whether the fault {@code preemption} is available. */
+  /** Returns whether the faults {@code preemption} and {@code interleaving} are available. */
   default boolean canBePreempted() {
     return false;
   }

@@ -99,7 +99,9 @@ public final class SimulatedModule implements NodesUnderTest.Simulated {
         test.nodeCount() <= MAX_NODES,
         "--node-count: a WebAssembly module can run as at most " + MAX_NODES + " nodes");
 
-    if (test.nemesis().contains(Fault.PREEMPTION.id()) && module.preemptionObstacle().isPresent()) {
+    boolean preempts =
+        Fault.idsWhere(Fault::preemptsThreads).stream().anyMatch(test.nemesis()::contains);
+    if (preempts && module.preemptionObstacle().isPresent()) {
       throw new UserError(
           "--nemesis: preemption is not available, because " + module.preemptionObstacle().get());
     }

@@ -101,6 +101,15 @@ public enum Fault {
       InMaelstrom.NO,
       Injection.flag(ActiveFaults::setPreempting, "threads are preempted at random")),
 
+  INTERLEAVING(
+      "interleaving",
+      "Holds back a node's input for at most 30 ms, so that several messages arrive together, and"
+          + " switches between their handlers where these take or release a lock, or use an atomic"
+          + " variable. While it is active, it replaces `preemption`.",
+      "a check and an update in two critical sections, data that escapes its lock, deadlocks",
+      Set.of(NodeKind.PREEMPTIBLE_MODULE),
+      InMaelstrom.NO,
+      Injection.flag(ActiveFaults::setInterleaving, "handlers run at the same time")),
   SLOW_SERVICES(
       "slow-services",
       "Delays the handling of every request by a service, such as `lin-kv`.",
@@ -202,6 +211,11 @@ public enum Fault {
 
   public boolean worksOn(NodeKind nodes) {
     return nodeKinds.contains(nodes);
+  }
+
+  /** Returns whether this fault needs a node whose threads the simulator can interrupt. */
+  public boolean preemptsThreads() {
+    return nodeKinds.equals(Set.of(NodeKind.PREEMPTIBLE_MODULE));
   }
 
   public InMaelstrom inMaelstrom() {

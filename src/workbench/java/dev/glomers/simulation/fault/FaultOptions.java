@@ -39,7 +39,7 @@ public final class FaultOptions {
   }
 
   private static String whyUnsupported(String id, List<String> supported) {
-    if (id.equals(Fault.PREEMPTION.id())) {
+    if (Fault.idsWhere(Fault::preemptsThreads).contains(id)) {
       return "only a Go or Rust node can be preempted, with glomers simulate --go or --cargo";
     }
     return Spelling.closestMatch(id, supported)

@@ -48,6 +48,7 @@ public final class ActiveFaults {
   private final Map<Delay, Long> maxDelaysNanos = new EnumMap<>(Delay.class);
   private boolean diskFull;
   private boolean preempting;
+  private boolean interleaving;
 
   /** The partitions by fault name. Each maps a receiver to the senders that cannot reach it. */
   private final Map<String, Map<String, Set<String>>> partitions = new LinkedHashMap<>();
@@ -93,6 +94,15 @@ public final class ActiveFaults {
 
   public void setPreempting(boolean preempting) {
     this.preempting = preempting;
+  }
+
+  /** Returns whether all nodes currently handle their messages in batches, and interleaved. */
+  public boolean isInterleaving() {
+    return interleaving;
+  }
+
+  public void setInterleaving(boolean interleaving) {
+    this.interleaving = interleaving;
   }
 
   /** Makes the network lose the next message from {@code src} that would reach {@code dest}. */

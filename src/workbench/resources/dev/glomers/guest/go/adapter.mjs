@@ -23,9 +23,10 @@ const LIBRARY_FUNCTION = new RegExp(
     ")",
 );
 
-/** The global variables that GoSystemCalls.java and GoPreemption.java add to a module. */
+/** The global variables that GoSystemCalls.java, GoPreemption.java and GoInterleaving.java add. */
 const PROCESS_ID = "glomers.process_id";
 const PREEMPTION_THRESHOLD = "glomers.preemption_threshold";
+const INTERLEAVING_THRESHOLD = "glomers.interleaving_threshold";
 const PREEMPTION_RANDOM = "glomers.preemption_random";
 const PREEMPTION_COUNT = "glomers.preemption_count";
 
@@ -79,8 +80,10 @@ export function attach(guest, firstRequest) {
   const drawn = Number(BigInt.asUintN(32, firstRequest.randomSeed));
   swapGlobal(guest, PROCESS_ID, 2 + (drawn % MAX_PROCESS_ID));
   return {
-    onStepBegin({ preemptionProbability, randomSeed, stdin }) {
-      swapGlobal(guest, PREEMPTION_THRESHOLD, Math.floor(preemptionProbability * 2 ** 32));
+    onStepBegin({ preemptionProbability, interleaves, randomSeed, stdin }) {
+      const threshold = Math.floor(preemptionProbability * 2 ** 32);
+      swapGlobal(guest, PREEMPTION_THRESHOLD, interleaves ? 0 : threshold);
+      swapGlobal(guest, INTERLEAVING_THRESHOLD, interleaves ? threshold : 0);
       swapGlobal(guest, PREEMPTION_RANDOM, Number(BigInt.asIntN(32, randomSeed)));
       observer?.onInput(stdin);
     },

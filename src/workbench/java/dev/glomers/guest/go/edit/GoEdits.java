@@ -14,7 +14,8 @@ import java.util.Optional;
  *       is correct on a larger machine.
  *   <li>Without {@link GoRefusals}, a refused program, connection, time zone or variable is noticed
  *       only if the node exits with Go's error. Otherwise its failure counts as the node's own.
- *   <li>Without {@link GoPreemption}, the fault {@code preemption} is refused.
+ *   <li>Without {@link GoPreemption}, which also applies {@link GoInterleaving}, the faults {@code
+ *       preemption} and {@code interleaving} are refused.
  *   <li>Without {@link GoObservation}, an explanation has only the source lines of a panic.
  * </ul>
  *

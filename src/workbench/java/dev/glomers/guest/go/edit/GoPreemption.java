@@ -6,6 +6,7 @@ import static dev.glomers.guest.go.edit.GoAbi.CACHED_STACK_POINTER;
 import static dev.glomers.guest.go.edit.GoAbi.G;
 import static dev.glomers.guest.wasm.binary.Opcodes.BR_IF;
 import static dev.glomers.guest.wasm.binary.Opcodes.CALL;
+import static dev.glomers.guest.wasm.binary.Opcodes.DROP;
 import static dev.glomers.guest.wasm.binary.Opcodes.END;
 import static dev.glomers.guest.wasm.binary.Opcodes.FUNCTION_TYPE;
 import static dev.glomers.guest.wasm.binary.Opcodes.GLOBAL_GET;
@@ -106,6 +107,7 @@ final class GoPreemption {
   /** Looks for each offset and constant of the inserted code in a function that must use it. */
   private static boolean hasKnownLayout(WasmBinary module) {
     return module.function("runtime.morestack").filter(GoPreemption::beginsByLoadingG0).isPresent()
+        && module.function(GoInterleaving.MORESTACK).isPresent()
         && module.function("runtime.newstack").filter(GoPreemption::usesStackPreempt).isPresent()
         && module
             .function("runtime.main")
@@ -129,40 +131,47 @@ final class GoPreemption {
     int threshold = module.addExportedGlobal("glomers.preemption_threshold");
     int random = module.addExportedGlobal("glomers.preemption_random");
     int count = module.addExportedGlobal("glomers.preemption_count");
-    ByteOutput takesOneI32 = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 0);
-    int maybePreempt = module.addFunction(takesOneI32, maybePreempt(threshold, random, count));
-
+    ByteOutput type = new ByteOutput().bytes(FUNCTION_TYPE, 1, I32, 1, I32);
+    int maybePreempt = module.addFunction(type, maybePreempt(random, count));
     for (WasmFunction function : module.functions()) {
       boolean isInsideUpdate = INSIDE_UPDATE.matcher(function.name()).lookingAt();
       if (isInsideUpdate || !UNINTERESTING.matcher(function.name()).lookingAt()) {
-        ByteOutput call =
-            new ByteOutput()
-                .bytes(GLOBAL_GET, threshold, IF, NO_RESULT)
-                .bytes(I32_CONST, isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES, CALL)
-                .unsigned(maybePreempt)
-                .bytes(END);
-        findStackCheck(function).ifPresent(offset -> function.insert(offset, call));
+        ByteOutput request =
+            request(maybePreempt, threshold, isInsideUpdate ? 0 : RARITY_OUTSIDE_UPDATES);
+        findStackCheck(function).ifPresent(offset -> function.insert(offset, request));
       }
     }
+    GoInterleaving.addTo(module, maybePreempt, count);
+  }
+
+  /** Returns the code for {@code if threshold != 0 { maybePreempt(threshold >> rarity) }}. */
+  private static ByteOutput request(int maybePreempt, int threshold, int rarity) {
+    return new ByteOutput()
+        .bytes(GLOBAL_GET, threshold, IF, NO_RESULT)
+        .bytes(GLOBAL_GET, threshold, I32_CONST, rarity, I32_SHR_U, CALL)
+        .unsigned(maybePreempt)
+        .bytes(DROP, END);
   }
 
   /**
-   * Returns the code of the function that draws a number and requests a preemption. Its parameter
-   * is the rarity. Go has so few global variables that each index fits into one byte.
+   * Returns the code of the function that draws a number, requests a preemption if that number is
+   * below its parameter, and returns whether it did. Go has so few global variables that each index
+   * fits into one byte.
    */
-  private static ByteOutput maybePreempt(int threshold, int random, int count) {
+  private static ByteOutput maybePreempt(int random, int count) {
     return new ByteOutput()
         .unsigned(0) // No local variables
+        .bytes(I32_CONST, 0) // The result of an early return
         // random = random*MULTIPLIER + INCREMENT
         .bytes(GLOBAL_GET, random, I32_CONST)
         .signed(MULTIPLIER)
         .bytes(I32_MUL, I32_CONST)
         .signed(INCREMENT)
         .bytes(I32_ADD, GLOBAL_SET, random)
-        // if random >= threshold>>rarity { return }
-        .bytes(GLOBAL_GET, random, GLOBAL_GET, threshold, LOCAL_GET, 0, I32_SHR_U)
+        // if random >= parameter { return false }
+        .bytes(GLOBAL_GET, random, LOCAL_GET, 0)
         .bytes(I32_GE_U, BR_IF, 0)
-        // if g == g.m.g0 { return }, because the scheduler's own stack must not be preempted
+        // if g == g.m.g0 { return false }, because the scheduler's own stack must not be preempted
         .bytes(GLOBAL_GET, G, I32_WRAP_I64, GLOBAL_GET, G, I32_WRAP_I64)
         .bytes(I32_LOAD, ALIGN_4, M_OFFSET_IN_G, I32_LOAD, ALIGN_4, G0_OFFSET_IN_M)
         .bytes(I32_EQ, BR_IF, 0)
@@ -172,7 +181,8 @@ final class GoPreemption {
         .bytes(I64_STORE, ALIGN_8, STACKGUARD_OFFSET_IN_G)
         // count++
         .bytes(GLOBAL_GET, count, I32_CONST, 1, I32_ADD, GLOBAL_SET, count)
-        .bytes(END);
+        // return true
+        .bytes(DROP, I32_CONST, 1, END);
   }
 
   /** Returns the position of a function's stack check, or empty if it has none that can preempt. */

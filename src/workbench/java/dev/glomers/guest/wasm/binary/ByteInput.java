@@ -94,7 +94,7 @@ public final class ByteInput {
     return new String(readSized(), StandardCharsets.UTF_8);
   }
 
-  byte[] readRemaining() {
+  public byte[] readRemaining() {
     return readBytes(buffer.remaining());
   }
 

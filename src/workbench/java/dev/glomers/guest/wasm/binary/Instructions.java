@@ -18,6 +18,9 @@ public final class Instructions {
    */
   public record Atomic(int position, int length, int opcode, int alignment, int offset) {}
 
+  /** A direct call of the function whose index is {@code callee}. */
+  public record Call(int position, int length, int callee) {}
+
   private Instructions() {}
 
   /** Returns the atomic instructions of a function, in their order. */
@@ -41,17 +44,24 @@ public final class Instructions {
 
   /** Returns the indexes of the functions that a function calls directly. */
   public static List<Integer> findCallees(WasmFunction function) {
-    List<Integer> callees = new ArrayList<>();
+    return findCalls(function).stream().map(Call::callee).toList();
+  }
+
+  /** Returns the direct calls of a function, in their order. */
+  public static List<Call> findCalls(WasmFunction function) {
+    List<Call> calls = new ArrayList<>();
     ByteInput in = new ByteInput(function.instructions());
     while (in.hasRemaining()) {
+      int position = in.position();
       int opcode = in.readByte();
       if (opcode == Opcodes.CALL) {
-        callees.add(in.readUnsigned());
+        int callee = in.readUnsigned();
+        calls.add(new Call(position, in.position() - position, callee));
       } else {
         skipImmediates(opcode, in);
       }
     }
-    return callees;
+    return calls;
   }
 
   static void skipImmediates(int opcode, ByteInput in) {

@@ -235,6 +235,11 @@ public final class WasmBinary {
         : Optional.empty();
   }
 
+  /** Returns the index by which the code can call one of the module's {@link #functions}. */
+  public int indexOf(WasmFunction function) {
+    return imports.size() + functions.indexOf(function);
+  }
+
   /** Returns the function that runs while the module is instantiated. */
   public Optional<WasmFunction> startFunction() {
     return sections.containsKey(START_SECTION)

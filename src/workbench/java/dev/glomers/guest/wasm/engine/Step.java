@@ -32,6 +32,8 @@ public final class Step {
    *     keeps the files of the node
    * @param preemptionProbability how likely the language's adapter is to switch threads at each
    *     point where it can; 0 disables preemption
+   * @param interleaves whether threads switch as the fault {@code interleaving} says, rather than
+   *     as {@code preemption} says
    * @param randomSeed determines the preemptions, and all random numbers of a new guest
    * @param monotonicNanos the time on the guest's monotonic clock, which must be positive
    * @param wallClockNanos the time on the guest's wall clock, since 1970
@@ -42,13 +44,14 @@ public final class Step {
       int node,
       int incarnation,
       double preemptionProbability,
+      boolean interleaves,
       long randomSeed,
       long monotonicNanos,
       long wallClockNanos,
       Mode mode,
       byte[] stdin) {
     public static Request dumpThreads(int node, int incarnation) {
-      return new Request(node, incarnation, 0, 0, 0, 0, Mode.DUMP_THREADS, new byte[0]);
+      return new Request(node, incarnation, 0, false, 0, 0, 0, Mode.DUMP_THREADS, new byte[0]);
     }
 
     /** Writes the request. A new number of the run makes the engine discard the node's files. */
@@ -58,6 +61,7 @@ public final class Step {
       out.writeInt(run);
       out.writeInt(incarnation);
       out.writeDouble(preemptionProbability);
+      out.writeBoolean(interleaves);
       out.writeLong(randomSeed);
       out.writeLong(monotonicNanos);
       out.writeLong(wallClockNanos);

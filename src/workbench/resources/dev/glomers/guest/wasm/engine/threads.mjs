@@ -27,6 +27,7 @@ import { NO_TIMEOUT, Outcome } from "./wire.mjs";
 
 const HOOKS = "glomers.hooks";
 const TIME_SLICE = "glomers.time_slice";
+const INTERLEAVES = "glomers.interleaves";
 const THREAD_GLOBAL = "glomers.thread_global.";
 
 /** The results of the instruction `memory.atomic.wait32`. */
@@ -71,6 +72,7 @@ export class Threads {
   #globals;
   #initialGlobals;
   #timeSlice;
+  #interleaves;
   #nextId = 0;
   #aliveCount = 0;
   #maxAliveCount = 0;
@@ -103,6 +105,7 @@ export class Threads {
     const { exports } = guest;
     this.#guest = guest;
     this.#timeSlice = /** @type {WebAssembly.Global} */ (exports[TIME_SLICE]);
+    this.#interleaves = /** @type {WebAssembly.Global} */ (exports[INTERLEAVES]);
     this.#globals = Object.keys(exports)
       .filter((name) => name.startsWith(THREAD_GLOBAL))
       .map((name) => /** @type {WebAssembly.Global} */ (exports[name]));
@@ -138,7 +141,8 @@ export class Threads {
   }
 
   /** @param {StepRequest} request */
-  onStepBegin({ preemptionProbability, randomSeed }) {
+  onStepBegin({ preemptionProbability, interleaves, randomSeed }) {
+    this.#interleaves.value = Number(interleaves);
     this.preemptionCount = 0;
     this.#preemptionProbability = preemptionProbability;
     this.#randomState = preemptionProbability > 0 ? Number(BigInt.asIntN(32, randomSeed)) | 1 : 0;
@@ -214,7 +218,10 @@ export class Threads {
   /** @returns {Promise<void>} */
   #runOneThread() {
     const preempts = this.#preemptionProbability > 0;
-    const index = preempts ? Math.floor(this.#random() * this.#ready.length) : 0;
+    // With interleaving, a thread that has just yielded continues only if no other is ready.
+    const skipsLast = this.#interleaves.value && this.#ready.at(-1) === this.#current;
+    const candidates = this.#ready.length - (skipsLast ? 1 : 0);
+    const index = preempts ? Math.floor(this.#random() * candidates) : 0;
     const [thread] = this.#ready.splice(index, 1);
     if (thread !== this.#current) {
       this.#globals.forEach((global, position) => {
@@ -231,15 +238,22 @@ export class Threads {
     });
   }
 
-  /** With preemption, each atomic instruction is equally likely to be the last of the slice. */
+  /**
+   * With preemption, each atomic instruction is equally likely to be the last of the slice. With
+   * interleaving, the module offers to end the slice early at selected instructions.
+   */
   #beginTimeSlice() {
-    const probability = this.#preemptionProbability;
+    const probability = this.#interleaves.value ? 0 : this.#preemptionProbability;
     const length =
       probability > 0 ? 1 + Math.log(this.#random()) / Math.log1p(-probability) : Infinity;
     this.#timeSlice.value = Math.min(LONGEST_TIME_SLICE, Math.floor(length));
   }
 
   #endTimeSlice() {
+    const isEarly = this.#timeSlice.value > 0;
+    if (isEarly && this.#random() >= this.#preemptionProbability) {
+      return undefined;
+    }
     this.#wakeDueThreads();
     if (this.#ready.length === 0) {
       return this.#beginTimeSlice();

@@ -9,6 +9,7 @@ import { readSync, writeSync } from "node:fs";
  * @property {number} run
  * @property {number} incarnation
  * @property {number} preemptionProbability
+ * @property {boolean} interleaves
  * @property {bigint} randomSeed
  * @property {bigint} monotonicNanos
  * @property {bigint} wallClockNanos
@@ -62,7 +63,7 @@ export const NO_TIMEOUT = -1n;
 
 const STDIN = 0;
 const STDOUT = 1;
-const REQUEST_HEADER_BYTES = 52;
+const REQUEST_HEADER_BYTES = 53;
 const RESULT_HEADER_BYTES = 28;
 const NO_BYTES = Buffer.alloc(0);
 
@@ -73,7 +74,7 @@ const NO_BYTES = Buffer.alloc(0);
  */
 export function readRequest() {
   const header = readExactly(REQUEST_HEADER_BYTES);
-  const stdin = header && readExactly(header.readInt32BE(48));
+  const stdin = header && readExactly(header.readInt32BE(49));
   if (header === undefined || stdin === undefined) {
     return undefined;
   }
@@ -82,10 +83,11 @@ export function readRequest() {
     run: header.readInt32BE(4),
     incarnation: header.readInt32BE(8),
     preemptionProbability: header.readDoubleBE(12),
-    randomSeed: header.readBigInt64BE(20),
-    monotonicNanos: header.readBigInt64BE(28),
-    wallClockNanos: header.readBigInt64BE(36),
-    mode: MODES[header.readInt32BE(44)],
+    interleaves: header[20] === 1,
+    randomSeed: header.readBigInt64BE(21),
+    monotonicNanos: header.readBigInt64BE(29),
+    wallClockNanos: header.readBigInt64BE(37),
+    mode: MODES[header.readInt32BE(45)],
     stdin,
   };
 }
