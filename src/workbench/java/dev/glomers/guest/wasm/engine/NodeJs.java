@@ -27,6 +27,18 @@ public record NodeJs(String program, int majorVersion) {
   /** The only version in which stack switching exists but has to be enabled. */
   private static final int VERSION_WITH_OPTIONAL_JSPI = 24;
 
+  /**
+   * A test is too short to repay the optimizations that enlarge the code. Inlining also makes each
+   * new guest collect its own profile of calls. These options must be on the command line, because
+   * V8 crashes if a running script sets them.
+   */
+  private static final List<String> TUNING_OPTIONS =
+      List.of("--no-wasm-inlining", "--no-wasm-loop-unrolling", "--no-wasm-loop-peeling");
+
+  // Node.js does not start with an option that it lacks, so only the known versions are tuned.
+  private static final int FIRST_TUNED_VERSION = 20;
+  private static final int LAST_TUNED_VERSION = 26;
+
   private static final Pattern VERSION = Pattern.compile("v(\\d{1,4})\\.");
 
   /**
@@ -70,6 +82,9 @@ public record NodeJs(String program, int majorVersion) {
     List<String> command = new ArrayList<>(List.of(program, "--no-warnings"));
     if (majorVersion == VERSION_WITH_OPTIONAL_JSPI) {
       command.add("--experimental-wasm-jspi");
+    }
+    if (majorVersion >= FIRST_TUNED_VERSION && majorVersion <= LAST_TUNED_VERSION) {
+      command.addAll(TUNING_OPTIONS);
     }
     if (Boolean.getBoolean(SKIP_OPTIMIZATION)) {
       command.add("--liftoff-only");

@@ -32,8 +32,8 @@ const progress = new Int32Array(new SharedArrayBuffer(8));
 
 try {
   await startWatchdog();
-  // A tenth of V8's usual eagerness to optimize: in a short test, that work is never repaid.
-  setFlagsFromString("--wasm-tiering-budget=130000000");
+  // This is V8's default today. Older versions would optimize more than a short test repays.
+  setFlagsFromString("--wasm-tiering-budget=13000000");
   // The module may still be building. It is in its place once the first request arrives.
   const firstRequest = readRequest();
   if (firstRequest !== undefined) {
