@@ -17,6 +17,7 @@ import java.util.Optional;
  *   <li>Without {@link GoPreemption}, which also applies {@link GoInterleaving}, the faults {@code
  *       preemption} and {@code interleaving} are refused.
  *   <li>Without {@link GoObservation}, an explanation has only the source lines of a panic.
+ *   <li>Without {@link GoJumps}, the module runs more slowly.
  * </ul>
  *
  * @param preemptionObstacle why the goroutines cannot be preempted, or empty if they can
@@ -39,7 +40,7 @@ public record GoEdits(
     boolean hasKnownAbi = GoAbi.isKnown(module);
     Optional<String> preemptionObstacle = GoPreemption.findObstacle(module);
 
-    // This edit reads the prologues, in front of which the last two edits put their code.
+    // This edit reads the prologues, which the last three edits change.
     if (preemptionObstacle.isEmpty()) {
       GoPreemption.addTo(module);
     }
@@ -48,6 +49,7 @@ public record GoEdits(
       GoSystemCalls.endSignalLoops(module);
       GoSystemCalls.raiseProcessorCount(module);
       hasReplacedGetpid = GoSystemCalls.replaceGetpid(module);
+      GoJumps.threadAll(module);
       GoRefusals.addTo(module);
       GoObservation.addTo(module);
     }

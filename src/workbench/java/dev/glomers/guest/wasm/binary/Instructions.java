@@ -64,7 +64,8 @@ public final class Instructions {
     return calls;
   }
 
-  static void skipImmediates(int opcode, ByteInput in) {
+  /** Skips the rest of an instruction whose opcode has been read. */
+  public static void skipImmediates(int opcode, ByteInput in) {
     switch (opcode) {
       case 0x02, 0x03, 0x04, 0x06 -> skipNumbers(in, 1); // The type of a block
       case 0x07, 0x08, 0x09, 0x18 -> skipNumbers(in, 1); // Exceptions
