@@ -26,6 +26,7 @@ var behaviors = map[string]func(*Node){
 	"pid-ids":        idsFromProcessID,
 	"optional-tool":  beforeEcho(startProgram),
 	"busy-wait":      busyWait,
+	"polling-echo":   pollingEcho,
 
 	// Planted bugs
 	"lossy-counter": lossyCounter,

@@ -110,6 +110,9 @@ final class WasmNode extends ProgramNode {
     refusal = result.refusal();
     guest.isInstantiated = !result.hasEnded();
     guest.observations.addReport(result.observations());
+    if (request.stdin().length == 0 && result.stdout().length == 0) {
+      world.trace().wokeIdle(nowNanos(), id());
+    }
     scheduler.scheduleEndOfStep(result, () -> endStep(request, result));
   }
 

@@ -220,7 +220,11 @@ final class TrialRunner implements AutoCloseable {
     if (!simulatesBeans() && ladder.official().contains(trial)) {
       simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
     }
-    Run run = simulation.run(trial.seed(), Trace.all(trace, new StormGuard(stormLimit(trial))));
+    // Real processes can take over only if there is source code to build them from.
+    UserProgram program = spec.program();
+    Trace pollingGuard = program != null && program.isSource() ? new PollingGuard() : Trace.NONE;
+    Trace guarded = Trace.all(trace, new StormGuard(stormLimit(trial)), pollingGuard);
+    Run run = simulation.run(trial.seed(), guarded);
     if (busyLoop.isEmpty() || !test.nemesis().isEmpty()) {
       return run;
     }

@@ -142,6 +142,9 @@ public interface Trace {
    */
   default void handled(long timeNanos, String node, Supplier<Map<String, Object>> state) {}
 
+  /** Reports that a WebAssembly node has woken up, and has neither received nor sent anything. */
+  default void wokeIdle(long timeNanos, String node) {}
+
   /**
    * Reports that a new incarnation of a simulated node implements {@link
    * dev.glomers.runtime.Inspectable}.
