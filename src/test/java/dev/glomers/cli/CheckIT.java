@@ -137,7 +137,7 @@ class CheckIT extends LauncherFixture {
     useGoNodes("3.bin=nodes.wasm\n3.args=unguarded-map");
 
     assertThat(outputWithStatus(1, "check", "3b"))
-        .contains("3b-broadcast FAILED", "busy machine", "concurrent map");
+        .contains("3b-broadcast FAILED", "at the same time", "concurrent map");
   }
 
   @Test

@@ -172,7 +172,7 @@ class LadderTest {
   /** The official test passes the solution of 6b, although that is not read committed. */
   @Test
   @Tag("long")
-  void stallsExposeWritesThatReplicateOneByOne() throws Exception {
+  void jitterExposesWritesThatReplicateOneByOne() throws Exception {
     assertThat(labelOf(check("6c", "textbook-replicated-txn"))).isEqualTo("FAILED");
   }
 

@@ -54,7 +54,12 @@ final class Ladder {
 
   private static final int BUSY_CLIENTS_PER_NODE = 4;
 
-  /** Preemption makes requests overlap by itself, so it needs no higher rate than this. */
+  /** Two rare kinds of requests seldom meet at a node that has fewer clients than this. */
+  private static final int CROWD_PER_NODE = 16;
+
+  private static final double CROWD_RATE = 1000;
+
+  /** Interleaving makes requests overlap by itself, so it needs no higher rate than this. */
   private static final double MIN_BUSY_RATE = 200;
 
   private static final double MAX_BUSY_RATE = 2000;
@@ -280,9 +285,7 @@ final class Ladder {
     // A simulated run repeats the official clients in many trials, so one seed is enough here.
     trials.addAll(
         withSeeds(
-            "a test with several clients for each node",
-            busy(brief),
-            isSimulated && !canBePreempted ? 1 : seeds));
+            "a test with more clients", withMoreClients(transcript), isSimulated ? 1 : seeds));
     if (transcript.messages().stream().anyMatch(RecordedMessage::isToService)) {
       // Nodes that wait for a store cannot answer every client in time.
       OfficialTest patient = withoutAvailability(brief);
@@ -325,20 +328,30 @@ final class Ladder {
         harder
             .test()
             .but()
-            .nemesis(List.of())
+            .nemesis(
+                harder.test().nemesis().stream().filter(Fault.INTERLEAVING.id()::equals).toList())
             .concurrency(brief.concurrency())
             .rate(Math.min(harder.test().rate(), lastOfficialTest().rate()))
             .build();
     return new Trial(SMALL, test, harder.seed());
   }
 
-  /** Requests go to the nodes in turn, so without preemption they overlap only at a high rate. */
-  private OfficialTest busy(OfficialTest test) {
-    double highRate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / test.nodeCount()));
-    return test.but()
-        .nemesis(canBePreempted ? List.of(Fault.PREEMPTION.id()) : List.of())
-        .concurrency(BUSY_CLIENTS_PER_NODE + "n")
-        .rate(canBePreempted ? MIN_BUSY_RATE : Math.max(MIN_BUSY_RATE, highRate))
+  private OfficialTest withMoreClients(Transcript transcript) {
+    OfficialTest.Builder test = brief.but().concurrency(BUSY_CLIENTS_PER_NODE + "n");
+    if (!canBePreempted) {
+      // Requests go to the nodes in turn, so they overlap only at a high rate.
+      double rate = Math.min(MAX_BUSY_RATE, Math.floor(BUSY_RATE_TIMES_NODES / brief.nodeCount()));
+      return test.rate(Math.max(MIN_BUSY_RATE, rate)).build();
+    }
+    test.nemesis(List.of(Fault.INTERLEAVING.id()))
+        .nemesisInterval(Conditions.ENDLESS_INTERVAL_SECONDS);
+    if (transcript.messages().stream().anyMatch(RecordedMessage::isBetweenServers)) {
+      return test.rate(Math.max(MIN_BUSY_RATE, lastOfficialTest().rate())).build();
+    }
+    // Requests that a node answers alone are cheap, and cannot make each other time out.
+    return test.concurrency(CROWD_PER_NODE + "n")
+        .rate(CROWD_RATE)
+        .timeLimit(Math.max(1, FAULT_SECONDS / brief.nodeCount()))
         .build();
   }
 

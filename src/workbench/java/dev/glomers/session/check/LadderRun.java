@@ -34,6 +34,9 @@ import java.util.stream.Stream;
  * test may still fail. One instance checks its part once.
  */
 final class LadderRun {
+  /** The number of later rounds for nodes that exchange no messages. */
+  private static final int ROUNDS_OF_RACES = 8;
+
   private final Part part;
   private final TrialRunner runner;
   private final TrialSchedule schedule;
@@ -43,7 +46,7 @@ final class LadderRun {
   /** The time for which the user wants the search to go on. */
   private final Duration searchTime;
 
-  private final Search search = new Search();
+  private final Search search;
   private final HandlerFailures handlerFailures = new HandlerFailures();
 
   /** The first passing trial that has shown each kind of weakness, by the name of the kind. */
@@ -67,6 +70,7 @@ final class LadderRun {
     this.runner = runner;
     this.explainer = explainer;
     ladder = runner.ladder();
+    search = new Search(runner.searchBudget());
   }
 
   /**
@@ -131,10 +135,16 @@ final class LadderRun {
    *     network cannot affect them in a way that the first round has not tried.
    */
   private Optional<Outcome> searchLaterRounds(boolean nodesCommunicate) throws IOException {
-    search.beginLaterRounds(runner.isSimulated() && nodesCommunicate, searchTime);
+    Conditions conditions = ladder.conditions();
+    boolean searchesOnlyRaces = !nodesCommunicate && searchTime.isZero();
+    search.beginLaterRounds(searchTime);
     Optional<Outcome> failure = Optional.empty();
     for (long round = 1; failure.isEmpty() && search.needsAnotherRound(); round++) {
-      List<Trial> trials = ladder.conditions().round(round);
+      List<Trial> trials =
+          searchesOnlyRaces ? conditions.racesOfRound(round) : conditions.round(round);
+      if (trials.isEmpty() || (searchesOnlyRaces && round > ROUNDS_OF_RACES)) {
+        break;
+      }
       schedule.announce(trials);
       failure = findFirstFailure(trials);
     }

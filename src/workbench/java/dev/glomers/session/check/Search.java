@@ -12,22 +12,39 @@ import java.time.Duration;
  * the same verdict on every machine. Only the time that a user adds is real time.
  */
 final class Search {
-  /** The work of the later rounds. This is about as much as the official test of part 6 takes. */
-  private static final long WORK = 60_000;
+  /**
+   * The size of the later rounds.
+   *
+   * @param work the number of messages that the rounds may deliver
+   * @param workPerNode the number of messages that cost as much as starting a node
+   */
+  record Budget(long work, int workPerNode) {
+    /** This is about as much as the official test of part 6 takes. */
+    static final Budget OF_BEANS = new Budget(60_000, 20);
 
-  /** Starting a node takes about as long as delivering this number of messages. */
-  private static final int WORK_PER_NODE = 20;
+    /** A module needs several times as long for a message. */
+    static final Budget OF_MODULES = new Budget(30_000, 60);
 
+    /** Each round of real processes lasts half a minute, so the user has to ask for them. */
+    static final Budget OF_PROCESSES = new Budget(0, 0);
+  }
+
+  private final Budget budget;
   private int runCount;
   private long longestPartitionNanos;
   private long work;
   private long workLimit;
   private long deadlineNanos;
 
+  Search(Budget budget) {
+    this.budget = budget;
+  }
+
   /** Counts a run of any test. */
   void count(Outcome outcome) {
     runCount++;
-    work += outcome.run().messages() + (long) WORK_PER_NODE * outcome.trial().test().nodeCount();
+    work +=
+        outcome.run().messages() + (long) budget.workPerNode() * outcome.trial().test().nodeCount();
     long startNanos = 0;
     for (Transcript.FaultEvent event : outcome.transcript().faultEvents()) {
       if (event.isStart()) {
@@ -41,11 +58,10 @@ final class Search {
   /**
    * Begins the later rounds.
    *
-   * @param isWorthwhile whether these rounds are quick, and can show anything new
    * @param extraTime the time for which the user wants the search to last at least
    */
-  void beginLaterRounds(boolean isWorthwhile, Duration extraTime) {
-    workLimit = work + (isWorthwhile ? WORK : 0);
+  void beginLaterRounds(Duration extraTime) {
+    workLimit = work + budget.work();
     deadlineNanos = System.nanoTime() + extraTime.toNanos();
   }
 

@@ -109,6 +109,13 @@ final class TrialRunner implements AutoCloseable {
     return nodes instanceof SimulatedBeans;
   }
 
+  Search.Budget searchBudget() {
+    if (!isSimulated()) {
+      return Search.Budget.OF_PROCESSES;
+    }
+    return runsBeans() ? Search.Budget.OF_BEANS : Search.Budget.OF_MODULES;
+  }
+
   Optional<String> preemptionObstacle() {
     return nodes.preemptionObstacle();
   }
