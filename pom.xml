@@ -396,6 +396,8 @@
         <version>${surefire.version}</version>
         <configuration>
           <forkCount>2</forkCount>
+          <!-- The longest class, QuarkusProjectIT, must start early, or one fork would idle at the end -->
+          <runOrder>reversealphabetical</runOrder>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>
             <build.version>${project.version}</build.version>
@@ -444,15 +446,31 @@
       </properties>
     </profile>
 
-    <!-- -Plong adds the tests with the tag "long", and gives every search all of its seeds -->
+    <!-- -Plong adds the tests with the tag "long", and gives every search more seeds -->
     <profile>
       <id>long</id>
       <properties>
         <excludedGroups/>
         <suite.long>true</suite.long>
-        <property.tries>300</property.tries>
+        <property.tries>100</property.tries>
         <quarkus-test.classes>**/*QuarkusTest.java</quarkus-test.classes>
-        <test.jit/>
+        <!-- As in the launcher, the optimizing compiler inlines little, so that it takes less time -->
+        <test.jit>-XX:FreqInlineSize=80 -XX:InlineSmallCode=800 -XX:+UseParallelGC</test.jit>
+      </properties>
+    </profile>
+
+    <!-- -Plong -Dexhaustive runs all seeds and all cases of each matrix. The class Suite reads the
+         property too. -->
+    <profile>
+      <id>exhaustive</id>
+      <activation>
+        <property>
+          <name>exhaustive</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <property.tries>300</property.tries>
       </properties>
     </profile>
 

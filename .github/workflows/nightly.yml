@@ -1,5 +1,5 @@
-# Every night, runs the long profile of the tests, and new seeds of all parts on several machines,
-# under more faults than the official tests have.
+# Every night, runs the tests with all of their seeds and cases, and new seeds of all parts on several
+# machines, under more faults than the official tests have.
 name: nightly
 on:
   schedule:
@@ -8,9 +8,9 @@ on:
 permissions:
   contents: read
 jobs:
-  long-profile:
+  exhaustive-tests:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v6
@@ -19,7 +19,7 @@ jobs:
           java-version: 17
           cache: maven
       - uses: ./.github/actions/test-tools
-      - run: bash .ci/run -Plong
+      - run: bash .ci/run -Plong -Dexhaustive
 
   sweep:
     runs-on: ubuntu-latest

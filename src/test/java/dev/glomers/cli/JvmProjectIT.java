@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,7 +80,7 @@ class JvmProjectIT {
         "cd 'my nodes' && %s && \"$0\" check 1 -Dglomers.part.time-limit=1 %s 2>&1"
             .formatted(preparation, options);
     Shell.Result result =
-        new Shell(directory, Map.of()).run("", "sh", "-c", command, Shell.GLOMERS);
+        new Shell(directory, Shell.SHORT_LIVED_JVMS).run("", "sh", "-c", command, Shell.GLOMERS);
     assertThat(result.status()).as(result.out() + result.err()).isEqualTo(expectedStatus);
     return InProcess.unwrapped(result.out());
   }

@@ -55,16 +55,15 @@ class OwnProjectIT {
         project.resolve("pom.xml"));
     Files.writeString(project.resolve("src/main/java/org/example/Stuck.java"), STUCK_BEAN);
 
-    Shell shell =
-        new Shell(project, Map.of("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
-    shell.output(
-        System.getProperty("build.maven"),
-        "--quiet",
-        "--offline",
-        // Write only to the temporary repository, and read dependencies from the real one.
-        "-Dmaven.repo.local=" + repository,
-        "-Dmaven.repo.local.tail=" + System.getProperty("build.repository"),
-        "package");
+    new Shell(project, Shell.SHORT_LIVED_JVMS)
+        .output(
+            System.getProperty("build.maven"),
+            "--quiet",
+            "--offline",
+            // Write only to the temporary repository, and read dependencies from the real one.
+            "-Dmaven.repo.local=" + repository,
+            "-Dmaven.repo.local.tail=" + System.getProperty("build.repository"),
+            "package");
 
     assertThat(project.resolve("target/surefire-reports/org.example.RumorTest.txt"))
         .content()
@@ -72,6 +71,7 @@ class OwnProjectIT {
     assertThat(project.resolve("target/surefire-reports/org.example.SumQuarkusTest.txt"))
         .content()
         .contains("Tests run: 1, Failures: 0, Errors: 0");
+    Shell shell = new Shell(project, Map.of());
     assertThat(shell.output("target/glomers", "simulate", "all"))
         .contains("8-sum", "rumor")
         .doesNotContain("not checked");

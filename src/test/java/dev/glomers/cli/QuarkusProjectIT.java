@@ -4,6 +4,7 @@ import static dev.glomers.session.beans.QuarkusStarter.LINE_OF_STATEMENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Released;
+import dev.glomers.Suite;
 import dev.glomers.session.beans.QuarkusStarter;
 import dev.glomers.session.beans.RefusedWiring;
 import dev.glomers.support.files.Directories;
@@ -39,7 +40,7 @@ class QuarkusProjectIT {
         "MAVEN_ARGS",
         "-Dmaven.repo.local=%s -Dmaven.repo.local.tail=%s"
             .formatted(directory.resolve("repository"), System.getProperty("build.repository")));
-    variables.put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    variables.putAll(Shell.SHORT_LIVED_JVMS);
     new Shell(directory, variables).output("sh", "-c", "glomers init quarkus 'my nodes'");
     starter = new QuarkusStarter(directory.resolve("my nodes"));
   }
@@ -187,8 +188,13 @@ class QuarkusProjectIT {
     assertThat(run(1, "glomers check 1")).contains("full Maven build", "FAILED 1");
   }
 
+  /** Each case costs a Maven build. {@code QuickBuildTest} checks our refusal of every case. */
+  static List<RefusedWiring> refusedWirings() {
+    return Suite.sample(1, RefusedWiring.all());
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.glomers.session.beans.RefusedWiring#all")
+  @MethodSource("refusedWirings")
   @Tag("long")
   void wiringThatCheckRefusesIsRefusedByQuarkusToo(RefusedWiring wiring) throws Exception {
     wiring.addTo(starter);
@@ -196,16 +202,6 @@ class QuarkusProjectIT {
     assertThat(InProcess.unwrapped(run(2, "glomers check 1"))).contains(wiring.message());
     assertThat(run(1, "./mvnw -q package -Dquickly"))
         .containsAnyOf("quarkus-maven-plugin", "Failed to start quarkus");
-  }
-
-  @Test
-  @Tag("long")
-  void wiringThatCheckAcceptsIsAcceptedByQuarkusToo() throws Exception {
-    starter.write("Extra", RefusedWiring.ACCEPTED_LOOKALIKES);
-    starter.writeEcho("", "");
-
-    assertThat(run(0, "glomers check 1")).contains("1-echo passed");
-    assertThat(run(0, "./mvnw package -Dquickly")).contains("BUILD SUCCESS");
   }
 
   @Test
@@ -218,9 +214,13 @@ class QuarkusProjectIT {
 
   @Test
   @Tag("long")
-  void fullBuildIsCurrentOnlyForTheInputsFromBeforeThatBuild() throws Exception {
+  void wiringThatCheckAcceptsIsAcceptedByQuarkusTooAndTheBuildStaysCurrentUntilASave()
+      throws Exception {
+    starter.write("Extra", RefusedWiring.ACCEPTED_LOOKALIKES);
     starter.writeEcho("", "");
-    run(0, "./mvnw -q package -Dquickly");
+    assertThat(run(0, "glomers check 1")).contains("1-echo passed");
+    assertThat(run(0, "./mvnw package -Dquickly")).contains("BUILD SUCCESS");
+
     Path jar = starter.root().resolve("target/quarkus-app/quarkus-run.jar");
     FileTime builtAt = Files.getLastModifiedTime(jar);
     run(0, "glomers test 1 --time-limit 1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.glomers.Released;
 import dev.glomers.Requires;
+import dev.glomers.Suite;
 import dev.glomers.Tool;
 import dev.glomers.node.ReleasedJournal;
 import java.io.BufferedReader;
@@ -23,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Opens files of earlier releases with the built launchers. The quick suite starts a process only
- * for one sample, because {@code ReleasedFilesTest} and {@code ReleasedJournalsTest} open all
+ * Opens files of earlier releases with the built launchers. Only an exhaustive run starts a process
+ * for every sample, because {@code ReleasedFilesTest} and {@code ReleasedJournalsTest} open all
  * samples inside their JVM.
  */
 class ReleasedFilesIT {
@@ -41,10 +42,14 @@ class ReleasedFilesIT {
     assertRecovers(new ReleasedJournal(Released.DIRECTORY.resolve("bb1b943/journals/5c-kafka")));
   }
 
+  static List<ReleasedJournal> journals() {
+    return Suite.sample(8, ReleasedJournal.all());
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.glomers.node.ReleasedJournal#all")
+  @MethodSource("journals")
   @Tag("long")
-  void processRecoversFromEveryJournal(ReleasedJournal sample) throws IOException {
+  void processRecoversFromAJournal(ReleasedJournal sample) throws IOException {
     assertRecovers(sample);
   }
 
@@ -65,8 +70,12 @@ class ReleasedFilesIT {
     sample.assertExpected(replies);
   }
 
+  static List<Path> failures() {
+    return Suite.sample(2, ReleasedFilesTest.failuresOfJavaNodes());
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.glomers.cli.ReleasedFilesTest#failuresOfJavaNodes")
+  @MethodSource("failures")
   @Tag("long")
   void savedFailureStillFails(Path file) throws Exception {
     Process replay = start(Map.of(), "simulate", "--json", "--replay", "" + file.toAbsolutePath());
@@ -74,8 +83,12 @@ class ReleasedFilesIT {
     assertThat(replay.waitFor()).isOne();
   }
 
+  static List<Path> addresses() {
+    return Suite.sample(2, ReleasedFilesTest.addresses());
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.glomers.cli.ReleasedFilesTest#addresses")
+  @MethodSource("addresses")
   @Tag("long")
   void watchAcceptsAnAddress(Path file) throws IOException {
     String address = Files.readString(file).strip();

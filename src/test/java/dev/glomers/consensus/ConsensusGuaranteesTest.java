@@ -69,7 +69,7 @@ class ConsensusGuaranteesTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Suite.choose(10, 400));
+    return IntStream.range(0, Suite.choose(10, 40, 400));
   }
 
   @ParameterizedTest

@@ -74,7 +74,7 @@ class BacklogTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, Suite.choose(4, 24));
+    return IntStream.range(0, Suite.choose(4, 8, 24));
   }
 
   @ParameterizedTest

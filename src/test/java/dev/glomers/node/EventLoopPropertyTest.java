@@ -46,7 +46,7 @@ class EventLoopPropertyTest {
   record Line(String dest, Body body) {}
 
   static IntStream seeds() {
-    return IntStream.range(0, Suite.choose(60, 500));
+    return IntStream.range(0, Suite.choose(60, 100, 500));
   }
 
   @ParameterizedTest

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks on random records that the fast binding and the mapper agree on results and refusals. */
 @Tag("slow") // Continuous testing skips this tag. Its JVM lacks the usual class path.
 class BindingAgreementTest {
-  private static final int SHAPES = Suite.choose(120, 800);
+  private static final int SHAPES = Suite.choose(120, 200, 800);
   private static final int SEEDS_PER_SHAPE = 40;
   private static final RandomRecords RECORDS = new RandomRecords(/* seed= */ 1, SHAPES);
   private static final JsonFactory WITHOUT_DUPLICATES =

@@ -62,7 +62,7 @@ class PartsSimulationTest {
   void solutionIsValidUnderPartitionsInManySeeds(Part part) {
     Simulation simulation = partitioned(part);
     int seeds = Math.min(MAX_PARTITIONED_SEEDS, SEED_BUDGET / part.tests().get(0).nodeCount());
-    assertThat(Tests.invalidRuns(simulation, seeds)).isEmpty();
+    assertThat(Tests.invalidRuns(simulation, Suite.seeds(seeds))).isEmpty();
   }
 
   /**

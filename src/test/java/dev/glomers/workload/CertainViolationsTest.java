@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * it with {@code -Dcertainty-stride=1 -Dcertainty-seeds=10}.
  */
 class CertainViolationsTest {
-  private static final int STRIDE = Integer.getInteger("certainty-stride", Suite.choose(128, 16));
+  private static final int STRIDE =
+      Integer.getInteger("certainty-stride", Suite.choose(128, 64, 16));
   private static final int SEEDS = Integer.getInteger("certainty-seeds", 1);
 
   static List<PlantedBug> bugs() {

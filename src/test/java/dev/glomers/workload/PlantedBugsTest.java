@@ -3,6 +3,7 @@ package dev.glomers.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.glomers.Suite;
 import dev.glomers.challenge.Echo;
 import dev.glomers.consensus.RaftBugs;
 import dev.glomers.explanation.corpus.Bug;
@@ -75,8 +76,13 @@ class PlantedBugsTest {
     control.assertIsJudgedAsExpected(control.simulation().test(), 1);
   }
 
+  /** The two tests above run every bug and every control case, each with one known seed. */
+  static List<PlantedBug> sampleOfBugs() {
+    return Suite.sample(40, bugs());
+  }
+
   @ParameterizedTest
-  @MethodSource("bugs")
+  @MethodSource("sampleOfBugs")
   @Tag("long")
   void checkersReportTheExpectedAnomaliesInEnoughSeeds(PlantedBug bug) {
     assertThat(bug.runAndCollectMisses())

@@ -18,7 +18,7 @@ class GuaranteesTest {
   @Test
   void everyScenarioKeepsItsGuarantees() {
     String[] range =
-        System.getProperty("guarantees.seeds", Suite.choose("1..20", "1..1000"))
+        System.getProperty("guarantees.seeds", Suite.choose("1..20", "1..200", "1..1000"))
             .split("\\.\\.", -1);
     long lastSeed = Long.parseLong(range[range.length - 1]);
     List<Long> failingSeeds = new ArrayList<>();

@@ -37,7 +37,7 @@ class CausalConsistencyTest {
   private static final Duration CONVERGENCE_TIME = Duration.ofSeconds(30);
 
   static IntStream seeds() {
-    int count = Integer.getInteger("glomers.txn.seeds", Suite.choose(5, 100));
+    int count = Integer.getInteger("glomers.txn.seeds", Suite.choose(5, 20, 100));
     int first = Integer.getInteger("glomers.txn.first-seed", 1);
     return IntStream.range(first, first + count);
   }

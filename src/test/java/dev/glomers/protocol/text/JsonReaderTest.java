@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.glomers.Suite;
 import dev.glomers.protocol.Json;
 import dev.glomers.protocol.wire.Codec;
 import java.io.IOException;
@@ -118,7 +119,7 @@ class JsonReaderTest {
   @Test
   @Tag("long")
   void manyDistinctFieldNamesAreNeverConfused() {
-    for (int i = 0; i < 100_000; i++) {
+    for (int i = 0; i < Suite.choose(20_000, 20_000, 100_000); i++) {
       String name = i % 2 == 0 ? "n" + i : i + " followed by a long suffix that many names share";
       assertThat(Json.fieldsOf("{\"" + name + "\":1}").orElseThrow()).containsOnlyKeys(name);
     }

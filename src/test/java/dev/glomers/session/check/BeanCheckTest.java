@@ -197,7 +197,7 @@ class BeanCheckTest {
   }
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Suite.choose(1, 10));
+    return LongStream.rangeClosed(1, Suite.seeds(10));
   }
 
   /**

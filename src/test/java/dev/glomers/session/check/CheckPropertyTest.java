@@ -52,7 +52,7 @@ class CheckPropertyTest {
   private final List<String> log = new ArrayList<>();
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, Suite.choose(3, 100));
+    return LongStream.rangeClosed(1, Suite.choose(3, 4, 100));
   }
 
   @ParameterizedTest(name = "seed {0}")

@@ -47,7 +47,9 @@ class CorrectNodesTest {
   @MethodSource("nodesAndParts")
   void checkPassesThePart(CorrectNode node, String number, @TempDir Path directory)
       throws Exception {
-    PartResult result = new FactoryNodes(node.nodes()).check(number, directory);
+    // In the long profile, officialTestsFindAtMostTheKnownWeaknesses covers the official rates.
+    boolean capsRate = Suite.choose(true, true, false);
+    PartResult result = new FactoryNodes(node.nodes(), capsRate).check(number, directory);
 
     assertThat(result.verdict().allowsProgress())
         .as("%s%n%s%n%s", node, node.freedom(), result)
@@ -86,7 +88,7 @@ class CorrectNodesTest {
       Simulation simulation = new FactoryNodes(node.nodes()).simulation(part, trial.test());
       Figures limits =
           new Ladder(part).indexInPart(trial.test()) >= 0 ? part.limit() : Figures.NONE;
-      LongStream.rangeClosed(1, Suite.seeds(200))
+      LongStream.rangeClosed(1, Suite.choose(1, 1, 50))
           .parallel()
           .mapToObj(simulation::runWithoutHistory)
           .forEach(

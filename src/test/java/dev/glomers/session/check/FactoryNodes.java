@@ -14,14 +14,23 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Nodes that a test creates itself, so that they can climb a part's {@link Ladder}. */
-record FactoryNodes(NodeFactory factory) implements NodesUnderTest.Simulated {
-  /** The highest request rate of the quick suite, which is a tenth of that of parts 2, 5 and 6. */
-  private static final double QUICK_RATE = 100;
+/**
+ * Nodes that a test creates itself, so that they can climb a part's {@link Ladder}.
+ *
+ * @param capsRate whether to lower the request rate of each test to {@link #CAPPED_RATE}
+ */
+record FactoryNodes(NodeFactory factory, boolean capsRate) implements NodesUnderTest.Simulated {
+  /** A tenth of the official request rate of parts 2, 5 and 6. */
+  private static final double CAPPED_RATE = 100;
+
+  /** Creates nodes whose request rate only the quick suite caps. */
+  FactoryNodes(NodeFactory factory) {
+    this(factory, Suite.choose(true, false));
+  }
 
   @Override
   public Simulation simulation(Part part, OfficialTest test) {
-    double rate = Suite.choose(Math.min(test.rate(), QUICK_RATE), test.rate());
+    double rate = capsRate ? Math.min(test.rate(), CAPPED_RATE) : test.rate();
     return Simulation.of(test.but().rate(rate).build(), factory).continuingAfterBrokenInvariant();
   }
 

@@ -79,7 +79,7 @@ class DiskRecoveryTest {
   void realAndSimulatedDisksRecoverAlike(Damage damage, @TempDir Path directory)
       throws IOException {
     Set<Outcome> outcomes = EnumSet.noneOf(Outcome.class);
-    int seeds = Suite.choose(20, 200);
+    int seeds = Suite.choose(20, 40, 200);
     for (int seed = 0; seed < seeds; seed++) {
       DiskPair disks = new DiskPair(directory.resolve(seed + ".journal"), seed);
       Outcome outcome = disks.runProcess();
