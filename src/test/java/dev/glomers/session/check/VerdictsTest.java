@@ -196,7 +196,7 @@ class VerdictsTest {
     assertThat(((PartResult.Passed) result).caveats())
         .singleElement()
         .asString()
-        .contains("several clients", "too much memory");
+        .contains("more clients", "too much memory");
   }
 
   @Test

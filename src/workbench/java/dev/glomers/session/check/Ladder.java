@@ -35,6 +35,7 @@ import java.util.stream.Stream;
 final class Ladder {
   private static final String SMALL = "a small test";
   private static final int TINY_NODE_COUNT = 2;
+  private static final int LARGE_NODE_COUNT = 15;
   private static final double TINY_RATE = 10;
   private static final double SMALL_RATE = 100;
 
@@ -159,7 +160,8 @@ final class Ladder {
           withSeeds(
               SMALL + " with " + describe(last.nemesis()),
               brief.but().nemesis(last.nemesis()).build(),
-              SEEDS));
+              // The simulator's conditions include partitions of every shape.
+              isSimulated || isLargeCluster() ? 1 : SEEDS));
     }
     if (isSimulated) {
       trials.addAll(conditions().firstRound());
@@ -272,11 +274,12 @@ final class Ladder {
    * @param transcript the messages of an earlier test, which show whom the nodes talk to
    */
   List<Trial> harder(Transcript transcript) {
-    int seeds = isSimulated ? SEEDS : SEEDS_OF_PROCESSES;
+    int seeds = seedsOfHarderTests();
+    int fewerSeeds = Math.max(1, seeds - 1);
     List<Trial> trials = new ArrayList<>();
     if (!advisedFaults.isEmpty()) {
       String description = "a test with " + describe(advisedFaults);
-      trials.addAll(withSeeds(description, brief.but().nemesis(advisedFaults).build(), seeds - 1));
+      trials.addAll(withSeeds(description, brief.but().nemesis(advisedFaults).build(), fewerSeeds));
       OfficialTest advised = lastOfficialTest().but().nemesis(advisedFaults).build();
       for (Trial trial : new Conditions(advised, isSimulated, canBePreempted).longPartition()) {
         trials.add(new Trial(description, trial.test(), trial.seed()));
@@ -303,13 +306,25 @@ final class Ladder {
       }
       trials.addAll(
           withSeeds(
-              "a test with reordered messages", withFault(brief, Fault.REORDERING), seeds - 1));
+              "a test with reordered messages", withFault(brief, Fault.REORDERING), fewerSeeds));
     }
     if (isSimulated) {
       OfficialTest fast = brief.but().rate(Math.min(lastOfficialTest().rate(), CLOCK_RATE)).build();
       trials.addAll(withSeeds("a test with clocks that jump", withFault(fast, Fault.CLOCK), 1));
     }
     return trials;
+  }
+
+  private int seedsOfHarderTests() {
+    if (isLargeCluster()) {
+      return 1;
+    }
+    return isSimulated ? SEEDS : SEEDS_OF_PROCESSES;
+  }
+
+  /** One run of a large cluster exposes as many links to a fault as several runs of a small one. */
+  private boolean isLargeCluster() {
+    return brief.nodeCount() >= LARGE_NODE_COUNT;
   }
 
   /** The course asks for retries from its first lossy broadcast on, and not in the parts before. */

@@ -223,8 +223,7 @@ final class TrialRunner implements AutoCloseable {
       test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
     }
     Simulation simulation = simulationOf(test);
-    // A bean's whole run takes hardly longer than the checks on the way would.
-    if (!simulatesBeans() && ladder.official().contains(trial)) {
+    if (ladder.official().contains(trial)) {
       simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
     }
     // Real processes can take over only if there is source code to build them from.

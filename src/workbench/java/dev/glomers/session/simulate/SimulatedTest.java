@@ -60,6 +60,9 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
   /** A seed that does not repeat its run gets this many runs to fail again with source lines. */
   private static final int MAX_RUNS_TO_FAIL_AGAIN = 10;
 
+  /** Recording the source lines of a larger run can take minutes, so that is left to its replay. */
+  private static final long MAX_MESSAGES_WITH_SOURCE_LINES = 30_000;
+
   /** Runs one seed, without adding the result to the sweep. Threads may call this concurrently. */
   public Run run(long seed) {
     return runAndCheck(seed, simulation -> simulation.runWithoutHistory(seed));
@@ -229,11 +232,17 @@ public record SimulatedTest(Sweep sweep, LongFunction<Simulation> simulationOfSe
     return FailureReport.of(sweep, withReason.withSourceText(SourceFiles::read)).withoutCommands();
   }
 
-  /** Saves a shrunk run of the representative seed, and explains that run with source lines. */
+  /**
+   * Saves a shrunk run of the representative seed, and explains that run. The explanation has
+   * source lines unless the run is still very large.
+   */
   public FailureReport saveAndExplain(
       Shrinker.Failure shrunk, @Nullable Path saveFile, Optional<SavedModule> module) {
     Simulation simulation = simulationOfSeed.apply(sweep.representativeSeed());
-    Explanation repeated = explain(simulation.testing(shrunk.test()));
+    Explanation repeated =
+        shrunk.run().messages() > MAX_MESSAGES_WITH_SOURCE_LINES
+            ? shrunk.explanation().withSourceText(SourceFiles::read)
+            : explain(simulation.testing(shrunk.test()));
     if (!repeated.headline().sentence().equals(shrunk.explanation().headline().sentence())
         && DeterminismCheck.findDivergence(simulation.testing(shrunk.test()), shrunk.run().seed())
             .isPresent()) {
