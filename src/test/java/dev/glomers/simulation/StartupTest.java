@@ -2,6 +2,8 @@ package dev.glomers.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.glomers.output.page.RunAddress;
+import dev.glomers.output.page.SimulatedRun;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -75,5 +77,12 @@ class StartupTest {
   @Test
   void officialLimitsStillApply() {
     assertThat(TestSpec.of("3d").option(TestOption.STARTUP, "750").build().isOfficial()).isTrue();
+  }
+
+  @Test
+  void visualizerAppliesTheLimitsToo() {
+    RunAddress address = RunAddress.parse("v=2&part=3d&seed=1&startup=750");
+
+    assertThat(SimulatedRun.of(address, Parts.find()::get).official()).isTrue();
   }
 }

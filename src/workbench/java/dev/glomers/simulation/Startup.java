@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
  * logs. The launches spread over a fifth of that time, and each of the two requests takes between
  * one and two fifths to arrive. The nodes' timers are then out of phase, wherever they are started.
  *
- * <p>Every node has been launched before any node gets {@code init}. That request waits at the head
- * of its node's inbox, so the delay lets no message of a peer overtake it.
+ * <p>Every node has been launched before any node gets {@code init}. A program's {@code init} waits
+ * at the head of its inbox from the launch on, so no message of a peer overtakes it.
  */
 final class Startup {
   private final World world;
@@ -44,6 +44,7 @@ final class Startup {
     world.clock.runUntilSettled(sufficientNanos, servers::areAllNodesReady);
     world.network().delayClientRequests(node -> 0);
     clients.setUp(node -> drawRequestDelayNanos("set-up", node));
+    world.clock.forgetLag(); // No operation's latency has been measured yet.
   }
 
   private void scheduleLaunch(ServerNode node) {

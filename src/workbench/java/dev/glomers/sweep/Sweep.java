@@ -143,7 +143,7 @@ public final class Sweep {
     return testCase;
   }
 
-  /** Returns whether the test is the unchanged official test, so that its limits apply. */
+  /** Returns whether the test is the official test, so that its limits apply. */
   public boolean isOfficial() {
     return official;
   }

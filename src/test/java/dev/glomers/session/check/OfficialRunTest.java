@@ -8,6 +8,7 @@ import dev.glomers.part.Figures.Figure;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
+import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.spec.TestSpec;
 import java.io.IOException;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,6 +68,21 @@ class OfficialRunTest {
         .isInstanceOfSatisfying(
             PartResult.Passed.class,
             pass -> assertThat(pass.caveats()).anyMatch(each -> each.contains("to catch up")));
+  }
+
+  @Test
+  void counterGetsNoMoreTimeThanMaelstromGivesIt() {
+    Part part = Parts.find().get("4").with(Map.of("glomers.solution", "textbook-cas-counter"));
+    Ladder ladder = new Ladder(part);
+    Trial trial = ladder.official().get(0);
+    Run stale =
+        LongStream.range(1, 20)
+            .mapToObj(Simulation.of(part, trial.test())::run)
+            .filter(run -> !run.valid())
+            .findFirst()
+            .orElseThrow();
+
+    assertThat(ladder.withTimeForBacklog(trial, stale)).isEmpty();
   }
 
   @Test

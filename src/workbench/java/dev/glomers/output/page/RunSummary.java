@@ -19,8 +19,8 @@ import java.util.Optional;
  * The result of a finished run as the visualizer presents it: the verdict, the anomalies, the
  * diagram of a failure, and the measurements.
  *
- * @param official whether the run was the unchanged official test, so that the part's performance
- *     limits apply
+ * @param official whether the run was the official test, so that the part's performance limits
+ *     apply
  */
 record RunSummary(Part part, boolean official, Run run) {
   /** The maximum number of anomalies that are sent to the visualizer. */

@@ -4,6 +4,7 @@ import dev.glomers.explanation.recording.Transcript;
 import dev.glomers.part.Figures;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
+import dev.glomers.part.TestOption;
 import dev.glomers.simulation.Intervention;
 import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
@@ -68,7 +69,7 @@ public record SimulatedRun(
             spec, part, withInterventions(simulation, spec), address.fromNanos(), module);
     // Some invalid settings are detected only when the nodes are created. A run of zero length
     // reports them here, before any event has been sent.
-    run.simulation.until(0).run(run.seed());
+    run.simulation.testing(startingAtOnce(test)).until(0).run(run.seed());
     return run;
   }
 
@@ -89,7 +90,14 @@ public record SimulatedRun(
    * official test through options, so an address with options may still be official.
    */
   public boolean official() {
-    return spec.interventions().isEmpty() && part.tests().contains(simulation.test());
+    return spec.interventions().isEmpty()
+        && part.tests().stream()
+            .map(SimulatedRun::startingAtOnce)
+            .anyMatch(startingAtOnce(simulation.test())::equals);
+  }
+
+  private static OfficialTest startingAtOnce(OfficialTest test) {
+    return test.but().with(TestOption.STARTUP, 0).build();
   }
 
   /** Returns the part's name and the seed. */

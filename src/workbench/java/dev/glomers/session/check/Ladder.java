@@ -198,7 +198,9 @@ final class Ladder {
    * by chance, because the official test will decide those.
    */
   Run judge(Trial trial, Run run, Transcript transcript) {
-    if (official.stream().anyMatch(each -> each.test().equals(trial.test()))) {
+    // An official test stays official when it is repeated with more time.
+    if (official.stream()
+        .anyMatch(each -> withBacklogTime(each.test()).equals(withBacklogTime(trial.test())))) {
       return OfficialAdvice.addWeaknesses(part, failIfMaelstromObjects(run), transcript);
     }
     Run failures = run.without(Anomaly::isWeakness);
@@ -231,18 +233,21 @@ final class Ladder {
     boolean hadBacklog =
         trial.test().nemesis().contains(Fault.PARTITION.id())
             && run.operations() >= OPERATIONS_OF_LARGE_BACKLOG;
-    if (run.valid() || !hadBacklog || !hasOnlyOurDeadline(run.gravestAnomaly())) {
+    if (run.valid() || !hadBacklog || !mayOnlyBeSlow(run)) {
       return Optional.empty();
     }
-    OfficialTest patient = trial.test().but().with(TestOption.RECOVERY, BACKLOG_SECONDS).build();
-    return Optional.of(new Trial(trial.description(), patient, trial.seed()));
+    return Optional.of(new Trial(trial.description(), withBacklogTime(trial.test()), trial.seed()));
   }
 
-  private boolean hasOnlyOurDeadline(Anomaly anomaly) {
-    return AnomalyKinds.find(brief.workload(), anomaly.kind())
-        .filter(
-            kind -> kind.certainty() == Certainty.AFTER_RECOVERY && !kind.isCheckedByMaelstrom())
-        .isPresent();
+  private static OfficialTest withBacklogTime(OfficialTest test) {
+    return test.but().with(TestOption.RECOVERY, BACKLOG_SECONDS).build();
+  }
+
+  /** Only final operations set a deadline. A workload without any has just our own probes. */
+  private static boolean mayOnlyBeSlow(Run run) {
+    return AnomalyKinds.named(run.gravestAnomaly().kind()).certainty() == Certainty.AFTER_RECOVERY
+        && run.history().orElseThrow().operations().stream()
+            .noneMatch(operation -> operation.isFinal() && operation.isOfMaelstrom());
   }
 
   /** Returns whether a trial has fewer nodes than the official test. */

@@ -314,6 +314,11 @@ final class LadderRun {
     caveats.add(
         "after a long partition, the nodes need more than %.0f s to catch up; larger batches would shorten that"
             .formatted(trial.test().get(TestOption.RECOVERY)));
+    if (!runner.isSimulated()) {
+      caveats.add(
+          "real runs differ, so the anomaly %s of the shorter run may also be a rare bug"
+              .formatted(kind));
+    }
     return withMoreTime;
   }
 

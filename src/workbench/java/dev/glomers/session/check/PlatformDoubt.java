@@ -9,7 +9,7 @@ import dev.glomers.simulation.world.CannotSimulateException;
  * Says whether WebAssembly may have caused a failure, and how much a pass of the native build would
  * then prove. A failure in doubt blocks its part only if the native build fails too.
  *
- * <p>Every simulated failure of Rust is in doubt, because its {@code usize} has only 32 bits in
+ * <p>Every simulated anomaly of Rust is in doubt, because its {@code usize} has only 32 bits in
  * WebAssembly. No symptom rules that cause out: random values collide in rare seeds, and a backoff
  * overflows only in a long partition. Go's integers have 64 bits in WebAssembly too.
  */
@@ -27,10 +27,11 @@ enum PlatformDoubt {
   LASTING;
 
   static PlatformDoubt about(Outcome failure, TrialRunner runner) {
-    if (!runner.simulatesRust()) {
+    // A native run would measure the machine as much as the node, so it cannot refute a figure.
+    if (!runner.simulatesRust() || failure.isOnlyOverLimit()) {
       return NONE;
     }
-    return failure.isIncorrect() && recursInCalmRuns(failure, runner) ? REFUTABLE : LASTING;
+    return recursInCalmRuns(failure, runner) ? REFUTABLE : LASTING;
   }
 
   private static boolean recursInCalmRuns(Outcome failure, TrialRunner runner) {

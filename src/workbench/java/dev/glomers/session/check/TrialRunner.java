@@ -155,34 +155,38 @@ final class TrialRunner implements AutoCloseable {
 
   private Outcome run(Trial trial, Trace listener, UnaryOperator<Simulation> adjustRealRun)
       throws IOException {
-    Transcript transcript = new Transcript();
-    Sweep sweep = newSweep(trial.test());
-    Trace trace = Trace.all(CANCELLATION, transcript, listener);
     if (nodes instanceof RealProcesses processes) {
       Predicate<String> isFatalKind = AnomalyKinds.failuresOf(trial.test().workload());
       return runProcesses(
           processes,
           simulation -> adjustRealRun.apply(simulation.endingEarly(isFatalKind)),
           trial,
-          sweep,
-          transcript,
-          trace);
+          listener);
     }
-    Run run = simulate(trial, trace);
+    return runSimulated(trial, listener, /* mayEndEarly= */ ladder.official().contains(trial));
+  }
+
+  private Outcome runSimulated(Trial trial, Trace listener, boolean mayEndEarly)
+      throws IOException {
+    Transcript transcript = new Transcript();
+    Run run = simulate(trial, Trace.all(CANCELLATION, transcript, listener), mayEndEarly);
     if (StormGuard.hasEnded(run)) {
       return judgeStorm(trial, listener);
     }
-    // No command repeats an early end, but a lower time limit gives the same beginning.
-    Trial beginning =
-        run.endedEarlyAt().map(end -> trial.lasting((int) end.toSeconds() + 1)).orElse(trial);
-    if (!beginning.equals(trial)) {
-      Outcome outcome = run(beginning, listener);
-      if (outcome.hasFailed()) {
-        return outcome;
-      }
+    if (run.endedEarlyAt().isPresent()) {
+      // No command repeats an early end, but a lower time limit gives the same beginning.
+      Trial beginning = trial.lasting((int) run.endedEarlyAt().get().toSeconds() + 1);
+      Outcome outcome = runSimulated(beginning, listener, /* mayEndEarly= */ false);
+      return outcome.hasFailed()
+          ? outcome
+          : runSimulated(trial, listener, /* mayEndEarly= */ false);
     }
     return Outcome.of(
-        trial, sweep, ladder.judge(trial, run, transcript), transcript, Optional.empty());
+        trial,
+        newSweep(trial.test()),
+        ladder.judge(trial, run, transcript),
+        transcript,
+        Optional.empty());
   }
 
   /** Returns the weakness that a trial has found if the nodes exchange messages without a pause. */
@@ -217,13 +221,13 @@ final class TrialRunner implements AutoCloseable {
             .formatted(stormLimit(trial)));
   }
 
-  private Run simulate(Trial trial, Trace trace) {
+  private Run simulate(Trial trial, Trace trace, boolean mayEndEarly) {
     OfficialTest test = trial.test();
     if (busyLoop.isPresent()) {
       test = test.but().with(TestOption.JITTER, JITTER_OF_LOOPS_MILLIS).build();
     }
     Simulation simulation = simulationOf(test);
-    if (ladder.official().contains(trial)) {
+    if (mayEndEarly) {
       simulation = simulation.endingEarly(AnomalyKinds.failuresOf(test.workload()));
     }
     // Real processes can take over only if there is source code to build them from.
@@ -259,13 +263,11 @@ final class TrialRunner implements AutoCloseable {
 
   /** A real run cannot be repeated, so all that a report may need is recorded at once. */
   private Outcome runProcesses(
-      RealProcesses processes,
-      UnaryOperator<Simulation> adjustment,
-      Trial trial,
-      Sweep sweep,
-      Transcript transcript,
-      Trace trace)
+      RealProcesses processes, UnaryOperator<Simulation> adjustment, Trial trial, Trace listener)
       throws IOException {
+    Transcript transcript = new Transcript();
+    Sweep sweep = newSweep(trial.test());
+    Trace trace = Trace.all(CANCELLATION, transcript, listener);
     Recording recording = OutputWriter.newLimitedRecording(sweep.testCase(), trial.seed());
     Path logDirectory = Files.createTempDirectory("glomers-logs");
     logDirectories.add(logDirectory);

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -102,21 +103,24 @@ public final class ViolationWatcher {
     clock.compute(
         () -> checker.check(history, state).anomalies(),
         anomalies -> {
-          nextCheckNanos = clock.nowNanos() + pauseAfterCheck(startNanos);
+          nextCheckNanos = timeOfNextCheck(startNanos);
           reportFirstWatched(anomalies.stream().filter(this::isCertain).toList());
         });
   }
 
   /**
    * A check takes no time on the virtual clock. There, the pauses between the checks of a long
-   * history double, so that all checks together cost at most twice as much as the last one.
+   * history double, and the checks stop where an early end would save less than half of the run.
    */
-  private long pauseAfterCheck(long startNanos) {
-    long durationNanos = clock.nowNanos() - startNanos;
-    if (durationNanos == 0 && checkedEventCount > EVENTS_OF_LONG_HISTORY) {
-      return startNanos;
+  private long timeOfNextCheck(long startNanos) {
+    long nowNanos = clock.nowNanos();
+    if (nowNanos > startNanos || checkedEventCount <= EVENTS_OF_LONG_HISTORY) {
+      return nowNanos + PAUSE_FACTOR * (nowNanos - startNanos);
     }
-    return PAUSE_FACTOR * durationNanos;
+    long doubledNanos = 2 * nowNanos;
+    return doubledNanos < TimeUnit.SECONDS.toNanos(test.timeLimit()) / 2
+        ? doubledNanos
+        : Long.MAX_VALUE;
   }
 
   private boolean isCertain(Anomaly anomaly) {

@@ -114,4 +114,7 @@ public class Clock {
   public long maxLagNanos() {
     return 0;
   }
+
+  /** Makes {@link #maxLagNanos} ignore the events that have run so far. */
+  public void forgetLag() {}
 }

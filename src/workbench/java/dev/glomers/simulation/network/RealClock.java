@@ -78,4 +78,9 @@ public final class RealClock extends Clock {
   public long maxLagNanos() {
     return maxLagNanos;
   }
+
+  @Override
+  public void forgetLag() {
+    maxLagNanos = 0;
+  }
 }
