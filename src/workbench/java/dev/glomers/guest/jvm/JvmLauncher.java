@@ -27,15 +27,21 @@ import java.util.zip.ZipOutputStream;
  * @param directory receives the script and its files, and belongs to this program alone
  */
 record JvmLauncher(String java, Path directory) {
-  /** An old JVM ignores what it does not know, and no JVM may log to stdout. */
+  /** These options also keep the JVM from logging to stdout. */
   private static final List<String> QUICK_START_OPTIONS =
       List.of(
-          "-XX:+IgnoreUnrecognizedVMOptions",
           "-XX:+DisplayVMOutputToStderr",
           "-Xlog:disable",
           "-XX:TieredStopAtLevel=1",
-          "-XX:+UseSerialGC",
           "-XX:-UsePerfData");
+
+  private static final String SCRIPT_HEADER =
+      """
+      #!/bin/sh
+      # A JVM refuses two garbage collectors, so a collector that the environment names wins.
+      collector=-XX:+UseSerialGC
+      case "$JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS $_JAVA_OPTIONS" in *-XX:+Use*GC*) collector= ;; esac
+      """;
 
   private static final String INIT =
       """
@@ -46,32 +52,29 @@ record JvmLauncher(String java, Path directory) {
   private static final Duration MAX_ARCHIVING_TIME = Duration.ofSeconds(30);
 
   /** Writes the script and its files, and returns the script. */
-  Path write(List<Path> classPath, String mainClass, boolean usesPreview, List<String> arguments)
-      throws IOException {
+  Path write(List<Path> classPath, String mainClass, List<String> arguments) throws IOException {
     Directories.deleteTree(directory);
     Files.createDirectories(directory);
-    List<String> program = new ArrayList<>(QUICK_START_OPTIONS);
-    if (usesPreview) {
-      program.add("--enable-preview");
-    }
-    program.addAll(List.of("-cp", packDirectories(classPath), mainClass));
+    List<String> program = List.of("-cp", packDirectories(classPath), mainClass);
 
     Path archive = directory.resolve("classes.jsa");
-    List<String> training = command("-XX:ArchiveClassesAtExit=" + archive, program);
+    Path trainingScript = writeScript(List.of("-XX:ArchiveClassesAtExit=" + archive), program);
+    List<String> training = new ArrayList<>(List.of("sh", trainingScript.toString()));
     training.addAll(arguments);
     boolean hasArchive = train(training) && Files.exists(archive);
-
-    List<String> start =
-        command(hasArchive ? "-XX:SharedArchiveFile=" + archive : "-Xshare:auto", program);
-    Path script = directory.resolve("node");
-    Files.writeString(script, "#!/bin/sh\nexec " + ShellWords.join(start) + " \"$@\"\n");
-    return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
+    return writeScript(
+        hasArchive ? List.of("-XX:SharedArchiveFile=" + archive) : List.of(), program);
   }
 
-  private List<String> command(String archiveOption, List<String> program) {
-    List<String> words = new ArrayList<>(List.of(java, archiveOption));
+  private Path writeScript(List<String> archiveOptions, List<String> program) throws IOException {
+    List<String> words = new ArrayList<>(JvmTool.NODE_OPTIONS);
+    words.addAll(QUICK_START_OPTIONS);
+    words.addAll(archiveOptions);
     words.addAll(program);
-    return words;
+    String command = ShellWords.quote(java) + " $collector " + ShellWords.join(words);
+    Path script = directory.resolve("node");
+    Files.writeString(script, SCRIPT_HEADER + "exec " + command + " \"$@\"\n");
+    return Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 
   /** Returns a class path in which each directory is a jar, because only jars can be archived. */

@@ -27,7 +27,6 @@ public final class JvmProgram {
   /** Matches the first line of a source file that starts itself, for example through JBang. */
   private static final Pattern SHEBANG = Pattern.compile("#!|//+usr/bin/env");
 
-  private static final int OFFSET_OF_MINOR_VERSION = 4;
   private static final int OFFSET_OF_MAJOR_VERSION = 6;
 
   private final Path source;
@@ -66,7 +65,6 @@ public final class JvmProgram {
     JvmModule.Compiled compiled = module.compile(source);
     for (Path classFile : listClassFilesOfPackage(compiled.classPath())) {
       ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(classFile));
-      boolean usesPreview = bytes.getShort(OFFSET_OF_MINOR_VERSION) == -1;
       // ASM refuses a version that it does not know, although the outline of a class never changes.
       bytes.putShort(OFFSET_OF_MAJOR_VERSION, (short) Opcodes.V17);
       ClassNode type = new ClassNode();
@@ -74,7 +72,7 @@ public final class JvmProgram {
       if (String.valueOf(source.getFileName()).equals(type.sourceFile) && hasMainMethod(type)) {
         String name = type.name.replace('/', '.');
         return new JvmLauncher(compiled.java(), module.outputDirectory().resolve(name))
-            .write(compiled.classPath(), name, usesPreview, arguments);
+            .write(compiled.classPath(), name, arguments);
       }
     }
     throw new UserError("the build has compiled no main method from " + source.getFileName());

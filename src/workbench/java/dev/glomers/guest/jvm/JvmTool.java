@@ -4,6 +4,7 @@ import dev.glomers.guest.source.BuildTool;
 import dev.glomers.support.error.BuildFailure;
 import dev.glomers.support.installation.CommandPath;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,13 @@ public enum JvmTool {
   /** The goal that writes a module's dependencies to the file in {@code mdep.outputFile}. */
   public static final String MAVEN_CLASS_PATH_GOAL =
       "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
+
+  /**
+   * The options with which a JVM loads any class of a node or of its libraries, even one that uses
+   * preview features. An old JVM ignores the options that it does not know.
+   */
+  public static final List<String> NODE_OPTIONS =
+      List.of("-XX:+IgnoreUnrecognizedVMOptions", "--enable-preview");
 
   private final String title;
   private final String wrapper;
@@ -46,14 +54,14 @@ public enum JvmTool {
    */
   public void run(Path root, List<String> arguments) throws IOException {
     List<String> installed = List.of(command);
-    List<String> wrapped = List.of("sh", wrapper);
     boolean hasWrapper = Files.isRegularFile(root.resolve(wrapper));
-    BuildTool.Result result = run(root, hasWrapper ? wrapped : installed, arguments);
+    List<String> preferred = hasWrapper ? wrapperCommand(root) : installed;
+    BuildTool.Result result = run(root, preferred, arguments);
     // Many repositories have lost their wrapper's jar to a rule in .gitignore.
     if (!result.succeeded()
         && hasWrapper
         && CommandPath.find(Path.of(command)).isPresent()
-        && !run(root, wrapped, List.of("--version")).succeeded()) {
+        && !run(root, preferred, List.of("--version")).succeeded()) {
       result = run(root, installed, arguments);
     }
     if (!result.succeeded()) {
@@ -69,6 +77,16 @@ public enum JvmTool {
     return BuildTool.run(
         new ProcessBuilder(words).directory(root.toFile()).redirectErrorStream(true),
         "the project needs %s: install %s, or add the %1$s wrapper".formatted(title, command));
+  }
+
+  /**
+   * Starts the wrapper through its shell, because many wrappers have lost their permission to
+   * execute. The path has a slash, at which Maven Wrapper 3.3.2 cuts it to find its directory.
+   */
+  private List<String> wrapperCommand(Path root) throws IOException {
+    String script = Files.readString(root.resolve(wrapper), StandardCharsets.ISO_8859_1);
+    boolean needsBash = script.lines().findFirst().orElse("").matches("#!.*bash.*");
+    return List.of(needsBash ? "bash" : "sh", "./" + wrapper);
   }
 
   /** Removes the tool's advice about itself, and its repetition of the compiler's messages. */

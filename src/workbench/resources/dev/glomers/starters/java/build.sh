@@ -15,7 +15,7 @@ fi
 classes=$(mktemp -d target/classes.XXXXXX)
 trap 'rm -rf "$classes"' EXIT
 find src/main/java -name '*.java' -exec "${bin}javac" \
-  -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -proc:none -encoding UTF-8 -g --release 17 \
+  -J-XX:TieredStopAtLevel=1 -proc:none -encoding UTF-8 -g --release 17 \
   -cp "$lib/*" -d "$classes" {} +
 rm -rf target/classes
 mv "$classes" target/classes
