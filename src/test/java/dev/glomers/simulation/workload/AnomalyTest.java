@@ -9,7 +9,7 @@ import dev.glomers.simulation.evidence.ProtocolViolation;
 import org.junit.jupiter.api.Test;
 
 class AnomalyTest {
-  private static final Evidence EVIDENCE = new ProtocolViolation.UnknownDestination("n0", "x2");
+  private static final Evidence EVIDENCE = new ProtocolViolation.UnknownSource("n0", "x2");
   private static final Anomaly ANOMALY = new Anomaly("not-a-message", EVIDENCE, true);
 
   @Test

@@ -206,8 +206,13 @@ public sealed interface ProtocolViolation extends Evidence {
     }
   }
 
-  /** The node wrote a message whose {@code dest} names no node, client or service. */
-  record UnknownDestination(String node, String dest) implements ProtocolViolation {
+  /**
+   * The node wrote a message whose {@code dest} names no node, client or service.
+   *
+   * @param nodeIds the nodes that exist
+   */
+  record UnknownDestination(String node, String dest, List<String> nodeIds)
+      implements ProtocolViolation {
     @Override
     public AnomalyKind kind() {
       return CommonAnomalies.NOT_A_MESSAGE;
@@ -216,6 +221,11 @@ public sealed interface ProtocolViolation extends Evidence {
     @Override
     public String summary() {
       return node + " wrote to " + visible(dest) + ", which does not exist";
+    }
+
+    @Override
+    public List<String> details() {
+      return List.of("node_ids in this test: " + nodeIds);
     }
   }
 

@@ -287,7 +287,7 @@ public abstract class ServerNode {
     if (!src.equals(id) && !network.isKnown(src)) {
       return new ProtocolViolation.UnknownSource(id, src);
     }
-    return destKnown ? null : new ProtocolViolation.UnknownDestination(id, dest);
+    return destKnown ? null : new ProtocolViolation.UnknownDestination(id, dest, world.nodeIds());
   }
 
   /**
