@@ -63,7 +63,7 @@ class TestGoPackageTest extends ModuleFixture {
 
     assertThat(output)
         .contains("The native run is explained below, because the simulator cannot test this node")
-        .contains("panic: 1", "glomers test 1-echo --go ");
+        .contains("panic: 1", "glomers simulate 1-echo --go ", "glomers test 1-echo --go ");
     assertThat(directory.toFile().list()).containsExactlyInAnyOrder("go.mod", "main.go");
   }
 

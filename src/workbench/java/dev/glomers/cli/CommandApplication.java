@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Terminal;
+import dev.glomers.session.nodes.MisnamedProgram;
 import dev.glomers.startup.ProcessConfig;
 import dev.glomers.support.error.BrokenPipe;
 import dev.glomers.support.error.ErrorReport;
@@ -93,7 +94,12 @@ public class CommandApplication implements QuarkusApplication {
     } catch (CommandLine.ParameterException e) {
       Notice.print(UsageErrors.describe(e));
     } catch (CommandLine.ExecutionException e) {
-      ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
+      if (e.getCause() instanceof MisnamedProgram misnamed) {
+        Notice.print(misnamed.introduction());
+        misnamed.optionLines().forEach(System.err::println);
+      } else {
+        ErrorReport.print(Objects.requireNonNullElse(e.getCause(), e));
+      }
     } catch (CommandLine.InitializationException e) {
       // A user's command could not be created, for example because it lacks a property.
       ErrorReport.print(ProcessConfig.explain(e));

@@ -1,6 +1,7 @@
 package dev.glomers.cli;
 
 import dev.glomers.cli.OptionGroup.InGroup;
+import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
 import java.nio.file.Path;
@@ -48,8 +49,15 @@ final class ProgramOptions {
     UserProgram program = UserProgram.ofOptions(goPackage, cargoProject, bin, arguments);
     solution.rejectIfGivenWith(program);
     if (program == null && !arguments.isEmpty()) {
+      UserProgram meant =
+          new UserProgram(
+              Path.of(arguments.get(0)),
+              UserProgram.Kind.FILE,
+              null,
+              arguments.subList(1, arguments.size()));
       throw new UserError(
-          "unexpected argument: %1$s; did you mean --bin %1$s?".formatted(arguments.get(0)));
+          "unexpected argument: %s; did you mean %s?"
+              .formatted(arguments.get(0), ReplayCommand.formatProgram(meant)));
     }
     return program;
   }

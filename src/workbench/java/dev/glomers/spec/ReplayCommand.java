@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a {@link TestSpec} as the shell command that runs it, and reads such a command back.
@@ -34,7 +35,6 @@ public final class ReplayCommand {
    * @param furtherOptions words to add that do not define the test, such as {@code --shrink 0s}
    */
   public static String format(TestSpec spec, String... furtherOptions) {
-    UserProgram program = spec.program();
     Path savedIn = spec.savedIn();
     List<String> words = new ArrayList<>(List.of(PROGRAM, spec.runner().command));
     if (savedIn != null) {
@@ -42,13 +42,26 @@ public final class ReplayCommand {
     } else {
       words.addAll(spec.isWorkload() ? List.of("-w", spec.part()) : List.of(spec.part()));
     }
+    List<String> options = new ArrayList<>(savedIn == null ? settingsOf(spec) : List.of());
+    options.addAll(List.of(furtherOptions));
+    return join(words, spec.program(), options);
+  }
+
+  /** Returns the command that checks a part with the program and the properties of a spec. */
+  public static String formatCheck(TestSpec spec, String part, String... furtherOptions) {
+    List<String> options = settingsOf(TestSpec.of(part).properties(spec.properties()).build());
+    options.addAll(List.of(furtherOptions));
+    return join(List.of(PROGRAM, "check", part), spec.program(), options);
+  }
+
+  /** The program's arguments come last, because the node gets every word after {@code --}. */
+  private static String join(
+      List<String> command, @Nullable UserProgram program, List<String> options) {
+    List<String> words = new ArrayList<>(command);
     if (program != null) {
       words.addAll(selectionOf(program));
     }
-    if (savedIn == null) {
-      words.addAll(settingsOf(spec));
-    }
-    words.addAll(List.of(furtherOptions));
+    words.addAll(options);
     if (program != null) {
       words.addAll(argumentsOf(program));
     }
@@ -57,9 +70,7 @@ public final class ReplayCommand {
 
   /** Returns the options that select a program, which have to stand at the end of a command. */
   public static String formatProgram(UserProgram program) {
-    List<String> words = new ArrayList<>(selectionOf(program));
-    words.addAll(argumentsOf(program));
-    return ShellWords.join(words);
+    return join(List.of(), program, List.of());
   }
 
   /** Returns the command {@code simulate} or {@code watch} for a saved failure. */

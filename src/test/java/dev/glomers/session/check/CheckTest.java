@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,7 +49,8 @@ class CheckTest {
 
   private static String printed(CheckResult result) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result).print(0);
+    new CheckReport(new Console(new PrintStream(bytes, true, UTF_8)), result)
+        .print(0, Duration.ZERO);
     return bytes.toString(UTF_8).replaceAll("\\s+", " ");
   }
 

@@ -11,6 +11,7 @@ import dev.glomers.part.Parts;
 import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.project.ProjectSources;
 import dev.glomers.simulation.Wiring;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.support.concurrent.Tasks;
 import dev.glomers.support.error.ExitStatus;
 import java.io.ByteArrayOutputStream;
@@ -42,7 +43,8 @@ class WatchTest {
 
   private CheckResult resultOf(PartResult result) {
     PartStatus status = new PartStatus(part, "./cmd/broadcast", false, result, Origin.THIS_CHECK);
-    return new CheckResult(List.of(part), List.of(part), List.of(status));
+    return new CheckResult(
+        TestSpec.of(part.name()).build(), List.of(part), List.of(part), List.of(status));
   }
 
   private CheckResult lostValue() throws IOException {

@@ -8,6 +8,7 @@ import dev.glomers.explanation.Explainer;
 import dev.glomers.explanation.Explanation;
 import dev.glomers.guest.GoNodes;
 import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.terminal.Console;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
 import dev.glomers.part.Parts;
@@ -18,9 +19,11 @@ import dev.glomers.simulation.workload.Evidence;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +33,7 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 @Requires({Tool.GO, Tool.NODE})
 class SimulatorSearchTest {
-  private final List<String> reasons = new ArrayList<>();
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
   private Optional<FailureReport> searchForCrashOf(String behavior) throws IOException {
     Part part = Parts.find().get("3b-broadcast");
@@ -46,7 +49,11 @@ class SimulatorSearchTest {
             crash);
     UserProgram program =
         new UserProgram(GoNodes.moduleFile(), UserProgram.Kind.FILE, null, List.of(behavior));
-    return SimulatorSearch.reproduce(program, failure, Duration.ofHours(1), reasons::add);
+    return SimulatorSearch.reproduce(
+        program,
+        failure,
+        Duration.ofHours(1),
+        new Console(new PrintStream(printed, true, StandardCharsets.UTF_8)));
   }
 
   @Test
@@ -56,12 +63,13 @@ class SimulatorSearchTest {
 
     assertThat(report.title()).startsWith("Reproduced in the simulator with preemption");
     assertThat(report.explanation().headline().sentence()).contains("concurrent map");
-    assertThat(reasons).isEmpty();
+    assertThat(printed.size()).isZero();
   }
 
   @Test
   void searchGivesUpOnACorrectNodeAndSaysSo() throws IOException {
     assertThat(searchForCrashOf("broadcast")).isEmpty();
-    assertThat(reasons).singleElement().asString().contains("did not reproduce its anomaly");
+    assertThat(printed.toString(StandardCharsets.UTF_8))
+        .containsIgnoringWhitespaces("did not reproduce its anomaly");
   }
 }

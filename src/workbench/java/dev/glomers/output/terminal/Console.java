@@ -72,6 +72,11 @@ public final class Console {
     printSection(Layout.current().paragraph("", text));
   }
 
+  /** Prints a label and a shell command, which can be pasted even if it fills several lines. */
+  public void printCommand(String label, String command) {
+    CommandLayout.labeled(label, command, Layout.current()).forEach(stream::println);
+  }
+
   /** Prints lines in bold, so that the eye finds them first. */
   public void printBold(List<String> lines) {
     lines.forEach(line -> printStyled(style(Layout.printable(line), Style.BOLD)));

@@ -158,7 +158,10 @@ final class Check {
     List<String> namesOfCourse = request.course().stream().map(Part::name).toList();
     parts.stream().filter(part -> !namesOfCourse.contains(part.name())).forEach(shown::add);
     return new CheckResult(
-        shown, parts, shown.stream().flatMap(part -> statusOf(part).stream()).toList());
+        request.spec(),
+        shown,
+        parts,
+        shown.stream().flatMap(part -> statusOf(part).stream()).toList());
   }
 
   private void testInOrder(List<Part> parts) throws IOException {

@@ -5,6 +5,8 @@ import dev.glomers.output.terminal.Layout;
 import dev.glomers.session.check.PartResult.NoProgram;
 import dev.glomers.session.check.PartResult.Untested;
 import dev.glomers.session.course.Course;
+import dev.glomers.spec.ReplayCommand;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +18,10 @@ record CheckReport(Console out, CheckResult result) {
   /**
    * Prints the table and each problem. The last lines repeat the verdicts, because the explanations
    * are often taller than the screen.
+   *
+   * @param searchTime the value of {@code --search}, without which a rare failure would not recur
    */
-  void print(int hintCount) {
+  void print(int hintCount, Duration searchTime) {
     new ProgressTable(out).print(result.ofAskedParts());
     List<List<PartStatus>> problems = groupByCause(result.unsolved());
     List<PartStatus> shown =
@@ -33,7 +37,7 @@ record CheckReport(Console out, CheckResult result) {
       printExplanation(status);
     }
     if (!problems.isEmpty() && !(shown.get(0).result() instanceof Untested)) {
-      printHints(shown.get(0), hintCount);
+      printHints(shown.get(0), hintCount, searchTime);
     }
     printConclusion(problems);
   }
@@ -56,6 +60,9 @@ record CheckReport(Console out, CheckResult result) {
       out.printSection(untested.buildOutput());
     }
     out.printParagraph(StatusText.describe(status));
+    if (status.result() instanceof Untested untested) {
+      out.printSection(untested.correctedLines());
+    }
     status
         .result()
         .finding()
@@ -72,15 +79,21 @@ record CheckReport(Console out, CheckResult result) {
             });
   }
 
-  private void printHints(PartStatus status, int count) {
+  private void printHints(PartStatus status, int count, Duration searchTime) {
     HintGiver hints = new HintGiver(out, status);
     for (int i = 0; i < count && hints.hasNext(); i++) {
       hints.printNext();
     }
     if (hints.hasNext()) {
-      out.printParagraph(
-          "For a hint, run glomers check %s --hints %d"
-              .formatted(Course.numberOf(status.part()), count + 1));
+      List<String> options = new ArrayList<>(List.of("--hints", Integer.toString(count + 1)));
+      if (!searchTime.isZero()) {
+        options.addAll(List.of("--search", Math.max(1, searchTime.toSeconds()) + "s"));
+      }
+      String part = Course.numberOf(status.part());
+      out.println("");
+      out.printCommand(
+          "for a hint:",
+          ReplayCommand.formatCheck(result.spec(), part, options.toArray(String[]::new)));
     } else {
       hints.printWalkthrough();
     }

@@ -2,6 +2,7 @@ package dev.glomers.session.check;
 
 import dev.glomers.part.Part;
 import dev.glomers.session.check.PartResult.NoProgram;
+import dev.glomers.spec.TestSpec;
 import dev.glomers.support.error.ExitStatus;
 import dev.glomers.sweep.Verdict;
 import java.util.List;
@@ -10,11 +11,14 @@ import java.util.Optional;
 /**
  * Everything that one check knows at its end.
  *
+ * @param spec holds the program and the properties of the command line, which every suggested
+ *     command repeats
  * @param shownParts the parts of the course, and a further part if the user has named one
  * @param askedParts the parts that the user has asked about
  * @param statuses the shown parts that have a result or a remembered pass, in the same order
  */
-record CheckResult(List<Part> shownParts, List<Part> askedParts, List<PartStatus> statuses)
+record CheckResult(
+    TestSpec spec, List<Part> shownParts, List<Part> askedParts, List<PartStatus> statuses)
     implements CheckOutcome {
   Optional<PartStatus> statusOf(Part part) {
     return statuses.stream().filter(status -> status.part().name().equals(part.name())).findFirst();
@@ -22,7 +26,7 @@ record CheckResult(List<Part> shownParts, List<Part> askedParts, List<PartStatus
 
   /** Returns this result without the parts that the user has not asked about. */
   CheckResult ofAskedParts() {
-    return new CheckResult(askedParts, askedParts, answers());
+    return new CheckResult(spec, askedParts, askedParts, answers());
   }
 
   /** Returns the statuses of the parts that the user has asked about. */

@@ -21,14 +21,19 @@ public final class CheckSession {
   private final Console out = Console.stdout();
   private final WatchLoop.Checker checker;
   private final FindingFiles files;
+  private final Duration searchTime;
 
   /** Takes the first look at the files whose saves start a new check. */
   private final QuickBuild.Work<SaveWatcher.Changes> watcher;
 
   private CheckSession(
-      WatchLoop.Checker checker, FindingFiles files, QuickBuild.Work<SaveWatcher.Changes> watcher) {
+      WatchLoop.Checker checker,
+      FindingFiles files,
+      Duration searchTime,
+      QuickBuild.Work<SaveWatcher.Changes> watcher) {
     this.checker = checker;
     this.files = files;
+    this.searchTime = searchTime;
     this.watcher = watcher;
   }
 
@@ -49,6 +54,7 @@ public final class CheckSession {
                 new LadderRunner(files, searchTime),
                 new LiveReport(Console.stdout())),
         files,
+        searchTime,
         () ->
             new SaveWatcher(() -> ProjectFile.findRoot(directory), request.namedProgram())
                 ::findChange);
@@ -72,6 +78,7 @@ public final class CheckSession {
         rerun ->
             check.run(rerun, new LadderRunner(files, searchTime), new LiveReport(Console.stdout())),
         files,
+        searchTime,
         () -> SaveWatcher.ofBeans(project.root()));
   }
 
@@ -85,7 +92,7 @@ public final class CheckSession {
         () -> {
           CheckOutcome outcome = checker.check(rerun);
           if (outcome instanceof CheckResult result) {
-            new CheckReport(out, result).print(hintCount);
+            new CheckReport(out, result).print(hintCount, searchTime);
           }
           return outcome.exitStatus();
         });

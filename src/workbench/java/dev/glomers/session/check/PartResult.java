@@ -77,8 +77,15 @@ sealed interface PartResult {
    * The nodes could not be tested.
    *
    * @param buildOutput the lines that a failed build has printed, or else an empty list
+   * @param correctedLines the options or the lines of {@code glomers.properties} that the reason
+   *     announces, if any
    */
-  record Untested(String reason, List<String> buildOutput) implements PartResult {
+  record Untested(String reason, List<String> buildOutput, List<String> correctedLines)
+      implements PartResult {
+    Untested(String reason, List<String> buildOutput) {
+      this(reason, buildOutput, List.of());
+    }
+
     @Override
     public Verdict verdict() {
       return Verdict.NO_VERDICT;

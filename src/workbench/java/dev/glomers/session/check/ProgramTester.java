@@ -1,11 +1,14 @@
 package dev.glomers.session.check;
 
 import dev.glomers.guest.rust.RustModule;
+import dev.glomers.output.terminal.CommandLayout;
+import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.PartResult.Failed;
 import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.PartResult.Untested;
 import dev.glomers.session.check.PartStatus.Origin;
+import dev.glomers.session.nodes.MisnamedProgram;
 import dev.glomers.session.nodes.NodesUnderTest;
 import dev.glomers.session.nodes.SimulatedBeans;
 import dev.glomers.session.project.ProgramSettings;
@@ -76,6 +79,9 @@ final class ProgramTester implements AutoCloseable {
   ResultOfBuild test(Part part, ProgramSettings settings, PassFinder passes) {
     try {
       return buildAndTest(part, settings, passes);
+    } catch (MisnamedProgram e) {
+      return new ResultOfBuild(
+          SettingsCorrection.of(e, settings), Origin.THIS_CHECK, Optional.empty());
     } catch (BuildFailure e) {
       return untested(e, e.output());
     } catch (UserError | InjectionException | IOException | UncheckedIOException e) {
@@ -249,9 +255,10 @@ final class ProgramTester implements AutoCloseable {
   private void reportObstacle(UserProgram program, UserError obstacle) {
     String reason = String.valueOf(obstacle.getMessage());
     if (obstacle instanceof BuildFailure) {
+      String command = ReplayCommand.format(TestSpec.of("1").program(program).build());
       reason =
-          "the program does not build for WebAssembly; glomers simulate 1 %s says why"
-              .formatted(ReplayCommand.formatProgram(program));
+          "the program does not build for WebAssembly\n"
+              + String.join("\n", CommandLayout.labeled("to see why:", command, Layout.current()));
     } else if (obstacle instanceof CannotSimulateException noVerdict) {
       reason = "the simulator has no verdict: " + noVerdict.reason();
     }

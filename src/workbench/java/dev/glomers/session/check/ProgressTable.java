@@ -11,6 +11,8 @@ import dev.glomers.session.check.PartResult.Passed;
 import dev.glomers.session.check.PartStatus.Origin;
 import dev.glomers.session.course.Course;
 import dev.glomers.session.course.Lesson;
+import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.ReplayCommand;
 import dev.glomers.sweep.Verdict;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,22 +59,34 @@ final class ProgressTable {
     for (String line : Layout.current().paragraph("", legendOf(result.statuses()))) {
       out.printStyled(out.style(line, Style.FAINT));
     }
+    printCommands(result);
+  }
+
+  private void printCommands(CheckResult result) {
+    Optional<PartStatus> weak =
+        result.statuses().stream().filter(status -> isWeak(status.result())).findFirst();
+    // The check of a single part explains the weakness itself.
+    if (weak.isPresent() && result.shownParts().size() > 1) {
+      String part = Course.numberOf(weak.get().part());
+      out.printCommand("to explain a weakness:", ReplayCommand.formatCheck(result.spec(), part));
+    }
+    if (!result.statuses().stream().allMatch(PartStatus::isCurrent)) {
+      out.printCommand(
+          "to test today's programs:", ReplayCommand.formatCheck(result.spec(), PartSelector.ALL));
+    }
   }
 
   private static String legendOf(List<PartStatus> statuses) {
     List<Origin> origins = statuses.stream().map(PartStatus::origin).toList();
     List<String> legend = new ArrayList<>(List.of("book: our textbook solution"));
     if (statuses.stream().anyMatch(status -> isWeak(status.result()))) {
-      legend.add("weak: passed, with a weakness that glomers check <part> explains");
+      legend.add("weak: passed, with a weakness");
     }
     if (origins.stream().anyMatch(origin -> origin != Origin.THIS_CHECK)) {
       legend.add("( ): the result of an earlier check");
     }
     if (origins.contains(Origin.EARLIER_VERSION)) {
       legend.add("*: of an earlier version of your program or of Glomers");
-    }
-    if (!statuses.stream().allMatch(PartStatus::isCurrent)) {
-      legend.add("glomers check all renews the results");
     }
     return String.join("; ", legend);
   }

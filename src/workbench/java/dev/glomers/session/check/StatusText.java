@@ -88,7 +88,6 @@ final class StatusText {
     }
     if (remembered > 0) {
       sentences.add("Results from earlier checks: %d of %d.".formatted(remembered, answers.size()));
-      sentences.add("To test today's programs, run glomers check all.");
     }
     return Optional.of(String.join(" ", sentences));
   }

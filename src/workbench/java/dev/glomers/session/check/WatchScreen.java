@@ -110,6 +110,7 @@ record WatchScreen(Console out, Layout layout, int rows) {
             omitMiddle(
                 layout.paragraph("", StatusText.describe(status)), (room - lines.size()) / 2)));
     if (status.result() instanceof Untested untested) {
+      lines.addAll(plain(untested.correctedLines()));
       lines.addAll(plain(fitBuildOutput(untested.buildOutput(), room - lines.size())));
     }
     Optional<Finding> finding = status.result().finding();

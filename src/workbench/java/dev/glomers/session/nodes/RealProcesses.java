@@ -14,12 +14,8 @@ import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.network.Trace;
 import dev.glomers.spec.UserProgram;
 import dev.glomers.support.error.UserError;
-import dev.glomers.support.installation.CommandPath;
 import dev.glomers.support.text.Sha256;
-import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,13 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 
 /** An executable that is started once for each node, with its arguments. */
 public final class RealProcesses implements NodesUnderTest {
-  private static final Pattern SOURCE_FILE = Pattern.compile(".*\\.(rs|java|kt|c|cpp|cs|zig|hs)");
-  private static final int MAX_SHEBANG_BYTES = 256;
-
   private final Path file;
   private final List<String> arguments;
   private final Optional<String> buildHash;
@@ -75,91 +67,22 @@ public final class RealProcesses implements NodesUnderTest {
       file = ProgramBuilder.buildLauncher(program, source.get());
     } else if (file.toString().endsWith(".jar")
         && Files.isRegularFile(file)
-        && !firstLine(file).startsWith("#!")) {
+        && !Executables.firstLine(file).startsWith("#!")) {
       arguments.addAll(0, List.of("-jar", file.toAbsolutePath().toString()));
+      arguments.addAll(0, JvmTool.NODE_OPTIONS);
       file = Path.of(JvmTool.javaCommand());
     }
-    return new RealProcesses(find(file), arguments, Optional.empty(), /* isTemporary= */ false);
+    return new RealProcesses(
+        Executables.find(file, arguments), arguments, Optional.empty(), /* isTemporary= */ false);
   }
 
   /** Returns the launcher of the Java challenge that a part's configuration selects. */
   public static RealProcesses ofSolution(Part part) throws IOException {
     return new RealProcesses(
-        find(NodeLauncher.findOrCreate(part)),
+        Executables.find(NodeLauncher.findOrCreate(part), List.of()),
         List.of(),
         Optional.empty(),
         /* isTemporary= */ false);
-  }
-
-  /**
-   * Finds the program that the user named: a file, or else a command on the PATH.
-   *
-   * @throws UserError if the program cannot be started; the message says how to fix that
-   */
-  static Path find(Path name) throws IOException {
-    Path file = Files.isRegularFile(name) ? name : CommandPath.find(name).orElse(name);
-    String[] words = name.toString().replaceFirst("^[.]/", "").split(" ", 2);
-    if (!Files.exists(file) && words.length == 2 && isCommand(Path.of(words[0]))) {
-      throw new UserError(
-          "--bin takes only the program, and its arguments follow --: write --bin %s -- %s"
-              .formatted(words[0], words[1]));
-    }
-    UserError.throwUnless(
-        Files.exists(file),
-        name
-            + (name.getParent() == null
-                ? " was not found in the working directory or on the PATH"
-                : " does not exist: is the program built?"));
-    UserError.throwUnless(
-        !Files.isDirectory(file),
-        name
-            + " is a directory: pass the executable that you built there to --bin, a Go package to"
-            + " --go, or a Cargo project to --cargo");
-
-    if (!Files.isExecutable(file) || !Files.isRegularFile(file)) {
-      UserError.throwUnless(
-          !name.toString().endsWith(".wasm"),
-          name + " is a WebAssembly module: run it with glomers simulate --bin");
-      UserError.throwUnless(
-          !name.toString().endsWith(".go"),
-          name + " is Go source: pass the directory of its package to --go instead of --bin");
-      UserError.throwUnless(
-          !SOURCE_FILE.matcher(name.toString()).matches(),
-          name + " is source code: build it, and pass the executable to --bin");
-      throw new UserError(name + " is not executable: run chmod +x " + name);
-    }
-    requireInterpreter(file);
-    return file;
-  }
-
-  private static boolean isCommand(Path name) {
-    return Files.isRegularFile(name) || CommandPath.find(name).isPresent();
-  }
-
-  /**
-   * Checks that a script's interpreter exists. If it does not, the operating system misleadingly
-   * reports that the script itself does not exist.
-   */
-  private static void requireInterpreter(Path file) throws IOException {
-    String shebang = firstLine(file);
-    if (shebang.startsWith("#!")) {
-      UserError.throwUnless(
-          !shebang.endsWith("\r"), file + " has Windows line endings (CRLF): save it with LF");
-      String interpreter = shebang.substring(2).strip().split("\\s", 2)[0];
-      UserError.throwUnless(
-          new File(interpreter).exists(),
-          file + " begins with #!" + interpreter + ", but that interpreter does not exist");
-    }
-  }
-
-  /** Returns the beginning of the first line, or an empty string if the file is not readable. */
-  private static String firstLine(Path file) throws IOException {
-    if (!Files.isReadable(file)) {
-      return "";
-    }
-    try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8).split("\n", 2)[0];
-    }
   }
 
   /**
@@ -169,7 +92,7 @@ public final class RealProcesses implements NodesUnderTest {
    * finds the virtualenv by the path of that link.
    */
   private Path executable() throws IOException {
-    return firstLine(file).startsWith("#!") ? file.toRealPath() : file;
+    return Executables.firstLine(file).startsWith("#!") ? file.toRealPath() : file;
   }
 
   /**

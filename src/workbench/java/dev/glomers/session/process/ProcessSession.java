@@ -14,7 +14,6 @@ import dev.glomers.output.page.Recording;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.SweepReport;
 import dev.glomers.output.store.ResultStore;
-import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.session.ChallengeGuide;
@@ -240,12 +239,7 @@ public final class ProcessSession {
     if (program == null || !program.isSource() || budget.isZero() || failure.run().valid()) {
       return Optional.empty();
     }
-    Console console = report.console();
-    return SimulatorSearch.reproduce(
-        program,
-        failure,
-        budget,
-        why -> console.printParagraph("The native run is explained below, because " + why + "."));
+    return SimulatorSearch.reproduce(program, failure, budget, report.console());
   }
 
   /** If a Go executable has failed, names the option that would have explained it better. */

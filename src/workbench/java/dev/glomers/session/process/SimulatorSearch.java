@@ -3,6 +3,7 @@ package dev.glomers.session.process;
 import dev.glomers.explanation.focus.Phrases;
 import dev.glomers.guest.wasm.engine.NodeJs;
 import dev.glomers.output.report.FailureReport;
+import dev.glomers.output.terminal.Console;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.OfficialTest;
 import dev.glomers.part.Part;
@@ -14,6 +15,7 @@ import dev.glomers.simulation.Run;
 import dev.glomers.simulation.Simulation;
 import dev.glomers.simulation.fault.Fault;
 import dev.glomers.spec.PartSelector;
+import dev.glomers.spec.ReplayCommand;
 import dev.glomers.spec.TestCase;
 import dev.glomers.spec.TestSpec;
 import dev.glomers.spec.UserProgram;
@@ -53,24 +55,26 @@ final class SimulatorSearch {
    * @param failure a native run that is invalid
    * @param budget the search takes at most a third of this time, and shrinking gets the rest. A run
    *     that has begun is always finished.
-   * @param whyNot receives the reason for an empty result, as a clause without a final period
+   * @param console receives the reason for an empty result
    */
   static Optional<FailureReport> reproduce(
-      UserProgram program, ShrinkableFailure failure, Duration budget, Consumer<String> whyNot)
+      UserProgram program, ShrinkableFailure failure, Duration budget, Console console)
       throws IOException {
+    Consumer<String> whyNot =
+        why -> console.printParagraph("The native run is explained below, because " + why + ".");
     try {
       NodeJs.find();
     } catch (UserError missing) {
       whyNot.accept(String.valueOf(missing.getMessage()));
       return Optional.empty();
     }
+    TestCase simulated = asSimulatedTest(failure.testCase(), program);
     try (SimulatedModule module = SimulatedModule.build(program)) {
-      return search(module, asSimulatedTest(failure.testCase(), program), failure, budget, whyNot);
+      return search(module, simulated, failure, budget, whyNot);
     } catch (UserError e) {
       // The exception's own message would recommend the command that is running.
-      whyNot.accept(
-          "the simulator cannot test this node; glomers simulate %s says why"
-              .formatted(program.option()));
+      whyNot.accept("the simulator cannot test this node");
+      console.printCommand("to see why:", ReplayCommand.format(simulated.spec()));
       return Optional.empty();
     }
   }

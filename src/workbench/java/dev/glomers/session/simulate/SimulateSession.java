@@ -5,9 +5,7 @@ import dev.glomers.output.files.OutputFiles;
 import dev.glomers.output.files.OutputWriter;
 import dev.glomers.output.report.FailureReport;
 import dev.glomers.output.report.SweepReport;
-import dev.glomers.output.terminal.CommandLayout;
 import dev.glomers.output.terminal.Console;
-import dev.glomers.output.terminal.Layout;
 import dev.glomers.output.terminal.Progress;
 import dev.glomers.part.Part;
 import dev.glomers.part.TestOption;
@@ -317,8 +315,7 @@ public final class SimulateSession {
             .program(program)
             .runner(TestSpec.Runner.PROCESSES)
             .build();
-    CommandLayout.labeled("to decide:", ReplayCommand.format(natively), Layout.current())
-        .forEach(console()::println);
+    console().printCommand("to decide:", ReplayCommand.format(natively));
   }
 
   /**

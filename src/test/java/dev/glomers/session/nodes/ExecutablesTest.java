@@ -7,18 +7,21 @@ import dev.glomers.support.error.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class RealProcessesTest {
+class ExecutablesTest {
   @ParameterizedTest
   @CsvSource({
     "., is a directory",
     "absent, is the program built",
     "not-executable, chmod +x",
-    "main.go, to --go instead",
+    "main.go, --go",
+    "not-executable, #! line",
+    "executable.js, --bin node --",
     "main.rs, is source code",
     "crlf, line endings",
     "bad-shebang, /no/python"
@@ -28,23 +31,32 @@ class RealProcessesTest {
     Files.createFile(directory.resolve("not-executable"));
     Files.createFile(directory.resolve("main.go"));
     Files.createFile(directory.resolve("main.rs"));
+    Files.createFile(directory.resolve("executable.js")).toFile().setExecutable(true);
     Files.writeString(directory.resolve("crlf"), "#!/bin/sh\r\n").toFile().setExecutable(true);
     Files.writeString(directory.resolve("bad-shebang"), "#!/no/python\n")
         .toFile()
         .setExecutable(true);
-    assertThatThrownBy(() -> RealProcesses.find(directory.resolve(name)))
+    assertThatThrownBy(() -> Executables.find(directory.resolve(name), List.of()))
         .isInstanceOf(UserError.class)
         .hasMessageContaining(expectedMessage);
   }
 
   @Test
   void commandWithArgumentsGetsTheRightSpelling() {
-    assertThatThrownBy(() -> RealProcesses.find(Path.of("sh -e target/node.sh")))
-        .hasMessageContaining("--bin sh -- -e target/node.sh");
+    assertThatThrownBy(() -> Executables.find(Path.of("sh -e target/node.sh"), List.of("a b")))
+        .hasMessageContaining("--bin sh -- -e target/node.sh 'a b'");
+  }
+
+  @Test
+  void shellScriptNeedsNoShebang(@TempDir Path directory) throws IOException {
+    Path script = Files.writeString(directory.resolve("run.sh"), "java -jar node.jar\n");
+    script.toFile().setExecutable(true);
+
+    assertThat(Executables.find(script, List.of())).isEqualTo(script);
   }
 
   @Test
   void bareCommandNameIsFoundOnThePath() throws IOException {
-    assertThat(RealProcesses.find(Path.of("sh"))).isExecutable().hasFileName("sh");
+    assertThat(Executables.find(Path.of("sh"), List.of())).isExecutable().hasFileName("sh");
   }
 }
