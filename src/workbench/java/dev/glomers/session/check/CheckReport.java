@@ -112,7 +112,7 @@ record CheckReport(Console out, CheckResult result) {
         lines.addAll(
             Layout.current()
                 .forProse()
-                .item("FAILED " + parts + ": " + StatusText.headlineOf(first.finding().get())));
+                .item("FAILED " + parts + ": " + first.finding().get().headline()));
       } else if (!(first instanceof NoProgram) && result.unsolved().size() > 1) {
         lines.addAll(Layout.current().forProse().item("No verdict on " + parts + "."));
       }

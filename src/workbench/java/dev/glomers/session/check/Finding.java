@@ -41,6 +41,10 @@ record Finding(
     return report.explanation().headline().kind();
   }
 
+  String headline() {
+    return kind() + ": " + report.explanation().headline().sentence();
+  }
+
   Finding withSummary(String newSummary) {
     return new Finding(newSummary, isSimulated, report, crash, runFiles, savedFailure);
   }

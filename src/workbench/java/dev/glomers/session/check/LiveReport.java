@@ -26,7 +26,7 @@ record LiveReport(Console out) implements Check.Listener {
     if (status.result() instanceof Passed pass) {
       Layout layout = Layout.current().forProse();
       layout.item(StatusText.describe(status)).forEach(out::println);
-      pass.finding().map(StatusText::headlineOf).stream()
+      pass.finding().map(Finding::headline).stream()
           .flatMap(headline -> layout.item("  " + headline).stream())
           .forEach(out::println);
       pass.caveats().forEach(caveat -> layout.item("  " + caveat).forEach(out::println));

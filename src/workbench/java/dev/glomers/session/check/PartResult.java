@@ -41,8 +41,7 @@ sealed interface PartResult {
     /** Returns a copy that explains a weakness, and only names the one that this pass explains. */
     Passed withWeakness(Finding weakness) {
       List<String> allCaveats = new ArrayList<>(caveats);
-      finding.ifPresent(
-          other -> allCaveats.add("another weakness is " + StatusText.headlineOf(other)));
+      finding.ifPresent(other -> allCaveats.add("another weakness is " + other.headline()));
       return new Passed(
           verdict,
           isSimulated,

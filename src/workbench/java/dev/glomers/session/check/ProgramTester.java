@@ -170,7 +170,7 @@ final class ProgramTester implements AutoCloseable {
     }
     listener.notice(
         "using real processes for %s, because the native build does not have the simulated anomaly (%s). %s"
-            .formatted(part, StatusText.headlineOf(failure), RustModule.DIFFERENCES));
+            .formatted(part, failure.headline(), RustModule.DIFFERENCES));
     return Optional.of(confirmation);
   }
 

@@ -1,6 +1,5 @@
 package dev.glomers.session.check;
 
-import dev.glomers.explanation.Explanation.Headline;
 import dev.glomers.output.terminal.Layout;
 import dev.glomers.part.Part;
 import dev.glomers.session.check.PartResult.Failed;
@@ -60,11 +59,6 @@ final class StatusText {
 
   private static String where(boolean isSimulated) {
     return isSimulated ? "in the simulator" : "as real processes";
-  }
-
-  static String headlineOf(Finding finding) {
-    Headline headline = finding.report().explanation().headline();
-    return headline.kind() + ": " + headline.sentence();
   }
 
   /** Returns the conclusion of a check in which no part needs work, if it covered several parts. */
